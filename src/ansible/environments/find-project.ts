@@ -30,6 +30,8 @@ export interface FoundProject {
   readonly environments: readonly Environment[];
   /** False if the search has stopped at its limit, so that there may be more. */
   readonly isComplete: boolean;
+  /** The number of files and folders that the search may look at. */
+  readonly maxEntries: number;
   /** The one that the user must mean. Undefined if there may be several, or if it cannot be read without running it. */
   readonly meant: Environment | undefined;
 }
@@ -77,7 +79,7 @@ export function searchBelow(
   const [only, other] = environments;
   const isMeant =
     isComplete && other === undefined && only && exists(system, only) && !only.isOnlyDynamic;
-  return { system, environments, isComplete, meant: isMeant ? only : undefined };
+  return { system, environments, isComplete, maxEntries, meant: isMeant ? only : undefined };
 }
 
 /** Someone in `inventories/prod/group_vars` means `prod`, whatever the default of the project is. */

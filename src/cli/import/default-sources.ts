@@ -18,7 +18,7 @@ export function findDefaultSources(system: System): readonly string[] {
   const missing = 'import requires -i SOURCE or --json FILE';
   if (setting === undefined || setting.value.length === 0) {
     const choices = suggestImports(system);
-    throw new Misuse(choices === undefined ? missing : `${missing}; this project has ${choices}`);
+    throw new Misuse(choices === undefined ? missing : `${missing}; ${choices}`);
   }
   if (findFormat(system, setting.value) === 'typed')
     throw new Misuse(

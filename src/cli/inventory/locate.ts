@@ -18,6 +18,7 @@ import {
   type NotFound,
 } from '../../ansible/environments/find-inventory.js';
 import {
+  adviseOnStoppedSearch,
   describeUnconvertedSetting,
   suggestEnvironments,
 } from '../../tools/discover/suggest-environments.js';
@@ -176,6 +177,7 @@ function emptyFolder(
   return diagnostic('load/not-found', nowhere, message, {
     help:
       suggestEnvironments(system, folder, request) ??
+      adviseOnStoppedSearch(system, folder) ??
       `specify a file, or create an inventory with \`inventory-script init ${fileWord(displayName(system, folder))}\``,
   });
 }
@@ -238,7 +240,8 @@ function nothingNamed(
   const help =
     suggestEnvironments(system, system.cwd, request) ??
     suggestAbove(system, request) ??
-    suggestLint(system);
+    suggestLint(system) ??
+    adviseOnStoppedSearch(system, system.cwd);
   // The names of our own format mean nothing to someone who has other inventories.
   if (help !== undefined && request.takesUnconverted === true)
     return diagnostic('load/not-found', nowhere, 'no inventory given', { help });
@@ -263,7 +266,10 @@ function suggestAbove(system: System, request: FindRequest): string | undefined 
     const isPath = /[./]/.test(word) && !isAbsolute(word) && system.kindOf(path) !== undefined;
     return isPath ? relativePath(project, path) || '.' : word;
   });
-  return suggestEnvironments(above, project, { ...request, commandLine: commandLine ?? '' }, meant);
+  return (
+    suggestEnvironments(above, project, { ...request, commandLine: commandLine ?? '' }, meant) ??
+    adviseOnStoppedSearch(above, project)
+  );
 }
 
 /** In the repository of a role or a collection, `init` would be bad advice. */

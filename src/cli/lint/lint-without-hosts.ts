@@ -3,6 +3,7 @@
  * user passes `--without-hosts`.
  * Loads late: most projects have an inventory.
  */
+import { adviseOnStoppedSearch } from '../../tools/discover/suggest-environments.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 import { describeSource, type Environment } from '../../ansible/environments/environment.js';
 import { exists, findProject } from '../../ansible/environments/find-project.js';
@@ -59,7 +60,7 @@ function explainAbsence(
   if (findMissingSource(system) === undefined) {
     const help = example
       ? `name ${other ? 'one, as with' : 'it with'} ${example}`
-      : `name one with \`-i FILE\`, or ${offer}`;
+      : `${adviseOnStoppedSearch(system, folder) ?? 'name one with `-i FILE`'}, or ${offer}`;
     return [
       diagnostic(
         'load/not-found',

@@ -5,7 +5,7 @@
 import { basename, dirname, join } from 'node:path';
 import { describeSetting } from '../../ansible/environments/inventory-setting.js';
 import type { Environment } from '../../ansible/environments/environment.js';
-import { exists, searchBelow } from '../../ansible/environments/find-project.js';
+import { exists, searchBelow, type FoundProject } from '../../ansible/environments/find-project.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import type { System } from '../../base/platform/system.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
@@ -21,8 +21,27 @@ import type { FindRequest } from '../../ansible/environments/find-inventory.js';
 const maxSuggested = 2000;
 const maxShown = 4;
 
-function listEnvironmentsBelow(system: System, folder: string): readonly Environment[] {
-  return searchBelow(system, folder, isVerbose(system) ? undefined : maxSuggested).environments;
+function searchForHint(system: System, folder: string): FoundProject {
+  return searchBelow(system, folder, isVerbose(system) ? undefined : maxSuggested);
+}
+
+/** Says that a search has stopped at its limit; undefined if it has seen everything. */
+function describeLimit({ system, isComplete, maxEntries }: FoundProject): string | undefined {
+  if (isComplete) return undefined;
+  const further = isVerbose(system) ? '' : ' (`--verbose` looks further)';
+  return `the search stopped at its limit of ${maxEntries} files and folders${further}`;
+}
+
+/** For a folder in which no environment was found: what to do if that may be due to the limit, or else undefined. */
+export function adviseOnStoppedSearch(system: System, folder: string): string | undefined {
+  const limit = describeLimit(searchForHint(system, folder));
+  return limit && `${limit}, so specify the inventory with \`-i FILE\``;
+}
+
+/** Adds that there may be other choices than those found. */
+function withLimit(choices: string, search: FoundProject): string {
+  const limit = describeLimit(search);
+  return limit === undefined ? choices : `${choices}; there may be others, since ${limit}`;
 }
 
 /**
@@ -35,7 +54,8 @@ export function suggestEnvironments(
   { canRecurse = false, takesUnconverted = false, commandLine }: FindRequest,
   meant?: Environment,
 ): string | undefined {
-  const existing = listEnvironmentsBelow(system, folder).filter((each) => exists(system, each));
+  const search = searchForHint(system, folder);
+  const existing = search.environments.filter((each) => exists(system, each));
   const chosen = existing.find(({ sources }) => sources[0] === meant?.sources[0]);
   const below = chosen === undefined ? existing : [chosen];
   // The search takes a file only in a place for inventories, but its name is enough for a hint.
@@ -47,19 +67,24 @@ export function suggestEnvironments(
   const usable = takesUnconverted ? all : all.filter(({ typed }) => typed.length > 0);
   if (all.length === 0) return undefined;
   if (usable.length === 0)
-    return `this command needs a typed inventory; convert ${all.length > 1 ? 'one of these' : 'this one'} with \`inventory-script import\`: ${listChoices(system, all)}`;
+    return withLimit(
+      `this command needs a typed inventory; convert ${all.length > 1 ? 'one of these' : 'this one'} with \`inventory-script import\`: ${listChoices(system, all)}`,
+      search,
+    );
   const choices = listChoices(system, usable, commandLine);
   const isOne = usable.length === 1 && (usable[0]?.typed.length ?? 0) < 2;
   const lead = isOne ? 'specify' : 'specify one of these inventories:';
-  return `${commandLine ? 'run' : lead} ${choices}${canRecurse && !isOne ? '; or use `--recursive` for all of them' : ''}`;
+  const advice = `${commandLine ? 'run' : lead} ${choices}${canRecurse && !isOne ? '; or use `--recursive` for all of them' : ''}`;
+  return chosen === undefined ? withLimit(advice, search) : advice;
 }
 
-/** How to choose one of the ordinary inventories below the working directory; undefined if there are none. */
+/** What a search for ordinary inventories below the working directory gives; undefined if it is sure that there are none. */
 export function suggestImports(system: System): string | undefined {
-  const unconverted = listEnvironmentsBelow(system, system.cwd).filter(
-    ({ typed }) => typed.length === 0,
-  );
-  return unconverted.length === 0 ? undefined : listChoices(system, unconverted);
+  const search = searchForHint(system, system.cwd);
+  const unconverted = search.environments.filter(({ typed }) => typed.length === 0);
+  return unconverted.length === 0
+    ? describeLimit(search)
+    : withLimit(`this project has ${listChoices(system, unconverted)}`, search);
 }
 
 /**
