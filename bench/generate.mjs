@@ -142,6 +142,18 @@ export function generateSites(count) {
   return text + amendments.join('');
 }
 
+/** The shape `fleet`, but each tag lists its hosts. They are in reverse, so that the groups differ from the order of the file. */
+export function generateLists(count) {
+  const { hosts } = describeFleet(count);
+  const withList = (line, tag) => {
+    const members = hosts.filter(({ tags }) => tags.includes(tag)).reverse();
+    return [line, '    hosts:', ...members.map(({ name }) => `      - ${name}`)].join('\n');
+  };
+  return generate('fleet', count)
+    .replace(/^ {4}tags: .*\n/gm, '')
+    .replace(/^ {2}((?:site|role|env)\d+):$/gm, withList);
+}
+
 function tagVars(tag) {
   const own = Array.from({ length: 7 }, (_, index) => [
     `own_${tag}_${index}`,

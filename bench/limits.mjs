@@ -2,7 +2,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { generate, generateSites } from './generate.mjs';
+import { generate, generateLists, generateSites } from './generate.mjs';
 import { cost, measure, measureInTurn, table } from './measure.mjs';
 import { judge } from './verdict.mjs';
 
@@ -11,8 +11,8 @@ const startUpRounds = 41;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** The longest that `--list` may take, as a multiple of an empty script, or for `sites` of a plain fleet. */
-const maxRatios = { small: 3.5, withUpstream: 4.8, sites: 1.3 };
+/** The longest that `--list` may take, as a multiple of an empty script, or for `sites` and `lists` of a plain fleet. */
+const maxRatios = { small: 3.5, withUpstream: 4.8, sites: 1.3, lists: 1.15 };
 
 /** Compares commands on small examples with an empty script. The run fails if `--list` misses a limit. */
 export function measureStartUp({ work, tool, env, warm }) {
@@ -83,6 +83,25 @@ export function measureSites({ work, tool, env }, rounds) {
     [
       ['each with its own transport', cost(plain)],
       ["with a bastion on each site's tag, and 1,000 amendments", cost(sites)],
+    ],
+  )}`;
+}
+
+/** Compares a fleet whose hosts name their tags with the same fleet whose tags list their hosts. */
+export function measureLists({ work, tool, env }, rounds) {
+  const commands = [generate('fleet', 10_000), generateLists(10_000)].map((text, index) => {
+    const file = join(work, `lists-${index}.yaml`);
+    writeFileSync(file, text);
+    return { command: [tool, file, '--list'], env, expected: 'ungrouped' };
+  });
+  const [plain, lists] = measureInTurn(commands, rounds * 5);
+  judge('lists: `--list`', lists.seconds / plain.seconds, maxRatios.lists);
+  const ratio = (time) => `${(lists[time] / plain[time]).toFixed(2)}×`;
+  return `## Lists on tags\n\n${table(
+    ['10,000 hosts', '`--list`', `time (limit: ${maxRatios.lists}×)`, 'processor time'],
+    [
+      ['each names its three tags', cost(plain), '', ''],
+      ['each tag lists its hosts', cost(lists), ratio('seconds'), ratio('processorSeconds')],
     ],
   )}`;
 }

@@ -14,7 +14,7 @@ import { measureBinary } from './binary.mjs';
 import { faultyShapes, faultyText } from './faulty.mjs';
 import { measureFiles } from './files.mjs';
 import { generate } from './generate.mjs';
-import { measureLimits, measureSites, measureStartUp } from './limits.mjs';
+import { measureLimits, measureLists, measureSites, measureStartUp } from './limits.mjs';
 import { measureLint } from './lint.mjs';
 import { maxRepeatedSeconds, table } from './measure.mjs';
 import { measureNetbox } from './netbox.mjs';
@@ -70,6 +70,7 @@ const parts = {
   commands: commandsTable,
   limits: () => measureLimits(bench, rounds),
   sites: () => measureSites(bench, rounds),
+  lists: () => measureLists(bench, rounds),
   services: () => measureServices(bench, rounds),
   sources: () => measureSources(bench, { sizes: sizes ?? [10_000, 100_000], rounds }),
   netbox: () => measureNetbox(bench, rounds),

@@ -19,10 +19,7 @@ export function combineDefinitions(
     path,
     vars: files.flatMap((file) => file.vars ?? []),
     hosts: hosts.value,
-    tags: combineTags(
-      files.flatMap((file) => file.tags),
-      diagnostics,
-    ),
+    tags: combineTags(files, diagnostics),
     services: firstOfEach(
       'service',
       files.flatMap((file) => file.services),
@@ -66,11 +63,14 @@ function firstOfEach<T extends Name>(
   return first;
 }
 
-/** A tag keeps the position of its first entry, even if that one only lists hosts. */
-function combineTags(entries: readonly Tag[], diagnostics: Diagnostic[]): ReadonlyMap<string, Tag> {
+/** Maps each name to its tag. A tag keeps the position of its first entry, even if that one only lists hosts. */
+export function combineTags(
+  files: readonly FileDefinitions[],
+  diagnostics: Diagnostic[] = [],
+): ReadonlyMap<string, Tag> {
   const tags = new Map<string, Tag>();
   const namedTwice = new Set<string>();
-  for (const entry of entries) {
+  for (const entry of files.flatMap((file) => file.tags)) {
     const { name } = entry;
     const before = tags.get(name);
     if (before === undefined) tags.set(name, entry);

@@ -101,6 +101,9 @@ function nameRefusal(
   if (definitions.length === 0) return `the ${mention.kind} \`${mention.name}\` is not defined`;
   const range = definitions.find((definition) => hasRange(definition.name));
   if (range !== undefined) return `\`${range.name}\` is a range of hosts, which cannot be renamed`;
+  const listed = occurrences.find((occurrence) => hasRange(occurrence.name));
+  if (listed !== undefined)
+    return `the range \`${listed.name}\` at ${formatLocation(listed.span)} cannot be renamed; write its hosts one by one first`;
   const scopes = scopesOf(mention, inventories);
   const isTaken = namesakesOf({ kind: mention.kind, name }, inventories).some(
     ({ isDefinition, scope }) => isDefinition && scopes.has(scope),

@@ -1,6 +1,7 @@
 /**
  * Completes the names of tags, services, hosts and components, omitting those already in the list.
  */
+import { combineTags } from '../../inventory/model/combine-definitions.js';
 import { withDisabled } from '../../inventory/model/disabled-hosts.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
 import type { Analysis } from '../session/analysis.js';
@@ -46,6 +47,7 @@ export function completeNames(
     if (matches(path, ['hosts', 0, 'each']) || matches(path, ['hosts', 0, 'amends']))
       return offer('host source');
     if (matches(path, ['tags', '*', 'includes', 0])) return offer('tag', { except: path[1] });
+    if (matches(path, ['tags', '*', 'hosts', 0])) return unlistedHosts(analysis, target);
     if (matches(path, ['hosts', 0, 'tags', 0]) || matches(path, ['host_defaults', 'tags', 0]))
       return offer('tag');
     const inTransport = stepsInTransport(path);
@@ -100,8 +102,18 @@ function jumps(analysis: Analysis, target: CompletionTarget): Candidate[] {
   }));
 }
 
+/** Completes an item of a tag's `hosts`. Omits the hosts that other items name, also through a range. */
+function unlistedHosts(analysis: Analysis, target: CompletionTarget): Candidate[] {
+  const listed = new Set([...target.items].filter((item) => item !== target.word).flatMap(hostsIn));
+  return hostNames(analysis, target.before, listed).map((name) => candidate(target, 'host', name));
+}
+
 /** Returns all host names or, if there are too many, the first `maxHosts` that contain `typed`. */
-export function hostNames(analysis: Analysis, typed: string): readonly string[] {
+export function hostNames(
+  analysis: Analysis,
+  typed: string,
+  omitted?: ReadonlySet<string>,
+): readonly string[] {
   const { hosts } = withDisabled(analysis.resolution.loaded.inventory);
   const allNames =
     hosts.length > 0
@@ -109,9 +121,10 @@ export function hostNames(analysis: Analysis, typed: string): readonly string[] 
       : analysis.definitions
           .flatMap((file) => file.hosts)
           .flatMap(({ name }) => hostsIn(name.name));
-  return allNames.length <= maxHosts
-    ? allNames
-    : allNames.filter((name) => name.includes(typed)).slice(0, maxHosts);
+  const offered = omitted ? allNames.filter((name) => !omitted.has(name)) : allNames;
+  return offered.length <= maxHosts
+    ? offered
+    : offered.filter((name) => name.includes(typed)).slice(0, maxHosts);
 }
 
 /** Suggests parent groups: tag groups and conditional groups. */
@@ -119,14 +132,12 @@ export function groups(analysis: Analysis, target: CompletionTarget): Candidate[
   const { definitions } = analysis;
   const [{ ansible } = { ansible: undefined }] = definitions;
   if (ansible === undefined) return [];
-  const tagGroups = definitions
-    .flatMap((file) => file.tags)
-    .map(({ name }) =>
-      candidate(target, 'tag', tagGroup(name, ansible), {
-        detail: `the tag ${name}`,
-        documentation: descriptionIn(analysis, 'tags', name),
-      }),
-    );
+  const tagGroups = [...combineTags(definitions).keys()].map((name) =>
+    candidate(target, 'tag', tagGroup(name, ansible), {
+      detail: `the tag ${name}`,
+      documentation: descriptionIn(analysis, 'tags', name),
+    }),
+  );
   return [
     ...tagGroups,
     ...ansible.groups.map(({ name }) =>
@@ -143,13 +154,11 @@ export function names(
 ): readonly ({ readonly name: string } & Pick<Candidate, 'detail' | 'documentation'>)[] {
   const { definitions } = analysis;
   if (kind === 'tag')
-    return definitions.flatMap((file) =>
-      file.tags.map(({ name, order }) => ({
-        name,
-        detail: `order ${order}`,
-        documentation: descriptionIn(analysis, 'tags', name),
-      })),
-    );
+    return [...combineTags(definitions).values()].map(({ name, order }) => ({
+      name,
+      detail: `order ${order}`,
+      documentation: descriptionIn(analysis, 'tags', name),
+    }));
   if (kind === 'service')
     return definitions.flatMap((file) =>
       file.services.map(({ name, order }) => ({

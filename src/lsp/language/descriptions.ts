@@ -24,10 +24,10 @@ export function descriptionIn(
   section: 'tags' | 'exports' | 'types' | 'variables' | 'host_sources',
   name: string,
 ): string | undefined {
-  const definition = names?.drafts
-    .map(({ root }) => nodeAt(root, section, name))
-    .find((node) => node !== undefined);
-  return section === 'types' ? refinementDescription(definition) : descriptionOf(definition);
+  const describe = section === 'types' ? refinementDescription : descriptionOf;
+  return names?.drafts
+    .map(({ root }) => describe(nodeAt(root, section, name)))
+    .find((description) => description !== undefined);
 }
 
 function descriptionOf(definition: Node | undefined): string | undefined {

@@ -38,7 +38,7 @@ import {
 } from './hover-variable.js';
 import { describeSourceName } from './hover-source.js';
 import type { Mention } from './mentions.js';
-import { definitionsOf, nameAt } from './navigate.js';
+import { hostsIn, definitionsOf, nameAt } from './navigate.js';
 import { partOfExport, partValueText } from '../language/parts.js';
 import { referencePartAt, type ReferencePart } from './reference-part.js';
 import { keyAt } from './same-key.js';
@@ -159,7 +159,7 @@ function aboutName(
     case 'source field':
       return describeSourceName(analysis, mention) ?? (definition && head);
     case 'host':
-      return definition && aboutHost(analysis, definition);
+      return definition && aboutHost(analysis, mention);
     default:
       return definition === undefined
         ? undefined
@@ -226,9 +226,8 @@ function aboutService(analysis: Analysis, mention: Mention): string | undefined 
 /** For a range, it describes the first host. */
 function aboutHost(analysis: Analysis, mention: Mention): string {
   const { resolved } = analysis.bestResolution();
-  const first = (resolved.withDisabled ?? resolved).hosts.find(
-    ({ host }) => host.name === mention.name || host.definition.name.name === mention.name,
-  );
+  const [name] = hostsIn(mention.name);
+  const first = (resolved.withDisabled ?? resolved).hosts.find(({ host }) => host.name === name);
   const isOff = first?.host.name === mention.name && isDisabled(first.host);
   const head = `${headOf(mention)}${isOff ? ', disabled' : ''}`;
   const tags = first?.tags ?? [];

@@ -197,6 +197,7 @@ function visitTag(collector: Collector, entry: Entry): void {
   visitJump(collector, entry.value);
   for (const { key, value } of entriesOf(entry.value)) {
     if (key === 'includes') for (const item of itemsOf(value)) refer(collector, 'tag', item);
+    else if (key === 'hosts') for (const item of itemsOf(value)) refer(collector, 'host', item);
     else if (key === 'services')
       for (const serviceEntry of entriesOf(value))
         addMention(

@@ -53,7 +53,7 @@ function distinct(mentions: readonly Mention[]): readonly Mention[] {
   return [...new Map(mentions.map((mention) => [spanKey(mention.span), mention])).values()];
 }
 
-/** Returns the mentions of a name in any scope. A host range matches each of its hosts. */
+/** Returns the mentions of a name in any scope. A host range matches each of its hosts, and each range that overlaps it. */
 export function namesakesOf(
   { kind, name }: Pick<Mention, 'kind' | 'name'>,
   inventories: readonly InventoryIndex[],
@@ -61,7 +61,8 @@ export function namesakesOf(
   const names = new Set([name, ...(kind === 'host' ? hostsIn(name) : [])]);
   const isNamesake = (mention: Mention): boolean =>
     mention.kind === kind &&
-    (names.has(mention.name) || (kind === 'host' && hostsIn(mention.name).includes(name)));
+    (names.has(mention.name) ||
+      (kind === 'host' && hostsIn(mention.name).some((host) => names.has(host))));
   return inventories.flatMap((inventory) => inventory.mentions().filter(isNamesake));
 }
 

@@ -3,6 +3,7 @@
  * tree for every file. A file that does not currently parse gets a sketch instead, so that its
  * names and locations remain available.
  */
+import { combineTags } from '../../inventory/model/combine-definitions.js';
 import { dirname, join } from 'node:path';
 import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
 import { noteLinkedPaths } from '../../inventory/load/linked-paths.js';
@@ -182,17 +183,35 @@ export function indexInventory(
     dependencies,
     mentions: () =>
       (mentions ??= withGroups(
-        drafts.flatMap((draft) =>
-          mentionsIn(draft.root, {
-            kind: draft.kind,
-            inventory: path,
-            upstreams,
-            hasUpstreams: definitions.some((file) => file.upstreams.length > 0),
-          }),
+        withRepeatedTags(
+          drafts.flatMap((draft) =>
+            mentionsIn(draft.root, {
+              kind: draft.kind,
+              inventory: path,
+              upstreams,
+              hasUpstreams: definitions.some((file) => file.upstreams.length > 0),
+            }),
+          ),
+          definitions,
         ),
         definitions,
       )),
   };
+}
+
+/** An entry that only lists hosts for a tag of another file refers to that tag. */
+function withRepeatedTags(
+  mentions: readonly Mention[],
+  definitions: readonly FileDefinitions[],
+): readonly Mention[] {
+  if (!definitions.some((file) => file.tags.some((tag) => tag.hasOnlyHosts))) return mentions;
+  const tags = combineTags(definitions);
+  return mentions.map((mention) => {
+    const { kind, name, span, isDefinition } = mention;
+    const isRepeated =
+      kind === 'tag' && isDefinition && tags.get(name)?.source.path !== span.source.path;
+    return isRepeated ? { ...mention, isDefinition: false, value: undefined } : mention;
+  });
 }
 
 /** Resolves each mention of a group to the group's tag. Drops mentions of groups without a tag. */

@@ -9,7 +9,11 @@ import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { compareAddedHosts } from './inventory/added-hosts.js';
 import { compareExports, type ExportUse } from './inventory/exports.js';
 import { exposedSides } from './inventory/exposed-sides.js';
-import { compareChildOrder, compareGroupVariables } from './inventory/group-settings.js';
+import {
+  compareChildOrder,
+  compareGroupVariables,
+  groupRenamer,
+} from './inventory/group-settings.js';
 import { compareGroups, compareOptions } from './inventory/groups.js';
 import { splitReorders } from './inventory/key-order.js';
 import { matchHosts, movedHosts, type HostMatches } from './inventory/match-hosts.js';
@@ -55,7 +59,11 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
       ...compareGroupVariables(old, current, renames, [...variables.changes, ...ofAdded.changes]),
       ...compareMergedGroups(sides, pairs),
     ];
-    return [...ofGroups, ...compareMemberOrder(sides, pairs, [...ofHosts, ...ofGroups])];
+    const renameGroup = groupRenamer(old, current, renames);
+    return [
+      ...ofGroups,
+      ...compareMemberOrder(sides, pairs, [...ofHosts, ...ofGroups], renameGroup),
+    ];
   };
   let changes: readonly Change[] = [
     ...(isConversion ? [] : compareOptions(old, current)),

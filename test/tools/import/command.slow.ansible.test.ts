@@ -63,9 +63,7 @@ describe('the import command', () => {
     });
     const path = join(folder, 'new.yaml');
     expect(statSync(path).mode & 0o777 & ~0o022).to.equal(0o755);
-    expect(readFileSync(path, 'utf8')).to.include(
-      '  - {name: "w[1:2]", tags: [web], vars: {a: 1}}\n',
-    );
+    expect(readFileSync(path, 'utf8')).to.include('  - {name: "w[1:2]", vars: {a: 1}}\n');
   });
 
   /** [title, a function that restricts a source, the expected mode of the result] */

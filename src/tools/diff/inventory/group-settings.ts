@@ -10,7 +10,11 @@ import { actionOf, type Change, type Side } from '../model.js';
 import { differences } from './node-differences.js';
 
 /** Maps the old name of a group to its new one. */
-function groupRenamer(old: Side, current: Side, renames: TagRenames): (group: string) => string {
+export function groupRenamer(
+  old: Side,
+  current: Side,
+  renames: TagRenames,
+): (group: string) => string {
   const names = new Map(
     [...renames].map(([oldTag, newTag]) => [
       tagGroup(oldTag, old.resolved.inventory.ansible),

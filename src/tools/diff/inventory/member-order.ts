@@ -12,36 +12,44 @@ import { locateGroups } from './memberships.js';
 import type { Change } from '../model.js';
 
 /**
- * Names the groups in which a new order begins, but not their parents. A typed inventory alone needs
- * none of this: its order follows from that of its hosts and tags. `others` are the changes of hosts
- * and groups that are listed already.
+ * Names the groups in which a new order begins, but not their parents. A typed inventory in which no tag
+ * lists hosts needs none of this: its order follows from that of its hosts and tags. `others` are the
+ * changes of hosts and groups that are listed already.
  */
 export function compareMemberOrder(
   sides: Both<ResolvedInventory>,
   pairs: readonly HostPair[],
   others: readonly Change[],
+  renameGroup: (oldName: string) => string,
 ): readonly Change[] {
-  const hasOwnOrder = [sides.old, sides.new].some((side) => side.ordinaryGroups ?? side.merged);
+  const hasOwnOrder = [sides.old, sides.new].some(
+    (side) => side.ordinaryGroups ?? side.merged ?? side.inventory.listedHosts,
+  );
   if (!hasOwnOrder) return [];
   const read = mapBoth(sides, (side) => readBack(side));
   const newNames = new Map(pairs.map((pair) => [pair.old.host.name, pair.new.host.name]));
   const rename = (hosts: readonly string[]): readonly string[] =>
     hosts.flatMap((host) => newNames.get(host) ?? []);
+  const oldGroups = new Map([...read.old.groups.keys()].map((name) => [renameGroup(name), name]));
+  const findOld = (group: string): string => oldGroups.get(group) ?? group;
   const reordered = new Map(
     [...read.new.groups.keys()].flatMap((name) => {
-      const order = findNewOrder(rename(read.old.membersOf(name)), read.new.membersOf(name));
+      const order = findNewOrder(
+        rename(read.old.membersOf(findOld(name))),
+        read.new.membersOf(name),
+      );
       return order === undefined ? [] : [[name, order] as const];
     }),
   );
   const beginsIn = (name: string): boolean => {
-    const [before, after] = [read.old.groups.get(name), read.new.groups.get(name)];
+    const [before, after] = [read.old.groups.get(findOld(name)), read.new.groups.get(name)];
     if (before === undefined || after === undefined) return false;
     // Nearly every change of a group also moves a host in `all`.
     if (name === 'all' && (others.length > 0 || reordered.size > 1)) return false;
     return (
       !hasReorderedChild(read.new, name, reordered) ||
       findNewOrder(rename(before.hosts), after.hosts) !== undefined ||
-      findNewOrder(before.children, after.children) !== undefined
+      findNewOrder(before.children.map(renameGroup), after.children) !== undefined
     );
   };
   const locate = locateGroups(sides.new);

@@ -219,8 +219,8 @@ function describeMembers(
 function describeListing({ name, hosts = [], tags, new: current }: ShownChange): Entry {
   const description =
     tags === undefined
-      ? 'now listed by the hosts themselves, not only included by other tags'
-      : `no longer listed by the hosts themselves, but still included through ${tags.join(', which includes ')}`;
+      ? 'now assigned directly, not only included by other tags'
+      : `no longer assigned directly, but still included through ${tags.join(', which includes ')}`;
   return [
     row('~', [
       `tag ${name}`,

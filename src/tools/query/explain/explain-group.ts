@@ -74,10 +74,10 @@ function reasonOf(
       ({ name, state }) => serviceGroup(name, state === 'absent' ? state : 'present') === group,
     );
   if (membership !== undefined) {
-    const { name, state, through, isDefault, span } = membership;
+    const { name, state, through, assigner, span } = membership;
     if (ordinaryGroups !== undefined) return { text: describeListing(through), span };
     const subject = state === undefined ? `tag ${name}` : `service ${name} (${state})`;
-    return { text: `${subject} from ${describeAssigner(through, isDefault)}`, span };
+    return { text: `${subject} from ${describeAssigner(through, assigner)}`, span };
   }
   const expression = host
     .constructedGroups()

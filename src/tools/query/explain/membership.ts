@@ -2,7 +2,8 @@
  * Explains why a host has its tags and services: where each one is assigned, and the chain of
  * included tags that leads to it. Prints one line for each, or JSON.
  */
-import type { Inventory, Name } from '../../../inventory/model/inventory.js';
+import type { Host, Inventory, Name, Tag } from '../../../inventory/model/inventory.js';
+import { findListItem } from '../../../inventory/model/list-items.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
 import { includeChains } from '../../../inventory/resolve/tag-sets.js';
 import { plural } from '../../../base/text/counted.js';
@@ -20,6 +21,9 @@ import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host
 
 export type MembershipKind = 'tags' | 'services';
 
+/** `list` is the `hosts` of the tag itself. */
+type Assigner = 'host' | 'host_defaults' | 'list';
+
 /** One tag or service of a host. */
 interface ExplainedMembership {
   readonly name: string;
@@ -33,8 +37,8 @@ interface ExplainedMembership {
    * Empty for a direct assignment.
    */
   readonly through: readonly string[];
-  /** Whether it, or the first tag of `through`, comes from `host_defaults`. */
-  readonly isDefault: boolean;
+  /** What gives the host this tag, or the first tag of `through`. */
+  readonly assigner: Assigner;
   /** The field of a record that selected it, or the first tag of `through`. */
   readonly records: readonly RecordOrigin[];
 }
@@ -48,10 +52,8 @@ export function membershipText(
   const isUnconverted = ordinaryGroups !== undefined;
   if (memberships.length === 0) return `no ${isUnconverted && kind === 'tags' ? 'groups' : kind}\n`;
   return memberships
-    .map(({ name, order, state, span, through, isDefault, records }) => {
-      const source = isUnconverted
-        ? describeListing(through)
-        : describeAssigner(through, isDefault);
+    .map(({ name, order, state, span, through, assigner, records }) => {
+      const source = isUnconverted ? describeListing(through) : describeAssigner(through, assigner);
       const line = `${name} (${isUnconverted ? 'depth' : 'order'} ${order}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
       const lines = [line, ...records.map((origin) => `  ${recordOriginText(origin)}`)];
       return lines.map((text) => `${escapeControls(text)}\n`).join('');
@@ -59,11 +61,17 @@ export function membershipText(
     .join('');
 }
 
-/** Describes what assigns a tag or service: the host, `host_defaults` or a chain of tags. */
-export function describeAssigner(through: readonly string[], isDefault: boolean): string {
-  if (through.length === 0) return isDefault ? 'host_defaults' : 'the host itself';
+const assignerNames: Readonly<Record<Assigner, string>> = {
+  host: 'the host itself',
+  host_defaults: 'host_defaults',
+  list: 'the list of the tag',
+};
+
+/** Describes what assigns a tag or service: the host, `host_defaults`, the tag's list or a chain of tags. */
+export function describeAssigner(through: readonly string[], assigner: Assigner): string {
+  if (through.length === 0) return assignerNames[assigner];
   const tags = `${plural(through.length, 'tag')} ${through.join(', which includes ')}`;
-  return isDefault ? `${tags} of host_defaults` : tags;
+  return assigner === 'host_defaults' ? `${tags} of host_defaults` : tags;
 }
 
 /** Describes why a host is in a group of an ordinary inventory. */
@@ -80,13 +88,13 @@ export function membershipJson(
   { inventory }: ResolvedInventory,
 ): string {
   const data = membershipsOf(kind, resolved, inventory).map(
-    ({ name, order, state, span, through, isDefault, records }) => ({
+    ({ name, order, state, span, through, assigner, records }) => ({
       name,
       order,
       ...(state === undefined ? {} : { state }),
       place: { file: span.source.path, ...positionAt(span.source, span.start) },
       through,
-      ...(isDefault ? { default: true } : {}),
+      ...(assigner === 'host_defaults' ? { default: true } : {}),
       ...recordOriginData(records),
     }),
   );
@@ -99,7 +107,7 @@ export function membershipsOf(
   { host, tags, services }: ResolvedHost,
   inventory: Inventory,
 ): readonly ExplainedMembership[] {
-  const { tags: listed, name: hostName, written, record, amended } = host.definition;
+  const { tags: listed, name: hostName, record } = host.definition;
   const recordsAt = recordOriginFinder(host.definition);
   const findRecords = (tag: string | undefined): readonly RecordOrigin[] =>
     record === undefined
@@ -109,10 +117,6 @@ export function membershipsOf(
           .filter(({ name }) => name === tag)
           .flatMap(recordsAt);
   const chainTo = includeChains(listed.names, inventory.tags);
-  const isDefault = (tag: string | undefined): boolean =>
-    tag !== undefined &&
-    written !== undefined &&
-    ![written, ...(amended?.by ?? [])].some((own) => own.tags.names.includes(tag));
   if (kind === 'services') {
     return services.map(({ service, tagService, tag }) => {
       const through = chainTo(tag);
@@ -122,7 +126,7 @@ export function membershipsOf(
         state: tagService.state,
         span: tagService,
         through,
-        isDefault: isDefault(through[0]),
+        assigner: findAssigner(host, inventory.tags.get(through[0] ?? '')),
         records: findRecords(through[0]),
       };
     });
@@ -142,8 +146,20 @@ export function membershipsOf(
       state: undefined,
       span: findName(names, tag.name) ?? hostName,
       through,
-      isDefault: isDefault(through[0] ?? tag.name),
+      assigner: findAssigner(host, inventory.tags.get(through[0] ?? tag.name)),
       records: findRecords(through[0] ?? tag.name),
     };
   });
+}
+
+/** If several give a host the same tag, the host itself counts first, and the tag's list last. */
+function findAssigner({ name: host, definition }: Host, tag: Tag | undefined): Assigner {
+  const { written, amended, tags } = definition;
+  if (tag === undefined || written === undefined) return 'host';
+  if ([written, ...(amended?.by ?? [])].some((own) => own.tags.names.includes(tag.name)))
+    return 'host';
+  const item = findListItem(tag, host);
+  const isItem = ({ name, source, start }: Name): boolean =>
+    name === tag.name && source === item?.source && start === item.start;
+  return item !== undefined && tags.withSpans().some(isItem) ? 'list' : 'host_defaults';
 }

@@ -260,7 +260,8 @@ function hasLayer(
   { layer, name, node }: Extract<UseTarget, { kind: 'variable' }>,
 ): boolean {
   if (layer === 'inventory') return true;
-  if (layer === 'host_defaults') return host.definition.written !== undefined;
+  if (layer === 'host_defaults')
+    return host.definition.inherited?.some(({ owner }) => owner === layer) === true;
   if (layer === 'tag' || layer === 'tag_transport') return tags.some((tag) => tag.name === name);
   return listDefinitions(host).some(({ entry, name: written }) =>
     entry === undefined
