@@ -9,11 +9,7 @@ import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { compareAddedHosts } from './inventory/added-hosts.js';
 import { compareExports, type ExportUse } from './inventory/exports.js';
 import { exposedSides } from './inventory/exposed-sides.js';
-import {
-  compareChildOrder,
-  compareGroupVariables,
-  groupRenamer,
-} from './inventory/group-settings.js';
+import { compareChildOrder, compareGroupVariables } from './inventory/group-settings.js';
 import { compareGroups, compareOptions } from './inventory/groups.js';
 import { splitReorders } from './inventory/key-order.js';
 import { matchHosts, movedHosts, type HostMatches } from './inventory/match-hosts.js';
@@ -59,11 +55,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
       ...compareGroupVariables(old, current, renames, [...variables.changes, ...ofAdded.changes]),
       ...compareMergedGroups(sides, pairs),
     ];
-    const renameGroup = groupRenamer(old, current, renames);
-    return [
-      ...ofGroups,
-      ...compareMemberOrder(sides, pairs, [...ofHosts, ...ofGroups], renameGroup),
-    ];
+    return [...ofGroups, ...compareMemberOrder(sides, pairs, [...ofHosts, ...ofGroups], renames)];
   };
   let changes: readonly Change[] = [
     ...(isConversion ? [] : compareOptions(old, current)),

@@ -79,13 +79,13 @@ export function chooseFields(survey: Survey): ChosenFields | undefined {
 /** The keys that may become variables: Ansible's settings, the top level of a small record, and the fields of the draft. */
 function listVariables({ keys }: Survey): SurveyedKey[] {
   const topLevel = keys.filter(({ path }) => path.length === 1);
-  const found = [
+  const likely = [
     ...keys.filter(({ word, path }) => settingKey.test(word) && typeof path.at(-1) === 'string'),
     ...(topLevel.length > maxVariables ? [] : topLevel).filter(
       ({ word }) => !/^(?:inventory_|ansible_|group_names$|record_key$|id$)/.test(word),
     ),
   ].filter(({ word }) => /^[a-z]\w*$/.test(word));
-  return [...found, ...keys.filter(({ field }) => field)];
+  return [...likely, ...keys.filter(({ field }) => field)];
 }
 
 function chooseVariable(survey: Survey, key: SurveyedKey): ChosenField {

@@ -52,7 +52,7 @@ function evaluateField(
   hostSource: HostSource,
   answer: Answer,
   field: SourceField,
-): Result<SurveyedKey, string> {
+): Result<SurveyedKey> {
   const fields = [{ ...field, type: builtIn('any'), separators: undefined }];
   const picked = pickFields(hostSource, answer, { where: undefined, fields });
   const error = picked.diagnostics.find(({ severity }) => severity === 'error');

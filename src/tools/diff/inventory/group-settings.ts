@@ -3,6 +3,7 @@ import { findGroupVariables } from '../../../ansible/output/group-variables.js';
 import { buildGroups } from '../../../ansible/output/groups.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { tagGroup, variableName } from '../../../inventory/model/safe-name.js';
+import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { jsonValue, nodeValue } from './compared-values.js';
 import type { TagRenames } from './match-tags.js';
@@ -11,14 +12,14 @@ import { differences } from './node-differences.js';
 
 /** Maps the old name of a group to its new one. */
 export function groupRenamer(
-  old: Side,
-  current: Side,
+  old: ResolvedInventory,
+  current: ResolvedInventory,
   renames: TagRenames,
 ): (group: string) => string {
   const names = new Map(
     [...renames].map(([oldTag, newTag]) => [
-      tagGroup(oldTag, old.resolved.inventory.ansible),
-      tagGroup(newTag, current.resolved.inventory.ansible),
+      tagGroup(oldTag, old.inventory.ansible),
+      tagGroup(newTag, current.inventory.ansible),
     ]),
   );
   return (group) => names.get(group) ?? group;
@@ -28,7 +29,7 @@ export function groupRenamer(
 export function compareChildOrder(old: Side, current: Side, renames: TagRenames): Change[] {
   const sides = [old, current].map(({ resolved }) => resolved.inventory.ansible.childOrder);
   if (!sides.includes('written')) return [];
-  const rename = groupRenamer(old, current, renames);
+  const rename = groupRenamer(old.resolved, current.resolved, renames);
   const before = new Map(
     buildGroups(old.resolved).map(({ name, children }) => [rename(name), children.map(rename)]),
   );
@@ -67,7 +68,7 @@ export function compareGroupVariables(
 ): Change[] {
   const sides = [old, current].map(({ resolved }) => resolved.inventory.ansible.groupVariables);
   if (sides.includes(undefined)) return [];
-  const rename = groupRenamer(old, current, renames);
+  const rename = groupRenamer(old.resolved, current.resolved, renames);
   const before = new Map(
     [...findGroupVariables(old.resolved)].map(([group, values]) => [rename(group), values]),
   );

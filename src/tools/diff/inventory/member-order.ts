@@ -7,7 +7,9 @@ import { byCodePoint } from '../../../base/data/order.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { mapBoth, type Both } from '../both.js';
 import { jsonValue } from './compared-values.js';
+import { groupRenamer } from './group-settings.js';
 import type { HostPair } from './match-hosts.js';
+import type { TagRenames } from './match-tags.js';
 import { locateGroups } from './memberships.js';
 import type { Change } from '../model.js';
 
@@ -20,7 +22,7 @@ export function compareMemberOrder(
   sides: Both<ResolvedInventory>,
   pairs: readonly HostPair[],
   others: readonly Change[],
-  renameGroup: (oldName: string) => string,
+  renames: TagRenames,
 ): readonly Change[] {
   const hasOwnOrder = [sides.old, sides.new].some(
     (side) => side.ordinaryGroups ?? side.merged ?? side.inventory.listedHosts,
@@ -30,6 +32,7 @@ export function compareMemberOrder(
   const newNames = new Map(pairs.map((pair) => [pair.old.host.name, pair.new.host.name]));
   const rename = (hosts: readonly string[]): readonly string[] =>
     hosts.flatMap((host) => newNames.get(host) ?? []);
+  const renameGroup = groupRenamer(sides.old, sides.new, renames);
   const oldGroups = new Map([...read.old.groups.keys()].map((name) => [renameGroup(name), name]));
   const findOld = (group: string): string => oldGroups.get(group) ?? group;
   const reordered = new Map(
