@@ -647,12 +647,13 @@ source/tainted:
 
 source/not-suggested:
   cause: >-
-    The Terraform state has resources of an Ansible provider, such as `ansible_group`, that the source does not read. The
-    inventory from `refresh --suggest` lacks their groups and variables.
+    The inventory from `refresh --suggest` lacks something. Either the Terraform state has resources of an Ansible provider,
+    such as `ansible_group`, that the source does not read, or a declared field fails or gives no value.
   situation: >-
     An `ansible_group` sets the port of the hosts in its child groups.
   fix: >-
-    Write each group as a tag with its variables, and let the tags of its children include it.
+    Write each group as a tag with its variables, and let the tags of its children include it. Correct a field, and run the
+    command again.
 
 source/loss:
   cause: >-
