@@ -15,10 +15,10 @@ tags:
   # A site has its bastion. A kind of machine has a higher order, and says what differs.
   eu:
     order: 10
-    transport: {type: ssh, user: admin, proxy_jump: {host: gate-eu}}
+    transport: {user: admin, proxy_jump: {host: gate-eu}}
   us:
     order: 10
-    transport: {type: ssh, user: admin, proxy_jump: {host: gate-us}}
+    transport: {user: admin, proxy_jump: {host: gate-us}}
   linux: {order: 20}
   windows:
     order: 20

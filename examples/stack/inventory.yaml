@@ -17,4 +17,4 @@ services:
   backup: {order: 40, file: services/backup.yaml}
 
 hosts:
-  - {name: web1, tags: [web], transport: {type: ssh, host: 192.0.2.7, user: root}}
+  - {name: web1, tags: [web], transport: {host: 192.0.2.7, user: root}}

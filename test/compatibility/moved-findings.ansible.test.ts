@@ -45,6 +45,8 @@ const newChecks: readonly Code[] = [
   'source/newer-state',
   'source/merge-conflict',
   'source/split-at-spaces',
+  'lint/ignored-by-jump',
+  'ansible/shared-socket',
 ];
 
 type Texts = Readonly<Record<string, string>>;
@@ -98,6 +100,14 @@ const moved: readonly Row[] = [
     'lint/range-in-pattern',
     'lint/unmatched-name',
     { hosts: 'node[1:3]\n', 'site.yml': '#!\n- {hosts: "node[1:2]", tasks: []}\n' },
+  ],
+  [
+    'lint/local-task-on-host',
+    'lint/lost-keyword',
+    {
+      'inventory.yaml': 'hosts: [{name: a, transport: {type: ssh}}]\n',
+      'site.yml': '#!\n- {hosts: all, connection: local, tasks: [ping: {}]}\n',
+    },
   ],
   ['lint/unknown-name', 'lint/empty-group', grouped("rol | default('') == 'web'")],
   [

@@ -21,7 +21,6 @@ const folder = writeFolder({
 });
 
 const linux = (address: string, gate?: string) => ({
-  ansible_connection: 'ssh',
   ansible_host: address,
   ansible_user: 'admin',
   ...(gate && { ansible_ssh_common_args: `-J admin@${gate}` }),

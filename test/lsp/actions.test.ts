@@ -92,9 +92,9 @@ const fixes: readonly (readonly [string, string, string])[] = [
   ],
   ['hosts: [{name: x, transport: {type: telnet}}]', 'Replace with `ssh`', '{type: ssh}'],
   [
-    'hosts: [{name: x, transport: {extra_args: v}}]',
-    'Add `type: ssh`',
-    '{type: ssh, extra_args: v}',
+    'hosts: [{name: x, transport: {connection: winrm}}]',
+    'Add `type: plugin`',
+    '{type: plugin, connection: winrm}',
   ],
   [`${service}processes: {a: {unit: a.service}}`, 'Add `type: systemd`', '{type: systemd, unit'],
   [

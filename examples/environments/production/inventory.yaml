@@ -9,7 +9,7 @@ vars:
 # Defaults for every host. `production` has a higher order than the shared tags, so it overrides their values.
 host_defaults:
   tags: [production]
-  transport: {type: ssh, user: deploy}
+  transport: {user: deploy}
 
 tags:
   production:
@@ -27,12 +27,12 @@ tags:
 hosts:
   - name: web[01:03].north.example.org
     tags: [web, north]
-    transport: {type: ssh, proxy_jump: jump.north.example.org}
+    transport: {proxy_jump: jump.north.example.org}
   - name: web[01:02].south.example.org
     tags: [web, south]
-    transport: {type: ssh, proxy_jump: jump.south.example.org}
+    transport: {proxy_jump: jump.south.example.org}
   - name: db.north.example.org
     tags: [db, north]
-    transport: {type: ssh, proxy_jump: jump.north.example.org}
+    transport: {proxy_jump: jump.north.example.org}
     vars:
       postgres: {max_connections: 800}     # variables of a host override all tags

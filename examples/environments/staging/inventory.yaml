@@ -8,7 +8,7 @@ vars:
 
 host_defaults:
   tags: [debugging]
-  transport: {type: ssh, user: deploy}
+  transport: {user: deploy}
 
 tags:
   debugging:

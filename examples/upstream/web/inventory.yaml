@@ -31,4 +31,4 @@ services:
 hosts:
   - name: web[1:2].example.org
     tags: [web]
-    transport: {type: ssh, user: admin, proxy_jump: "ops@${network.bastion}"}
+    transport: {user: admin, proxy_jump: "ops@${network.bastion}"}

@@ -30,14 +30,14 @@ export function transportLayersOf(host: Host): readonly Layer[] {
   const defaults = values.filter((_, index) => written[index]?.owner === 'host_defaults');
   return [
     toLayer(host, { owner: 'host_defaults' }, new Map(defaults.flatMap((map) => [...map]))),
-    ...written.map((layer, index) =>
-      layer.owner === 'host_defaults' ? undefined : toLayer(host, layer, values[index]),
+    ...written.flatMap((layer, index) =>
+      layer.owner === 'host_defaults' ? [] : toLayer(host, layer, values[index]),
     ),
-  ].filter((layer) => layer !== undefined);
+  ].filter(({ vars }) => vars.entries.length > 0);
 }
 
 /** The arguments for a jump through a host exist only for the winner, so a loser shows `{host: NAME}`. */
-function findValue(layer: TransportLayer, variable: string): Node | undefined {
+export function findValue(layer: TransportLayer, variable: string): Node | undefined {
   const options = { address: undefined, jump: ownJump(layer)?.value };
   const variables = writtenVariables(layer.transport, options);
   const value = variables.find(({ name }) => name === variable)?.value;
@@ -54,12 +54,11 @@ const kinds = {
 /** The kinds of the layers that a transport gives. */
 export const transportKinds: ReadonlySet<Layer['kind']> = new Set(Object.values(kinds));
 
-function toLayer(
+export function toLayer(
   host: Host,
   { owner, name, order }: Pick<TransportLayer, 'owner' | 'name' | 'order'>,
-  values: ReadonlyMap<string, Node> | undefined,
-): Layer | undefined {
-  if (values === undefined || values.size === 0) return undefined;
+  values: ReadonlyMap<string, Node> = new Map(),
+): Layer {
   const entries = [...values].map(([key, value]): Entry => ({ key, value, ...spanOf(value) }));
   return {
     kind: kinds[owner],

@@ -5,9 +5,9 @@
  *       become_user: postgres    # has no effect on a host with `ansible_become_user`
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import { shortConnectionName } from '../../inventory/model/connection.js';
 import { flagOf, mapsOf, textOf } from './fields.js';
 import type { Play, Project } from './model.js';
 import { isTemplated } from './name-pattern.js';
@@ -51,7 +51,7 @@ export function contradicts({ key, value }: Entry, ofVariable: Node): boolean {
   const [own, other] = [value, ofVariable].map((node) => {
     const text = textOf(node);
     if (isTemplated(text ?? '')) return undefined;
-    return key === 'become' ? flagOf(node) : text && shortPluginName(text);
+    return key === 'become' ? flagOf(node) : text && shortConnectionName(text);
   });
   return own !== undefined && other !== undefined && own !== other;
 }

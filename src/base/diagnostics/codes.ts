@@ -285,6 +285,8 @@ export const codes = {
   'lint/read-without-host': warning,
   'lint/unlisted-host': warning,
   'lint/lost-keyword': hint,
+  'lint/local-task-on-host': warning,
+  'lint/ignored-by-jump': warning,
   'lint/disabled-host': warning,
   'lint/misdirected-task': hint,
   'lint/broken-jinja': warning,
@@ -300,6 +302,7 @@ export const codes = {
 
   'ansible/host-pattern': error,
   'ansible/name-clash': warning,
+  'ansible/shared-socket': warning,
   'ansible/no-match': warning,
   'ansible/carrier-match': warning,
   'ansible/not-on-group': warning,

@@ -14,6 +14,7 @@ export const takenOver: Readonly<Partial<Record<Code, readonly Code[]>>> = {
   'lint/always-true-condition': ['lint/false-as-string'],
   'lint/broken-playbook': ['lint/not-checked'],
   'lint/duplicate-host': ['import/unused-value', 'lint/duplicate-key'],
+  'lint/local-task-on-host': ['lint/lost-keyword'],
   'lint/missing-prefix': ['import/ansible-warning', 'lint/unread-variable'],
   'lint/range-in-pattern': ['lint/unmatched-name'],
   'lint/replaced-by-ansible': ['import/ansible-warning'],

@@ -32,6 +32,7 @@ import { validateEnvironments, validateEnvironment } from '../validate/validate-
 import { type OpenOptions, openAnalysis } from '../../ansible/analysis/analysis.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
+import { findSharedSockets } from '../../ansible/layers/shared-sockets.js';
 import { unconvertedMember } from '../../tools/discover/member.js';
 
 export const validateCommand = defineCommand({
@@ -156,27 +157,25 @@ function validateTyped(
       playbookDir,
     );
   const nameOf = (path: string): string => displayName(store.system, path);
-  if (!together) return paths.map((path) => reportOf(nameOf(path), validate(path), strict));
   // A clash is reported in the later of two inventories, so put the unaffected ones first: the
   // clash then appears in an affected one.
   const affected = new Set(paths);
-  const unaffected = allPaths.filter((path) => !affected.has(path));
+  const unaffected = together ? allPaths.filter((path) => !affected.has(path)) : [];
   const validated = [...unaffected, ...paths].map((path) => ({
     file: nameOf(path),
     ...validate(path),
   }));
-  const clashes = findNameClashes(
-    new Map(validated.filter(({ valid }) => valid).map(({ file, resolved }) => [file, resolved])),
-  );
-  return validated
-    .slice(unaffected.length)
-    .map(({ file, diagnostics, ...resolution }) =>
-      reportOf(
-        file,
-        { ...resolution, diagnostics: [...diagnostics, ...(clashes.get(file) ?? [])] },
-        strict,
-      ),
-    );
+  const sound = validated.filter(({ valid }) => valid);
+  const clashes = [
+    findSharedSockets(store.system, new Map(sound.map((each) => [each.file, each])), playbookDir),
+    ...(together
+      ? [findNameClashes(new Map(sound.map(({ file, resolved }) => [file, resolved])))]
+      : []),
+  ];
+  return validated.slice(unaffected.length).map(({ file, diagnostics, ...resolution }) => {
+    const warnings = clashes.flatMap((byFile) => byFile.get(file) ?? []);
+    return reportOf(file, { ...resolution, diagnostics: [...diagnostics, ...warnings] }, strict);
+  });
 }
 
 function reportOf(file: string, resolution: Resolution, strict: boolean): InventoryReport {

@@ -24,6 +24,8 @@ import {
 } from '../../tools/query/explain/membership.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import { transportKinds } from '../../ansible/layers/transport-layers.js';
+import { findDroppedValues, type DroppedValue } from '../../ansible/layers/dropped-values.js';
+import { droppedData } from '../../tools/query/explain/dropped-rows.js';
 import { parsePath, pathText } from '../../base/text/path-text.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { System } from '../../base/platform/system.js';
@@ -106,12 +108,13 @@ export async function runExplain(
     carrierOf: carrierFinder(inventory.findCarried(host)),
     additions: await describeTemplates({ inventory, shown: resolved, play }, leaves, path),
   };
-  const rendered = render(system, request, { leaves, layers, context, inPlays });
+  const dropped = findDroppedValues(resolvedHost.host, path ?? '');
+  const rendered = render(system, request, { leaves, layers, context, inPlays, dropped });
   if (path === undefined || leaves.length > 0 || inPlays.report?.isDisputed === true)
     return conclude(rendered.text, rendered.warnings);
   const warnings = [...faults, ...rendered.warnings];
   const error = unknownPath(host, path, layers);
-  return withoutValue(system, request, inPlays, { ...rendered, warnings, error });
+  return withoutValue(system, request, inPlays, { ...rendered, warnings, error, dropped });
 }
 
 /** A variable of that name wins. */
@@ -135,13 +138,22 @@ function withoutValue(
   system: System,
   { json, colour }: ExplainRequest,
   { report, hasNews, text: notes }: PlayAddition,
-  { text, warnings, error }: Rendered & { readonly error: Diagnostic },
+  {
+    text,
+    warnings,
+    error,
+    dropped,
+  }: Rendered & Pick<Findings, 'dropped'> & { readonly error: Diagnostic },
 ): CommandResult {
   if (!json && report?.results.some(({ leaves, possible }) => leaves.length + possible.length > 0))
     return { exitCode: 1, stdout: text, stderr: besideValuesText(system, warnings, colour) };
   const stderr = besideValuesText(system, [...warnings, error], colour);
   return json
-    ? { exitCode: 1, stdout: hasNews === true || notes !== '' ? text : '', stderr }
+    ? {
+        exitCode: 1,
+        stdout: hasNews === true || notes !== '' || dropped.length > 0 ? text : '',
+        stderr,
+      }
     : { exitCode: 1, stdout: '', stderr: stderr + text.replace(/^.*\n/, '') };
 }
 
@@ -150,17 +162,22 @@ interface Findings {
   readonly layers: readonly Layer[];
   readonly context: ExplainContext;
   readonly inPlays: PlayAddition;
+  readonly dropped: readonly DroppedValue[];
 }
 
 /** A short answer counts the unread files that can affect it, so it needs no warning about any. */
 function render(
   system: System,
   { host = '', path, json, colour }: ExplainRequest,
-  { leaves, layers, context, inPlays }: Findings,
+  { leaves, layers, context, inPlays, dropped }: Findings,
 ): Rendered {
   const { warnings, report } = inPlays;
   if (json) {
-    const all = { ...explainData(host, leaves, path !== undefined, context), ...inPlays.data };
+    const all = {
+      ...explainData(host, leaves, path !== undefined, context),
+      ...droppedData(dropped),
+      ...inPlays.data,
+    };
     return { text: explanationToJson(all), warnings };
   }
   if (path === undefined) {
@@ -176,7 +193,8 @@ function render(
     .map(({ span }) => ({ kind: 'encrypted' as const, name: span.source.name }));
   return {
     text:
-      answerText({ keys, leaves, context, unreadFiles, report }, isVerbose(system)) + inPlays.text,
+      answerText({ keys, leaves, context, unreadFiles, report, dropped }, isVerbose(system)) +
+      inPlays.text,
     warnings: isVerbose(system)
       ? warnings
       : mentionIgnoredSetting(system, warnings).filter((warning) => !lacksPassword(warning)),

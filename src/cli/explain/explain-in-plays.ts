@@ -38,6 +38,7 @@ import { findDefinitions, findSetFor } from '../../ansible/analysis/definitions.
 import { findPlayEffects } from '../../ansible/analysis/answers/play-effects.js';
 import { findPreferredAliases } from '../../ansible/analysis/answers/preferred-aliases.js';
 import { aliasData, aliasLines } from '../../tools/query/explain/alias-text.js';
+import { droppedLines } from '../../tools/query/explain/dropped-rows.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { hasValue } from '../../tools/query/explain/list-values.js';
 import {
@@ -98,9 +99,11 @@ export function answerText(explanation: Explanation, isVerbose: boolean): string
   if (!isVerbose) return shortAnswer(explanation);
   const { leaves, context, report } = explanation;
   const [head, own] = [headlineOf(explanation), explainText(leaves, true, context)];
-  const aliases = aliasLines(report).map((line) => `${escapeControls(line)}\n`);
+  const notes = [...droppedLines(explanation.dropped), ...aliasLines(report)].map(
+    (line) => `${escapeControls(line)}\n`,
+  );
   return (
-    (own.startsWith(head) ? '' : head) + own + aliases.join('') + (report ? playsText(report) : '')
+    (own.startsWith(head) ? '' : head) + own + notes.join('') + (report ? playsText(report) : '')
   );
 }
 

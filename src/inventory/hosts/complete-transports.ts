@@ -10,22 +10,16 @@ import type { Source } from '../../base/source/source.js';
 import { asWritten, transportLayerOf } from '../model/host-owner.js';
 import type { Host, HostDefaults, HostDefinition, Inventory } from '../model/inventory.js';
 import { ownJump } from '../model/jumps.js';
-import { findField, type Transport, type TransportLayer } from '../model/transport.js';
+import { findField, hasFields, type Transport, type TransportLayer } from '../model/transport.js';
 import { hostDescriber } from '../resolve/host-list.js';
 import { warningCollector, type HostWarning } from '../resolve/host-warnings.js';
 import { tagSetsOf, type TagSet } from '../resolve/tag-sets.js';
-import { findLoss } from './lost-settings.js';
+import { findLosses } from './lost-settings.js';
 import { sparedHostFinder, type IsSpared } from './spared-hosts.js';
-import {
-  findAddress,
-  replacesKind,
-  stackTransports,
-  withoutNullOptions,
-} from './stack-transports.js';
+import { addOwnLayers, byPeerRank, stackLayers } from './stack-layers.js';
+import { findAddress } from './stack-transports.js';
 
 type Layers = readonly TransportLayer[];
-
-const noLayers: Layers = [];
 
 /** `defaults` are the `host_defaults` that apply in each file, nearest first. */
 export function completeTransports(
@@ -70,23 +64,13 @@ interface Completion {
 }
 
 function complete(definition: HostDefinition, inherited: Layers): Completion {
-  const layers = addOwnLayers(inherited, definition);
-  const kind = findKindOfDefaults(layers);
-  const losses: HostWarning[] = [];
-  let lower: Transport | undefined;
-  for (const layer of layers) {
-    const { owner, transport: higher } = layer;
-    if (owner === 'host_defaults' && higher && kind && replacesKind(higher, kind)) continue;
-    const loss = lower && higher && findLoss({ definition, layers, layer, lower, higher });
-    if (loss !== undefined) losses.push(loss);
-    lower = higher && stackTransports(lower, higher);
-    if (owner === 'tag') lower &&= withoutNullOptions(lower);
-  }
+  const stackings = stackLayers(addOwnLayers(inherited, definition));
+  const transport = stackings.at(-1)?.result;
   const completed =
-    lower === definition.transport && inherited.length === 0
+    transport === definition.transport && inherited.length === 0
       ? definition
-      : withTransport(definition, lower, inherited);
-  return { original: definition, inherited, completed, losses };
+      : withTransport(definition, transport, inherited);
+  return { original: definition, inherited, completed, losses: findLosses(definition, stackings) };
 }
 
 /** Returns a function that lists the layers of `host_defaults` and tags. Hosts share the lists. */
@@ -110,7 +94,9 @@ function inheritanceFinder(
     const set = findTagSet?.(definition);
     return memo(byTags, set, () => [
       ...layers,
-      ...(set?.tags ?? []).flatMap((tag) => tag.transportLayer ?? []),
+      ...(set?.tags ?? [])
+        .flatMap((tag) => tag.transportLayer ?? [])
+        .sort((left, right) => (left.order ?? 0) - (right.order ?? 0) || byPeerRank(left, right)),
     ]);
   };
 }
@@ -119,29 +105,10 @@ function withoutSparedJumps(host: Host, inherited: Layers, isSpared: IsSpared): 
   if (!inherited.some((layer) => isSpared(host, layer))) return inherited;
   return inherited.map((layer) => {
     const { transport } = layer;
-    if (transport?.type !== 'ssh' || !isSpared(host, layer)) return layer;
+    if (!hasFields(transport) || !isSpared(host, layer)) return layer;
     const fields = transport.fields.filter((field) => field !== ownJump(layer));
     return { ...layer, transport: { ...transport, fields } };
   });
-}
-
-/** Adds the layers of the host and of its amendments. */
-function addOwnLayers(inherited: Layers, definition: HostDefinition): Layers {
-  const layer = transportLayerOf(asWritten(definition));
-  const amendments = definition.amended?.by.flatMap((by) => transportLayerOf(by) ?? []) ?? noLayers;
-  const layers = layer === undefined ? inherited : [...inherited, layer];
-  return amendments.length === 0
-    ? layers
-    : [...layers, ...amendments.toSorted((a, b) => rankAmendment(a) - rankAmendment(b))];
-}
-
-/**
- * Keeps the order of amendments from mattering. One without a type must meet the kind that another
- * brings, and one without options comes after those whose null options it drops.
- */
-function rankAmendment({ transport }: TransportLayer): number {
-  if (transport?.type === 'untyped') return 2;
-  return transport?.type === 'plugin' && transport.options === undefined ? 1 : 0;
 }
 
 /** Names each field, because a copy with `...` makes large inventories noticeably slower. */
@@ -165,20 +132,6 @@ function withTransport(
     record,
     amended,
   };
-}
-
-/**
- * Of nested `host_defaults`, all those count that have the kind of the next layer, or else of the
- * nearest default. An ssh host in a file of Windows hosts thus still gets the outer default for ssh.
- */
-function findKindOfDefaults(layers: Layers): Transport | undefined {
-  let kind: Transport | undefined;
-  for (const { owner, transport } of layers) {
-    if (owner === 'amendment' || transport?.type === 'untyped') break;
-    kind = transport;
-    if (owner !== 'host_defaults') break;
-  }
-  return kind;
 }
 
 /** The address that a host has from a range counts only while no amendment replaces it. */

@@ -1,9 +1,9 @@
 /**
- * Reports what a layer of a transport drops although it decides which machine is reached: the kind
- * or the jump of a tag, or the address of the host.
+ * Reports what the layers of a transport drop although it decides which machine is reached: the kind of a
+ * tag, a jump, or the address of the host. Also reports a login for ssh that reaches a plugin.
  */
-import { shortPluginName } from '../../base/text/ansible-names.js';
 import { findEntry } from '../../formats/yaml/node.js';
+import { shortConnectionName } from '../model/connection.js';
 import { isInLayer } from '../model/host-owner.js';
 import type { HostDefinition } from '../model/inventory.js';
 import { ownJump } from '../model/jumps.js';
@@ -16,35 +16,58 @@ import {
 } from '../model/transport.js';
 import { publicText } from '../resolve/connection-settings.js';
 import type { HostWarning } from '../resolve/host-warnings.js';
+import { findDropper, findKindLayer, type Stacking } from './stack-layers.js';
 import { findAddress, replacesKind } from './stack-transports.js';
 
-/** The moment at which one layer of a host is put on the result of the layers below it. */
-export interface Stacking {
+/** A layer with a transport, on top of another. */
+interface Meeting {
   readonly definition: HostDefinition;
-  /** All layers of the host, lowest first. */
-  readonly layers: readonly TransportLayer[];
+  readonly stackings: readonly Stacking[];
+  readonly index: number;
   readonly layer: TransportLayer;
   readonly lower: Transport;
   readonly higher: Transport;
 }
 
-export function findLoss(stacking: Stacking): HostWarning | undefined {
-  const { lower, higher, layer } = stacking;
-  if (lower.type === 'local' && higher.type === 'untyped') return findLocalAddress(stacking);
-  const isReplaced =
-    replacesKind(lower, higher) || (lower.type === 'untyped' && higher.type === 'local');
+const silencing = 'add `# inventory-script: ignore resolve/transport-replaced`';
+
+export function findLosses(
+  definition: HostDefinition,
+  stackings: readonly Stacking[],
+): readonly HostWarning[] {
+  const losses: HostWarning[] = [];
+  for (const [index, { layer, lower, skippedFor }] of stackings.entries()) {
+    const higher = layer.transport;
+    if (lower === undefined || higher === undefined || skippedFor !== undefined) continue;
+    const loss = findLoss({ definition, stackings, index, layer, lower, higher });
+    if (loss !== undefined) losses.push(loss);
+  }
+  const jump = findDroppedJump(stackings);
+  // A warning that the whole transport is replaced covers its jump.
+  if (jump !== undefined && !losses.some(({ span }) => span === jump.span)) losses.push(jump);
+  return losses;
+}
+
+function findLoss(meeting: Meeting): HostWarning | undefined {
+  const { lower, higher, layer } = meeting;
+  if (higher.type === 'untyped') {
+    if (lower.type === 'local') return findLocalAddress(meeting);
+    return lower.type === 'plugin' && layer.owner === 'tag' ? findForeignLogin(meeting) : undefined;
+  }
+  const isReplaced = lower.type === 'untyped' ? higher.type !== 'ssh' : replacesKind(lower, higher);
   if (!isReplaced) return undefined;
+  const isSshOverPlugin = higher.type === 'ssh' && lower.type === 'plugin';
+  const reportsTag = layer.owner === 'host' || (layer.owner === 'tag' && isSshOverPlugin);
   return (
-    findRespelledPlugin(stacking) ??
-    (layer.owner === 'host' ? findReplacedTag(stacking) : undefined) ??
-    (layer.owner === 'amendment' ? findDroppedAddress(stacking) : undefined) ??
-    findDroppedJump(stacking)
+    findRespelledPlugin(meeting) ??
+    (reportsTag ? findReplacedTag(meeting) : undefined) ??
+    (layer.owner === 'amendment' ? findDroppedAddress(meeting) : undefined)
   );
 }
 
-function findLocalAddress(stacking: Stacking): HostWarning | undefined {
-  const { lower, higher } = stacking;
-  const isMendedLater = listFromLayer(stacking)
+function findLocalAddress(meeting: Meeting): HostWarning | undefined {
+  const { lower, higher } = meeting;
+  const isMendedLater = listFromLayer(meeting)
     .slice(1)
     .some((later) => later.type !== 'untyped' || findField(later, 'host') !== undefined);
   const address = isMendedLater ? undefined : findAddress(higher);
@@ -60,10 +83,32 @@ function findLocalAddress(stacking: Stacking): HostWarning | undefined {
   );
 }
 
+/** The tag of a site has the login of its Linux hosts, which is seldom that of Windows or of a switch. */
+function findForeignLogin(meeting: Meeting): HostWarning | undefined {
+  const { stackings, index, layer, lower, higher } = meeting;
+  const given = settingsOf(higher).filter(
+    ({ key, value }) =>
+      (key === 'user' || key === 'port') &&
+      value.kind !== 'null' &&
+      findDropper(stackings, index, value) === undefined,
+  );
+  const names = given.map(({ key }) => `\`${key}\``).join(' and ');
+  return (
+    given[0] && {
+      code: 'resolve/transport-replaced',
+      span: given[0],
+      message: (hosts) =>
+        `${describeOwner(layer)} has no \`type\`, so it gives its ${names} to ${describeKind(lower)} on ${hosts}`,
+      related: [{ span: lower, message: 'the plugin is chosen here' }],
+      help: "if that is meant for ssh, put the plugin on a tag of a higher order; otherwise, repeat the plugin's `type` and `connection`, and write it in `options`",
+    }
+  );
+}
+
 /** `winrm` and `ansible.builtin.winrm` are one plugin to Ansible, but two kinds to us. */
-function findRespelledPlugin({ lower, higher }: Stacking): HostWarning | undefined {
+function findRespelledPlugin({ lower, higher }: Meeting): HostWarning | undefined {
   const [below, above] = [nameConnection(lower), nameConnection(higher)];
-  if (below === undefined || shortPluginName(below) !== shortPluginName(above ?? ''))
+  if (below === undefined || shortConnectionName(below) !== shortConnectionName(above ?? ''))
     return undefined;
   const repeated = new Set(settingsOf(higher).map(({ key }) => key));
   if (settingsOf(lower).every(({ key }) => repeated.has(key))) return undefined;
@@ -77,27 +122,39 @@ function findRespelledPlugin({ lower, higher }: Stacking): HostWarning | undefin
   };
 }
 
-function findReplacedTag({ layers, lower, higher }: Stacking): HostWarning | undefined {
-  const tag = layers.findLast((layer) => isInLayer(lower, layer));
-  if (tag?.owner !== 'tag') return undefined;
+function findReplacedTag(meeting: Meeting): HostWarning | undefined {
+  const { stackings, index, lower, higher } = meeting;
+  const below = stackings.slice(0, index);
+  const tag =
+    lower.type === 'untyped'
+      ? below.findLast(({ layer }) => lower.fields.some((field) => isInLayer(field, layer)))?.layer
+      : findKindLayer(below, lower);
+  // Tags of one order that disagree are an error already.
+  if (tag?.owner !== 'tag' || tag.order === meeting.layer.order) return undefined;
+  const kind = lower.type === 'untyped' ? '' : `, ${describeKind(lower)},`;
+  const isSshOverPlugin = higher.type === 'ssh' && lower.type === 'plugin';
   return {
     code: 'resolve/transport-replaced',
     span: higher,
     message: (hosts) =>
-      `${describeKind(higher)} replaces the whole transport of tag \`${tag.name ?? ''}\`, ${describeKind(lower)}, on ${hosts}`,
-    related: [{ span: lower, message: `\`${tag.name ?? ''}\` sets it here` }],
-    help: "to keep the tag's transport, write only `host`, `port` and `user`, without `type`; if the other kind is meant, put it on a tag of a higher order",
+      `${describeKind(higher)} replaces the whole transport of ${describeOwner(tag)}${kind} on ${hosts}`,
+    related: [{ span: tag.span, message: `\`${tag.name ?? ''}\` sets it here` }],
+    help:
+      meeting.layer.owner === 'tag'
+        ? `to keep the plugin, give \`${tag.name ?? ''}\` the higher order; if ssh is meant, ${silencing}`
+        : `to keep the tag's transport, omit \`type\`; if the other kind is meant, ${isSshOverPlugin ? silencing : 'put it on a tag of a higher order'}`,
   };
 }
 
-function findDroppedAddress(stacking: Stacking): HostWarning | undefined {
-  const { definition, lower, higher } = stacking;
+function findDroppedAddress(meeting: Meeting): HostWarning | undefined {
+  const { definition, lower, higher } = meeting;
   const address = findAddress(lower);
   const { vars } = definition;
   const hasNewAddress =
-    listFromLayer(stacking).some((later) => findField(later, 'host') ?? findAddress(later)) ||
+    listFromLayer(meeting).some((later) => findField(later, 'host') ?? findAddress(later)) ||
     (vars !== undefined && findEntry(vars, 'ansible_host') !== undefined);
-  if (address === undefined || hasNewAddress) return undefined;
+  const isJoined = lower.type === 'untyped' && higher.type === 'plugin';
+  if (address === undefined || hasNewAddress || isJoined) return undefined;
   const repeated = higher.type === 'plugin' ? '`options: {ansible_host: …}`' : '`host`';
   return {
     code: 'resolve/transport-replaced',
@@ -107,38 +164,74 @@ function findDroppedAddress(stacking: Stacking): HostWarning | undefined {
     related: [{ span: address.value, message: 'the address is set here' }],
     help:
       higher.type === 'local'
-        ? 'if its tasks should run on the machine that runs Ansible, add `# inventory-script: ignore resolve/transport-replaced`'
+        ? `if its tasks should run on the machine that runs Ansible, ${silencing}`
         : `repeat the address as ${repeated}, or put the transport on a tag, and add that tag in the amendment`,
   };
 }
 
-function findDroppedJump(stacking: Stacking): HostWarning | undefined {
-  const { layers, lower, higher } = stacking;
-  const jump = ownJump({ transport: lower });
-  const tag = jump && layers.findLast((layer) => ownJump(layer) === jump);
-  if (jump === undefined || tag?.owner !== 'tag') return undefined;
-  if (listFromLayer(stacking).some(mentionsJump)) return undefined;
+/** The highest `proxy_jump` says what the user wants, so a lower one is never missed. */
+function findDroppedJump(stackings: readonly Stacking[]): HostWarning | undefined {
+  const index = stackings.findLastIndex(({ layer }) => ownJump(layer) !== undefined);
+  const writer = stackings[index]?.layer;
+  const jump = writer && ownJump(writer);
+  if (writer === undefined || jump === undefined || jump.value.kind === 'null') return undefined;
+  if (ownJump({ transport: stackings.at(-1)?.result }) === jump) return undefined;
+  const dropper = findDropper(stackings, index, jump.value);
+  const kind = dropper?.transport;
+  if (kind === undefined || hasFields(kind)) return undefined;
+  const dropperIndex = stackings.findIndex(({ layer }) => layer === dropper);
+  // Nobody expects a local host to take the jump of all hosts, or that of a layer which it ignores.
+  if (kind.type === 'local' && (writer.owner !== 'tag' || dropperIndex < index)) return undefined;
+  // A host that names a jump above its plugin wants one, whatever the plugin's layer confirms.
+  const isContradiction = dropperIndex < index && /^(?:host|amendment)$/.test(writer.owner);
+  if (!isContradiction && isConfirmed(stackings, index, dropperIndex)) return undefined;
+  const message = (hosts: string): string =>
+    `${describeKind(kind)} drops the \`proxy_jump\` of ${describeOwner(writer)}, so Ansible reaches ${hosts} without that jump host`;
+  if (isContradiction)
+    return {
+      code: 'resolve/transport-replaced',
+      span: jump,
+      message,
+      related: [{ span: kind, message: 'the plugin is chosen here' }],
+      help: 'remove `proxy_jump`; if the plugin can use a proxy, set its variable for that instead',
+    };
   return {
     code: 'resolve/transport-replaced',
-    span: higher,
-    message: (hosts) =>
-      `${describeKind(higher)} drops the \`proxy_jump\` of tag \`${tag.name ?? ''}\`, so Ansible reaches ${hosts} without that jump host`,
-    related: [{ span: jump.value, message: `\`${tag.name ?? ''}\` sets it here` }],
+    span: kind,
+    message,
+    related: [
+      {
+        span: jump.value,
+        message: `${writer.owner === 'tag' ? `\`${writer.name ?? ''}\`` : describeOwner(writer)} sets it here`,
+      },
+    ],
     help: 'if that is right, add `proxy_jump: null` to this transport',
   };
 }
 
-function mentionsJump(transport: Transport): boolean {
-  return hasFields(transport) ? ownJump({ transport }) !== undefined : transport.dropsJump === true;
+/** Whether a layer from the dropping one upwards says that the host needs no jump. */
+function isConfirmed(stackings: readonly Stacking[], writer: number, dropper: number): boolean {
+  const kind = stackings[dropper]?.layer.transport;
+  return stackings.some(({ layer: { transport } }, index) => {
+    if (transport === undefined) return index > writer;
+    if (hasFields(transport) || transport.dropsJump !== true) return false;
+    // Several layers of one kind make up the transport that a layer without a type joins.
+    return index > writer || (dropper < writer && kind && !replacesKind(transport, kind));
+  });
 }
 
 /** The transports of the layer and of those above it. */
-function listFromLayer({ layers, layer }: Stacking): readonly Transport[] {
-  return layers.slice(layers.indexOf(layer)).flatMap(({ transport }) => transport ?? []);
+function listFromLayer({ stackings, index }: Meeting): readonly Transport[] {
+  return stackings.slice(index).flatMap(({ layer }) => layer.transport ?? []);
+}
+
+function describeOwner({ owner, name = '' }: TransportLayer): string {
+  if (owner === 'tag') return `tag \`${name}\``;
+  return { host_defaults: '`host_defaults`', host: 'the host', amendment: 'an amendment' }[owner];
 }
 
 /** "`type: ssh`" or "`connection: winrm`". */
-function describeKind(transport: Transport): string {
+export function describeKind(transport: Transport): string {
   const connection = nameConnection(transport);
   return connection === undefined ? `\`type: ${transport.type}\`` : `\`connection: ${connection}\``;
 }

@@ -7,10 +7,10 @@
  *   {type: ssh, user: admin}     {type: local}               {type: local}: another kind replaces all
  *   {type: ssh, user: admin}     {user: null}                {type: ssh}: null removes a field
  *   {type: plugin, …}            {port: 5985}                the option `ansible_port`: no type joins any kind
+ *   {type: plugin, …}            {proxy_jump: gate}          unchanged: only ssh has that field
  */
 import { spanOf } from '../../base/source/source.js';
-import { connectionPlugins, findAliases, identifyPlugin } from '../model/connection.js';
-import { fieldsAsOptions } from '../model/transport-names.js';
+import { fieldsAsOptions, listNames } from '../model/transport-names.js';
 import {
   hasFields,
   settingsOf,
@@ -19,7 +19,6 @@ import {
   type Transport,
   type TransportField,
 } from '../model/transport.js';
-import { textOf } from '../model/read.js';
 import { identical } from '../resolve/unify.js';
 
 export function stackTransports(lower: Transport | undefined, higher: Transport): Transport {
@@ -85,16 +84,6 @@ function joinPlugin(plugin: PluginTransport, untyped: FieldTransport): PluginTra
   const replaced = options.flatMap(({ key }) => listNames(plugin, key));
   const kept = settingsOf(plugin).filter(({ key }) => !replaced.includes(key));
   return withOptions(plugin, fillIn(options, kept));
-}
-
-/** All names under which a plugin reads `ansible_host`, `ansible_port` or `ansible_user`. */
-function listNames({ connection }: PluginTransport, variable: string): readonly string[] {
-  const name = textOf(connection) ?? '';
-  const plugin = identifyPlugin(name);
-  if (plugin !== 'other')
-    return [variable, ...findAliases(connectionPlugins[plugin], variable).stronger];
-  // The plugins of collections follow a habit: `community.docker.docker` reads `ansible_docker_user`.
-  return [variable, variable.replace('_', () => `_${name.split('.').at(-1) ?? ''}_`)];
 }
 
 /** The field or option that has the address of the host. */

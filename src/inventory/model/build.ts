@@ -34,6 +34,7 @@ import {
   textOf,
 } from './read.js';
 import type { Transport, TransportLayer } from './transport.js';
+import { sshVariables } from './transport-names.js';
 
 /** Builds the definitions in one entry file or included file. `root` is the file's tree. */
 export function buildDefinitions(path: string, root: MapNode): FileDefinitions {
@@ -172,7 +173,7 @@ function buildTransport(map: MapNode): Transport | undefined {
 
 /** With any other field, the transport needs a `type`, which `inventory/schema/` has reported. */
 function buildUntyped({ entries: fields, source, start, end }: MapNode): Transport | undefined {
-  return fields.every(({ key }) => key === 'host' || key === 'port' || key === 'user')
+  return fields.every(({ key }) => sshVariables.has(key))
     ? { type: 'untyped', fields, source, start, end }
     : undefined;
 }

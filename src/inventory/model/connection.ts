@@ -80,6 +80,27 @@ const otherPlugin: PluginVariables = {
   user: ['ansible_user'],
 };
 
+/** `httpapi` never reads `ansible_port`. */
+export const httpapiPort = 'ansible_httpapi_port';
+
+const httpapi: PluginVariables = { ...otherPlugin, port: [httpapiPort] };
+
+/** The name of a plugin without the collection that Ansible finds by itself: `winrm`, `network_cli`. */
+export function shortConnectionName(connection: string): string {
+  return shortPluginName(connection).replace(
+    /^ansible\.netcommon\.(?=(?:httpapi|napalm|netconf|network_cli|persistent)$)/,
+    '',
+  );
+}
+
+export function isHttpapi(connection: string | undefined): boolean {
+  return connection !== undefined && shortConnectionName(connection) === 'httpapi';
+}
+
+function variablesOfOther(connection: string | undefined): PluginVariables {
+  return isHttpapi(connection) ? httpapi : otherPlugin;
+}
+
 /** A plugin of ansible-core, or `other` for one of a collection. */
 export type PluginName = keyof typeof connectionPlugins | 'other';
 
@@ -155,7 +176,8 @@ export function findConnection<Value>(
   const chosenBy = read('ansible_connection');
   const name = chosenBy === undefined ? undefined : text(chosenBy);
   const plugin = name === undefined || name === 'ssh' ? 'ssh' : identifyPlugin(name);
-  const variables: PluginVariables = plugin === 'other' ? otherPlugin : connectionPlugins[plugin];
+  const variables: PluginVariables =
+    plugin === 'other' ? variablesOfOther(name) : connectionPlugins[plugin];
   return {
     plugin,
     chosenBy,

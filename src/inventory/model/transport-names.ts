@@ -1,8 +1,11 @@
 /** Which Ansible variables a transport sets (`docs/format.md`, "Hosts"). */
 import type { Span } from '../../base/source/source.js';
+import { connectionPlugins, findAliases, identifyPlugin } from './connection.js';
+import { textOf } from './read.js';
 import {
   hasFields,
   type FieldTransport,
+  type PluginTransport,
   type Transport,
   type TransportField,
 } from './transport.js';
@@ -19,7 +22,24 @@ export const sshVariables: ReadonlyMap<string, string> = new Map([
 
 /** Turns `host`, `port` and `user` into the options `ansible_host`, `ansible_port` and `ansible_user`. */
 export function fieldsAsOptions({ fields }: FieldTransport): TransportField[] {
-  return fields.map((field) => ({ ...field, key: sshVariables.get(field.key) ?? field.key }));
+  return fields
+    .filter(fitsPlugins)
+    .map((field) => ({ ...field, key: sshVariables.get(field.key) ?? field.key }));
+}
+
+/** False for the fields that only ssh has. */
+export function fitsPlugins({ key }: TransportField): boolean {
+  return key === 'host' || key === 'port' || key === 'user';
+}
+
+/** All names under which a plugin reads `ansible_host`, `ansible_port` or `ansible_user`. */
+export function listNames({ connection }: PluginTransport, variable: string): readonly string[] {
+  const name = textOf(connection) ?? '';
+  const plugin = identifyPlugin(name);
+  if (plugin !== 'other')
+    return [variable, ...findAliases(connectionPlugins[plugin], variable).stronger];
+  // The plugins of collections follow a habit: `community.docker.docker` reads `ansible_docker_user`.
+  return [variable, variable.replace('_', () => `_${name.split('.').at(-1) ?? ''}_`)];
 }
 
 /** The variables that `transport` sets, each with the span of its field. */
@@ -46,7 +66,7 @@ export function sshFieldOf(variable: string): string {
 export function disableDefaultHelp(transport: Transport | undefined, variable: string): string {
   if (variable === 'ansible_connection') return 'write `transport: null` on the host';
   const field = sshFieldOf(variable);
-  if (transport?.type === 'ssh')
-    return `set \`${field}: null\` in the host's transport, as in \`transport: {type: ssh, ${field}: null}\``;
+  if (hasFields(transport))
+    return `set \`${field}: null\` in the host's transport, as in \`transport: {${field}: null}\``;
   return `give the host a transport with the same \`type\` and \`connection\`, and \`options: {${variable}: null}\``;
 }

@@ -19,7 +19,7 @@ interface LocalTransport extends Span {
   readonly dropsJump?: true;
 }
 
-/** `untyped` is a transport without `type`. It has only `host`, `port` and `user`. */
+/** `untyped` is a transport without `type`. It has the fields of ssh, but sets no connection. */
 export type FieldTransport = WithFields<'ssh'> | WithFields<'untyped'>;
 
 interface WithFields<Type> extends Span {

@@ -30,6 +30,7 @@ import { tagSetsOf } from './tag-sets.js';
 import {
   aliasWarning,
   overrideAliases,
+  passPortToHttpapi,
   reportEarlierOptions,
   reportLostValues,
   strongerAliases,
@@ -57,7 +58,11 @@ export function connectHosts(
     hasVariables || definition.transport?.type === 'plugin';
   const withAliases = inventory.hosts.map((host) => {
     if (host.definition.transport === undefined || !needsReading(host)) return host;
-    return imply(host, overrideAliases(host, read(host), warn));
+    const connection = read(host);
+    return imply(host, [
+      ...overrideAliases(host, connection, warn),
+      ...passPortToHttpapi(host, connection),
+    ]);
   });
   const withJumps = addJumpArguments(withAliases, read, { composed, omitsDisabled }, warn);
   const readEndpoint = (host: Host): Endpoint | undefined =>

@@ -3,7 +3,8 @@
  * and reads no files. All errors on the selected hosts are reported in one run, once per cause.
  * Hosts with the same tags share everything derived from those tags.
  */
-import { isConnectionVariable } from '../model/connection.js';
+import { isConnectionVariable, isHttpapi } from '../model/connection.js';
+import { textOf } from '../model/read.js';
 import { withDisabled } from '../model/disabled-hosts.js';
 import { ownJump } from '../model/jumps.js';
 import {
@@ -134,7 +135,7 @@ function resolveSelected(
   return { value: resolved, diagnostics };
 }
 
-/** Whether any host may have a jump host, or a transport that meets one of the variables `names`. */
+/** Whether any host may have a jump host, `httpapi`, or a transport that meets one of the variables `names`. */
 function needsConnecting({ hosts }: Inventory, names: readonly string[]): boolean {
   const written = names.filter((name) => name.startsWith('ansible_'));
   const settings = written.filter(isConnectionVariable);
@@ -144,6 +145,8 @@ function needsConnecting({ hosts }: Inventory, names: readonly string[]): boolea
       ({ definition }) =>
         definition.transport !== undefined &&
         ((definition.transport.type === 'plugin' ? written : settings).length > 0 ||
+          (definition.transport.type === 'plugin' &&
+            isHttpapi(textOf(definition.transport.connection))) ||
           ownJump(definition) !== undefined),
     )
   );

@@ -7,8 +7,13 @@ import { memo } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { fieldsAsOptions } from '../model/transport-names.js';
-import { transportAsValue, type TransportLayer } from '../model/transport.js';
+import { fieldsAsOptions, fitsPlugins, listNames } from '../model/transport-names.js';
+import {
+  settingsOf,
+  transportAsValue,
+  type PluginTransport,
+  type TransportLayer,
+} from '../model/transport.js';
 import { clashesAt, type SetterClash } from './conflicts.js';
 import { createHostTally, type DescribeHosts, type HostTally } from './host-list.js';
 import { writtenPath } from './path-text.js';
@@ -46,18 +51,29 @@ export function findTransportClashes(
   layers: readonly TransportLayer[],
 ): readonly SetterClash<TransportLayer>[] {
   if (layers.length < 2) return [];
-  const hasPlugin = layers.some(({ transport }) => transport?.type === 'plugin');
-  const setters = layers.map((by) => ({ by, value: toComparable(by, hasPlugin) }));
+  const plugins = layers.flatMap(({ transport }) =>
+    transport?.type === 'plugin' ? transport : [],
+  );
+  const setters = layers.map((by) => ({ by, value: toComparable(by, plugins) }));
   const clashes = [...clashesAt({ key: 'transport', parent: undefined }, setters)];
   const ofKind = clashes.filter(({ path }) => path.key === 'type' || path.key === 'connection');
   return ofKind.length > 0 ? ofKind : clashes;
 }
 
-/** Beside a plugin, the fields of a transport without a type stand for options. */
-function toComparable(layer: TransportLayer, hasPlugin: boolean): Node {
-  const { transport } = layer;
-  if (!hasPlugin || transport?.type !== 'untyped') return transportAsValue(layer);
+/** Beside a plugin, `host`, `port` and `user` of a transport without a type stand for options. */
+function toComparable(layer: TransportLayer, plugins: readonly PluginTransport[]): Node {
+  const { transport, owner } = layer;
+  if (plugins.length === 0 || transport?.type !== 'untyped') return transportAsValue(layer);
   const span = spanOf(transport);
-  const options: Node = { kind: 'map', entries: fieldsAsOptions(transport), ...span };
-  return { kind: 'map', entries: [{ key: 'options', value: options, ...span }], ...span };
+  // Among amendments, `port` beats an option of another name, such as `ansible_winrm_port`.
+  const entries = fieldsAsOptions(transport).flatMap((field) => {
+    const names = owner === 'tag' ? plugins.flatMap((plugin) => listNames(plugin, field.key)) : [];
+    const written = names.filter((name) =>
+      plugins.some((plugin) => settingsOf(plugin).some(({ key }) => key === name)),
+    );
+    return [...new Set([field.key, ...written])].map((key) => ({ ...field, key }));
+  });
+  const options = { key: 'options', value: { kind: 'map', entries, ...span }, ...span } as const;
+  const ofSsh = transport.fields.filter((field) => !fitsPlugins(field));
+  return { kind: 'map', entries: [options, ...ofSsh], ...span };
 }

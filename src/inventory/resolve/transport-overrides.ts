@@ -4,9 +4,15 @@
  * win over `-e ansible_user=…`. Warns wherever a value is lost that somebody probably wanted.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { findAliases, type Setting } from '../model/connection.js';
-import { describeTransportOwner, findTransportLayer, isWrittenBy } from '../model/host-owner.js';
+import { findAliases, httpapiPort, type Setting } from '../model/connection.js';
+import {
+  describeTransportOwner,
+  findTransportLayer,
+  isWrittenBy,
+  listTransportLayers,
+} from '../model/host-owner.js';
 import type { Host, HostDefinition } from '../model/inventory.js';
+import { findField, hasFields } from '../model/transport.js';
 import { disableDefaultHelp, sshFieldOf } from '../model/transport-names.js';
 import type { Span } from '../../base/source/source.js';
 import { findOption, isRoute } from '../../base/text/ssh-options.js';
@@ -58,6 +64,23 @@ export function overrideAliases(
   return overridden;
 }
 
+/**
+ * Gives the field `port` to `httpapi` under the name that it reads. A variable of that name stays if the
+ * host itself sets it, or if the port is only inherited.
+ */
+export function passPortToHttpapi(host: Host, connection: WrittenConnection): TransportVariable[] {
+  const isHttpapi = connection.variables.port?.[0] === httpapiPort;
+  const value = isHttpapi ? connection.inTransport('ansible_port')?.value : undefined;
+  if (value === undefined) return [];
+  const isField = listTransportLayers(host.definition).some(
+    ({ transport }) => findField(transport, 'port')?.value === value,
+  );
+  const rival = connection.inLayers(httpapiPort);
+  const wins =
+    rival === undefined || (rival.layer !== 'host' && isWrittenBy(host.definition, value));
+  return isField && wins ? [{ name: httpapiPort, value }] : [];
+}
+
 /** The warning for an alias that `owner` sets at `span`. */
 export function aliasWarning(
   { definition }: Host,
@@ -91,7 +114,7 @@ export function reportLostValues(host: Host, connection: WrittenConnection, warn
     const isDefault = !isWrittenBy(definition, value);
     const dropsArguments =
       name === 'ansible_ssh_common_args' &&
-      definition.transport?.type === 'ssh' &&
+      hasFields(definition.transport) &&
       !writtenOptions(lost.value).some(isRoute) &&
       writtenOptions(lost.value).length > 0;
     if (!dropsArguments && !(isDefault && lost.layer !== 'inventory')) continue;
@@ -124,8 +147,8 @@ function adviseTagTransport(
     const kind = name === 'ssh' || name === 'local' ? name : `plugin, connection: ${name}`;
     return `${lead}: \`{type: ${kind}}\``;
   }
-  return transport?.type === 'ssh'
-    ? `${lead}: \`{type: ssh, ${sshFieldOf(variable)}: …}\``
+  return hasFields(transport)
+    ? `${lead}: \`{${sshFieldOf(variable)}: …}\``
     : `${lead}, with the same \`type\` and \`connection\`, and \`options: {${variable}: …}\``;
 }
 

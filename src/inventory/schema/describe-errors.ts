@@ -271,7 +271,7 @@ function wrongType(located: ErrorLocation): Diagnostic {
     return diagnostic(
       'schema/wrong-type',
       located.node,
-      'only a transport with `type: ssh` has a jump host',
+      'only a transport for ssh has a jump host',
       {
         help: 'write `proxy_jump: null`; if the plugin can use a proxy, set its variable for that in `options`',
       },

@@ -3,13 +3,7 @@
  * hosts skip both the conversion to plain data and the validator. `test/inventory/schema/validate.test.ts`
  * checks that this never accepts a host that the schema rejects.
  */
-import {
-  findEntry,
-  type Entry,
-  type ListNode,
-  type MapNode,
-  type Node,
-} from '../../formats/yaml/node.js';
+import { findEntry, type ListNode, type MapNode, type Node } from '../../formats/yaml/node.js';
 
 /** True for a host that certainly fits the schema. */
 export function isOrdinaryHost(node: Node): boolean {
@@ -47,17 +41,14 @@ function holdsStrings(list: ListNode): boolean {
 
 function isOrdinaryTransport(map: MapNode): boolean {
   const type = findEntry(map, 'type')?.value;
-  if (type === undefined) return map.entries.length > 0 && map.entries.every(isUntypedField);
+  if (type === undefined)
+    return map.entries.length > 0 && map.entries.every(({ key, value }) => isSshField(key, value));
   if (type.kind !== 'string') return false;
   if (type.value === 'local') return map.entries.length === 1;
   if (type.value !== 'ssh') return false;
   for (const { key, value } of map.entries)
     if (key !== 'type' && !isSshField(key, value)) return false;
   return true;
-}
-
-function isUntypedField({ key, value }: Entry): boolean {
-  return (key === 'host' || key === 'port' || key === 'user') && isSshField(key, value);
 }
 
 function isSshField(key: string, value: Node): boolean {

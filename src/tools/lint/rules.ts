@@ -1,6 +1,7 @@
 /** All lint rules, for both kinds of inventory. A rule runs if what it needs is there. */
 import { findBrokenConditions } from './conditions/broken-conditions.js';
 import { findImpossibleAddresses } from './connection/impossible-addresses.js';
+import { findIgnoredJumpSettings } from './connection/jump-settings.js';
 import { findMisspelledSettings } from './connection/misspelled-settings.js';
 import { findWinningAliases } from './connection/winning-aliases.js';
 import { findUnusedExports } from './consumers.js';
@@ -20,6 +21,7 @@ import { findNotExecutable } from './not-executable.js';
 import { listNullFields } from './null-fields.js';
 import { findDisabledTargets } from './plays/disabled-targets.js';
 import { findHostlessReads } from './plays/hostless-reads.js';
+import { findRemoteLocalTasks } from './plays/local-tasks.js';
 import { findLostKeywords } from './plays/lost-keywords.js';
 import { findMisdirectedTasks } from './plays/misdirected-tasks.js';
 import { findMissingFiles } from './plays/missing-files.js';
@@ -113,6 +115,7 @@ export const lintRules: readonly LintRule[] = [
   rule(['files'], findMisspelledSettings),
   rule(['hosts'], findImpossibleAddresses),
   rule(['files', 'hosts'], findWinningAliases),
+  rule(['hosts'], findIgnoredJumpSettings),
   rule(['files'], findMergedGroups),
   rule(['files', 'hosts'], findPatternRanges),
   rule(['files'], findMissingVarsFiles),
@@ -132,6 +135,7 @@ export const lintRules: readonly LintRule[] = [
   rule(['files'], findHostlessReads),
   rule(['files', 'hosts'], findUnlistedHosts),
   rule(['files', 'hosts'], findLostKeywords),
+  rule(['files', 'hosts'], findRemoteLocalTasks),
   rule(['files', 'hosts'], findMisdirectedTasks),
   rule(['files', 'hosts'], findDisabledTargets),
   rule(['files'], findUnreadPlayFiles),

@@ -95,6 +95,7 @@ const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/read-without-host',
   'lint/unlisted-host',
   'lint/lost-keyword',
+  'lint/local-task-on-host',
   'lint/misdirected-task',
   'lint/disabled-host',
   'lint/range-in-pattern',
@@ -107,6 +108,7 @@ const needingFiles: readonly (Code | undefined)[] = [
   'lint/misspelled-setting',
   'lint/impossible-address',
   'lint/alias-wins',
+  'lint/ignored-by-jump',
   'lint/misspelled-key',
   'lint/broken-jinja',
   'lint/refused-file',
@@ -125,6 +127,7 @@ const needingAllHosts: readonly (Code | undefined)[] = [
   'lint/ineffective-priority',
   'lint/impossible-address',
   'lint/alias-wins',
+  'lint/ignored-by-jump',
 ];
 
 /** Whether the code in an ignore comment may be reported by a run that reads more, or reads another inventory. */
@@ -135,6 +138,8 @@ function elsewhereTester({ typed, files, hosts, playbooks }: LintInputs): (code:
   const unchecked = [
     // Only `--list` reports it.
     'source/newer-state',
+    // Only `validate` reports it, for several inventories.
+    'ansible/shared-socket',
     ...(files === undefined ? needingFiles : []),
     ...(hasAllPlays && hosts?.inventory.unreadSources.length === 0 ? [] : needingPlaybooks),
     ...(hasAllHosts || files === undefined ? [] : needingAllHosts),

@@ -152,7 +152,7 @@ describe('two inventories whose hosts have the same name, address and user', () 
   const folder = temporaryFolder();
 
   const login = (name: Site | `${Site}gate`) =>
-    `type: ssh, identity_file: ${network.servers[name].key}, extra_args: -F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${network.knownHosts} -o HostKeyAlias=${name}`;
+    `identity_file: ${network.servers[name].key}, extra_args: -F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${network.knownHosts} -o HostKeyAlias=${name}`;
   /** Apart from the literal route, only the values in `vars` differ in the jumps of the two sites. */
   const gates = {
     literal: (site: Site) =>
@@ -162,7 +162,7 @@ describe('two inventories whose hosts have the same name, address and user', () 
       gateOf(site, `!vault ${JSON.stringify(vaultText(`${site}gate`, 'secret'))}`),
   };
   const gateOf = (site: Site, user: string) =>
-    `vars: {site: ${site}, door: ${network.servers[`${site}gate`].port}, ansible_port: "{{ door }}"}, transport: {type: ssh, host: 127.0.0.1, user: ${user}, identity_file: "${network.folder}/%r", extra_args: "-F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${network.knownHosts} -o HostKeyAlias={{ site }}gate"}`;
+    `vars: {site: ${site}, door: ${network.servers[`${site}gate`].port}, ansible_port: "{{ door }}"}, transport: {host: 127.0.0.1, user: ${user}, identity_file: "${network.folder}/%r", extra_args: "-F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${network.knownHosts} -o HostKeyAlias={{ site }}gate"}`;
 
   function writeSite(name: string, site: Site, gate: string): string {
     const { host, user } = privateLogin;
@@ -192,6 +192,7 @@ hosts:
   gather_facts: false
   tasks:
     - {raw: 'echo "on $MACHINE"'}
+    - {raw: 'echo "local task on $MACHINE."', connection: local}
 `,
     );
   });
@@ -211,7 +212,7 @@ hosts:
   ] as const;
   for (const ansible of versions)
     for (const [route, reader] of cases)
-      it(`each reach their own machine with a ${route} route, the ${reader} and ${ansible.label}`, async () => {
+      it(`each reach their own machine, and keep a local task, with a route that is ${route}, the ${reader} and ${ansible.label}`, async () => {
         const name = `${route}-${reader}-${ansible.version}`;
         const env = {
           ...sharedConnections(
@@ -231,6 +232,7 @@ hosts:
           );
           expect(code, stdout + stderr).to.equal(0);
           expect(stdout, stdout + stderr).to.include(`"on ${site}"`);
+          expect(stdout).to.include('"local task on ."');
         }
         // The first connection was still open during the play on the other inventory.
         expect(network.servers.live.logins() - before).to.equal(1);

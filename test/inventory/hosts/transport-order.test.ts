@@ -40,10 +40,19 @@ const typed = fc.oneof(
   { weight: 1, arbitrary: fc.constant(null) },
 );
 const untyped = fc.constantFrom({ user: 'ann' }, { port: 2222 }, { host: '192.0.2.9' });
+const shared = fc.constantFrom(
+  { user: 'ann' },
+  { port: 2222, user: null },
+  { proxy_jump: { host: 'gate1' } },
+);
 const tagList = fc.subarray(tagNames, { maxLength: 2 });
 
 const fleet = fc.record({
-  tags: fc.tuple(...tagNames.map(() => some({ order: fc.nat(3), transport: typed }, ['order']))),
+  tags: fc.tuple(
+    ...tagNames.map(() =>
+      some({ order: fc.nat(3), transport: fc.oneof(typed, shared) }, ['order']),
+    ),
+  ),
   gateTags: tagList,
   webTags: tagList,
   amendments: fc.array(

@@ -189,9 +189,9 @@ export const lostKeywords: readonly LintRow[] = [
     [beaten('site.yml')],
   ],
   [
-    'an ssh transport',
+    'a connection in the variables of a typed inventory',
     {
-      'inventory.yaml': 'hosts: [{name: db1, transport: {type: ssh, host: db1.invalid}}]\n',
+      'inventory.yaml': 'hosts: [{name: db1, vars: {ansible_connection: ssh}}]\n',
       ...site(play('connection: local')),
     },
     [beaten('site.yml', '`connection` has no effect on `db1`')],

@@ -5,7 +5,7 @@ include: [../../common/*.yaml, ../common.yaml]
 
 host_defaults:
   tags: [production]
-  transport: {type: ssh, user: netops, proxy_jump: {host: bastion.prod.example.org}}
+  transport: {user: netops, proxy_jump: {host: bastion.prod.example.org}}
 
 tags:
   production:

@@ -5,7 +5,7 @@ include: [../../common/*.yaml, ../common.yaml]
 
 host_defaults:
   tags: [staging]
-  transport: {type: ssh, user: netops, proxy_jump: {host: bastion.stg.example.org}}
+  transport: {user: netops, proxy_jump: {host: bastion.stg.example.org}}
 
 tags:
   staging:

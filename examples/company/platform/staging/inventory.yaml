@@ -8,7 +8,7 @@ upstreams:
 
 host_defaults:
   tags: [staging]
-  transport: {type: ssh, user: dba, proxy_jump: "dba@${network.bastion}"}
+  transport: {user: dba, proxy_jump: "dba@${network.bastion}"}
 
 tags:
   staging:

@@ -9,7 +9,7 @@ upstreams:
 
 host_defaults:
   tags: [production]
-  transport: {type: ssh, user: deploy, proxy_jump: "deploy@${network.bastion}"}
+  transport: {user: deploy, proxy_jump: "deploy@${network.bastion}"}
 
 tags:
   production:

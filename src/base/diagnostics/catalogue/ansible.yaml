@@ -47,6 +47,25 @@ ansible/carrier-match:
     Use a pattern that does not fit these names.
   correctedCommand: hosts invo*
 
+ansible/shared-socket:
+  cause: >-
+    Two inventories reach one address by different routes, but with the same ssh control socket. A play on one then reuses
+    an open connection of the other, and runs on the wrong machine.
+  example:
+    production/inventory.yaml: |
+      plugin: inventory-script
+      hosts: [{name: live1, vars: {ansible_host: 10.0.0.11, ansible_ssh_common_args: -J gate.example.org}}]
+    staging/inventory.yaml: |
+      plugin: inventory-script
+      hosts: [{name: stage1, vars: {ansible_host: 10.0.0.11, ansible_ssh_common_args: -J gate.example.net}}]
+  command: validate --recursive
+  fix: >-
+    Write the jump as `proxy_jump`, which brings a socket of its own, or give each inventory its own `ansible_control_path`.
+  corrected:
+    staging/inventory.yaml: |
+      plugin: inventory-script
+      hosts: [{name: stage1, transport: {host: 10.0.0.11, proxy_jump: gate.example.net}}]
+
 ansible/no-match:
   cause: >-
     A part of a host pattern matches no host and no group. Ansible only warns about it, and the play skips the hosts that

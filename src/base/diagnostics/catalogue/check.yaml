@@ -573,12 +573,12 @@ check/transport-host:
     Or the host has the type `local` from a tag or a default, which uses no address.
   example: |
     hosts:
-      - {name: web1, transport: {type: ssh, host: ""}}
+      - {name: web1, transport: {host: ""}}
   fix: >-
     Write one host name or IP address, or remove the field to use the host's name as its address.
   corrected: |
     hosts:
-      - {name: web1, transport: {type: ssh, host: 192.0.2.7}}
+      - {name: web1, transport: {host: 192.0.2.7}}
 
 check/jump-host:
   cause: >-
@@ -586,40 +586,40 @@ check/jump-host:
     read its address, user or key from `hostvars`.
   example: |
     hosts:
-      - {name: bastion, transport: {type: ssh, host: 192.0.2.1}}
-      - {name: web1, transport: {type: ssh, proxy_jump: {host: bastoin}}}
+      - {name: bastion, transport: {host: 192.0.2.1}}
+      - {name: web1, transport: {proxy_jump: {host: bastoin}}}
   fix: >-
     Write the name of a host of this inventory. For other hosts, write a string in the format of `ssh -J`.
   corrected: |
     hosts:
-      - {name: bastion, transport: {type: ssh, host: 192.0.2.1}}
-      - {name: web1, transport: {type: ssh, proxy_jump: {host: bastion}}}
+      - {name: bastion, transport: {host: 192.0.2.1}}
+      - {name: web1, transport: {proxy_jump: {host: bastion}}}
 
 check/jump-cycle:
   cause: >-
     Hosts are reached through each other in a cycle, so no connection can start.
   example: |
     hosts:
-      - {name: web1, transport: {type: ssh, proxy_jump: {host: web2}}}
-      - {name: web2, transport: {type: ssh, proxy_jump: {host: web1}}}
+      - {name: web1, transport: {proxy_jump: {host: web2}}}
+      - {name: web2, transport: {proxy_jump: {host: web1}}}
   fix: >-
     Remove `proxy_jump` from one of the hosts.
   corrected: |
     hosts:
-      - {name: web1, transport: {type: ssh, proxy_jump: {host: web2}}}
-      - {name: web2, transport: {type: ssh}}
+      - {name: web1, transport: {proxy_jump: {host: web2}}}
+      - {name: web2}
 
 check/transport-user:
   cause: >-
     The `user` of a transport is not a valid account name.
   example: |
     hosts:
-      - {name: web1, transport: {type: ssh, user: " admin"}}
+      - {name: web1, transport: {user: " admin"}}
   fix: >-
     Write the name without spaces or a leading `-`.
   corrected: |
     hosts:
-      - {name: web1, transport: {type: ssh, user: admin}}
+      - {name: web1, transport: {user: admin}}
 
 check/transport-option:
   cause: >-
@@ -641,14 +641,14 @@ check/transport-and-vars:
   example: |
     hosts:
       - name: web1
-        transport: {type: ssh, user: admin}
+        transport: {user: admin}
         vars: {ansible_user: root}
   fix: >-
     Keep one of the two.
   corrected: |
     hosts:
       - name: web1
-        transport: {type: ssh, user: admin}
+        transport: {user: admin}
 
 check/damaged-vault:
   cause: >-

@@ -229,28 +229,28 @@ lint/same-address:
     Two hosts have the same address and port. A play would change one machine twice, possibly at the same time.
   example: |
     hosts:
-      - {name: web1, transport: {type: ssh, host: 192.0.2.7}}
-      - {name: web2, transport: {type: ssh, host: 192.0.2.7}}
+      - {name: web1, transport: {host: 192.0.2.7}}
+      - {name: web2, transport: {host: 192.0.2.7}}
   fix: >-
     Correct the address, or remove one of the hosts.
   corrected: |
     hosts:
-      - {name: web1, transport: {type: ssh, host: 192.0.2.7}}
-      - {name: web2, transport: {type: ssh, host: 192.0.2.8}}
+      - {name: web1, transport: {host: 192.0.2.7}}
+      - {name: web2, transport: {host: 192.0.2.8}}
 
 lint/jump-host-name:
   cause: >-
     A `proxy_jump` string is the name of a host of the inventory. ssh gets only the name, and none of that host's settings.
   example: |
     hosts:
-      - {name: gw, transport: {type: ssh, host: 192.0.2.1}}
-      - {name: web1, transport: {type: ssh, proxy_jump: gw}}
+      - {name: gw, transport: {host: 192.0.2.1}}
+      - {name: web1, transport: {proxy_jump: gw}}
   fix: >-
     Write `{host: NAME}`.
   corrected: |
     hosts:
-      - {name: gw, transport: {type: ssh, host: 192.0.2.1}}
-      - {name: web1, transport: {type: ssh, proxy_jump: {host: gw}}}
+      - {name: gw, transport: {host: 192.0.2.1}}
+      - {name: web1, transport: {proxy_jump: {host: gw}}}
 
 lint/foreign-template:
   cause: >-
@@ -915,8 +915,7 @@ lint/refused-file:
 
 lint/lost-keyword:
   cause: >-
-    A connection variable of the inventory beats a keyword with another value, as `ansible_become_user` beats `become_user`. An
-    ssh transport sets `ansible_connection`, and so beats `connection: local`.
+    A connection variable of the inventory beats a keyword with another value, as `ansible_become_user` beats `become_user`.
   example:
     inventory.yaml: |
       hosts: [{name: db1, vars: {ansible_become_user: admin}}]
@@ -929,6 +928,37 @@ lint/lost-keyword:
     site.yml: |
       - hosts: all
         tasks: [{command: psql -l, become: true, vars: {ansible_become_user: postgres}}]
+
+lint/local-task-on-host:
+  cause: >-
+    A play or task has `connection: local`, but runs on the host. The `type` of the host's transport sets `ansible_connection`,
+    which beats that keyword.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, transport: {type: ssh, proxy_jump: gate.example.org}}]
+    site.yml: |
+      - hosts: all
+        tasks: [{command: make bundle, connection: local}]
+  fix: >-
+    Remove `type: ssh`, which a transport does not need. For a plugin, write `delegate_to: localhost` instead of the keyword.
+  corrected:
+    inventory.yaml: |
+      hosts: [{name: web1, transport: {proxy_jump: gate.example.org}}]
+
+lint/ignored-by-jump:
+  cause: >-
+    A file in `group_vars` or `host_vars` sets how Ansible reaches a jump host, but a jump through that host uses only the
+    settings in the inventory. It therefore logs in with another user, key or port.
+  example:
+    inventory.yaml: |
+      hosts: [{name: gate}, {name: web1, transport: {proxy_jump: {host: gate}}}]
+    group_vars/all.yml: |
+      ansible_user: admin
+  fix: >-
+    Give the jump host that value in the inventory.
+  corrected:
+    inventory.yaml: |
+      hosts: [{name: gate, transport: {user: admin}}, {name: web1, transport: {proxy_jump: {host: gate}}}]
 
 lint/disabled-host:
   cause: >-

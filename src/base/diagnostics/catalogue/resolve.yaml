@@ -272,12 +272,12 @@ resolve/compose-and-transport:
     ansible:
       compose: {ansible_host: inventory_hostname}
     hosts:
-      - {name: web1, transport: {type: ssh, host: 192.0.2.7}}
+      - {name: web1, transport: {host: 192.0.2.7}}
   fix: >-
     Keep one of the two.
   corrected: |
     hosts:
-      - {name: web1, transport: {type: ssh, host: 192.0.2.7}}
+      - {name: web1, transport: {host: 192.0.2.7}}
 
 resolve/transport-alias:
   cause: >-
@@ -286,13 +286,13 @@ resolve/transport-alias:
   example: |
     vars: {ansible_ssh_user: root}
     hosts:
-      - {name: web1, transport: {type: ssh, user: deploy}}
+      - {name: web1, transport: {user: deploy}}
   fix: >-
     Use the name that the transport sets, or remove one of the two.
   corrected: |
     vars: {ansible_user: root}
     hosts:
-      - {name: web1, transport: {type: ssh, user: deploy}}
+      - {name: web1, transport: {user: deploy}}
 
 resolve/transport-wins:
   cause: >-
@@ -315,21 +315,22 @@ resolve/transport-wins:
 
 resolve/transport-replaced:
   cause: >-
-    A transport of another kind replaces a lower one whole, and drops something that matters. That is the `proxy_jump` of a tag,
+    A transport of another kind replaces a lower one whole, and drops something that matters. That is a `proxy_jump`,
     the address of an amended host, or the options of a plugin whose name is spelled differently. Or the `type` of a host replaces
-    that of its tag.
+    the transport of its tag, or an ssh tag the plugin of a lower tag. It is also reported if a tag without a `type` gives
+    its user or port to a plugin.
   example: |
     tags:
-      eu: {order: 10, transport: {type: ssh, proxy_jump: gate.example.org}}
+      eu: {order: 10, transport: {proxy_jump: gate.example.org}}
       windows: {order: 20, transport: {type: plugin, connection: winrm}}
     hosts:
       - {name: dc1, tags: [eu, windows]}
   fix: >-
     If the jump is not needed, confirm that with `proxy_jump: null`. Repeat the address in the amendment. On a host, omit
-    `type`, so that its address joins the transport of the tag.
+    `type`, so that its address joins the transport of the tag. Give the tag of a plugin a higher order than that of a site.
   corrected: |
     tags:
-      eu: {order: 10, transport: {type: ssh, proxy_jump: gate.example.org}}
+      eu: {order: 10, transport: {proxy_jump: gate.example.org}}
       windows: {order: 20, transport: {type: plugin, connection: winrm, proxy_jump: null}}
     hosts:
       - {name: dc1, tags: [eu, windows]}
@@ -341,13 +342,13 @@ resolve/jump-setting:
   example: |
     hosts:
       - {name: gw, vars: {ansible_password: "{{ gw_password }}"}}
-      - {name: web1, transport: {type: ssh, proxy_jump: {host: gw}}}
+      - {name: web1, transport: {proxy_jump: {host: gw}}}
   fix: >-
     Give the jump host an ssh transport with an `identity_file`, or write its address as a string.
   corrected: |
     hosts:
-      - {name: gw, transport: {type: ssh, identity_file: ~/.ssh/gw}}
-      - {name: web1, transport: {type: ssh, proxy_jump: {host: gw}}}
+      - {name: gw, transport: {identity_file: ~/.ssh/gw}}
+      - {name: web1, transport: {proxy_jump: {host: gw}}}
 
 resolve/shared-socket:
   cause: >-
@@ -361,8 +362,8 @@ resolve/shared-socket:
     Set an `ansible_control_path` that contains the name of the host, or use `proxy_jump`, which does so for you.
   corrected: |
     hosts:
-      - {name: a, transport: {type: ssh, host: 10.0.0.1, proxy_jump: gw-a}}
-      - {name: b, transport: {type: ssh, host: 10.0.0.1, proxy_jump: gw-b}}
+      - {name: a, transport: {host: 10.0.0.1, proxy_jump: gw-a}}
+      - {name: b, transport: {host: 10.0.0.1, proxy_jump: gw-b}}
 
 resolve/keyed-group:
   cause: >-

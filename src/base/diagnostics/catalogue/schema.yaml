@@ -51,13 +51,13 @@ schema/invalid-value:
   example: |
     hosts:
       - name: web1
-        transport: {type: ssh, port: 70000}
+        transport: {port: 70000}
   fix: >-
     Use one of the values that the message lists.
   corrected: |
     hosts:
       - name: web1
-        transport: {type: ssh, port: 22}
+        transport: {port: 22}
 
 schema/invalid-name:
   cause: >-

@@ -153,7 +153,7 @@ upstream/wrong-type:
       upstreams: {network: {source: network}}
       hosts:
         - name: web1
-          transport: {type: ssh, port: "${network.gateway}"}
+          transport: {port: "${network.gateway}"}
     network/inventory.yaml: |
       exports: {gateway: {type: ip}, ssh_port: {type: port}}
       hosts: []
@@ -164,7 +164,7 @@ upstream/wrong-type:
       upstreams: {network: {source: network}}
       hosts:
         - name: web1
-          transport: {type: ssh, port: "${network.ssh_port}"}
+          transport: {port: "${network.ssh_port}"}
 
 upstream/in-text:
   cause: >-

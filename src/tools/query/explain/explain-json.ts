@@ -53,6 +53,12 @@ export interface LoserJson extends OriginJson {
   readonly why?: string;
 }
 
+/** A field of a transport that the host does not get. */
+export interface DroppedJson extends OriginJson {
+  readonly value: RawJson;
+  readonly remover: OriginJson;
+}
+
 export interface LeafJson {
   readonly path: RawJson;
   readonly value?: RawJson;
@@ -69,6 +75,7 @@ export interface LeavesJson {
   readonly host?: string;
   readonly hosts?: readonly string[];
   readonly leaves: readonly LeafJson[];
+  readonly dropped?: readonly DroppedJson[];
 }
 
 export interface EvaluationJson {

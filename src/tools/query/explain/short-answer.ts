@@ -3,6 +3,7 @@
  * value, a task that reads it, and the doubts that can affect it.
  */
 import type { Leaf } from '../../../ansible/layers/fold.js';
+import type { DroppedValue } from '../../../ansible/layers/dropped-values.js';
 import {
   contradicts,
   keywordOfVariable,
@@ -18,6 +19,7 @@ import { escapeControls } from '../../../base/text/terminal.js';
 import { findEntry } from '../../../formats/yaml/node.js';
 import { aliasHeadline, aliasLines } from './alias-text.js';
 import { doubtLines } from './doubt-rows.js';
+import { droppedLines } from './dropped-rows.js';
 import { listSome, partAt, assumedRead, otherHostRead } from './explain-plays-text.js';
 import {
   carrierIn,
@@ -49,6 +51,7 @@ export interface Explanation {
   readonly context: ExplainContext;
   readonly unreadFiles: readonly Unread[];
   readonly report: PlaysReport | undefined;
+  readonly dropped?: readonly DroppedValue[];
 }
 
 const [maxOtherValues, maxReads] = [2, 3];
@@ -70,6 +73,7 @@ export function shortAnswer(whole: Explanation): string {
         ...readLines(value),
       ]),
     ...(rest > 0 ? [rowText('or', `${counted(rest, 'more value')}; --verbose lists all`)] : []),
+    ...droppedLines(whole.dropped),
     ...aliasLines(report),
     ...keywordLines(whole),
     ...unreadLines(explanation),

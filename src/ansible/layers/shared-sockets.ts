@@ -1,0 +1,113 @@
+/**
+ * Finds an address that two typed inventories reach by different routes, but with one ssh control socket.
+ * A play on the second then reuses the open connection to the first. A `proxy_jump` brings a socket of its
+ * own, so this concerns jumps in variables such as `ansible_ssh_common_args`.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
+import { findField } from '../../inventory/model/transport.js';
+import { connectionIn } from '../../inventory/resolve/connection-settings.js';
+import { findEndpoint, socketKey, type Endpoint } from '../../inventory/resolve/control-sockets.js';
+import { hostDescriber } from '../../inventory/resolve/host-list.js';
+import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { Resolution } from '../../pipeline.js';
+import { openFiles } from '../files/files.js';
+import { openTyped } from './open-inventory.js';
+import { viewAsPlay } from './play-view.js';
+
+/** An endpoint, with the name of its inventory. */
+interface Located extends Endpoint {
+  readonly file: string;
+}
+
+/** A host, and one of an earlier inventory whose socket it gets. */
+interface Clash {
+  readonly later: Located;
+  readonly earlier: Located;
+}
+
+/** Warns once for each pair of inventories, in the later one. Both maps are keyed by inventory name. */
+export function findSharedSockets(
+  system: System,
+  inventories: ReadonlyMap<string, Resolution>,
+  playbookDir: string | undefined,
+): ReadonlyMap<string, readonly Diagnostic[]> {
+  if (inventories.size < 2) return new Map();
+  const files = openFiles(system);
+  const views = [...inventories].map(([file, { loaded, resolved }]) => ({
+    file,
+    view: viewAsPlay(openTyped(files, loaded), resolved.merged?.typed ?? resolved, { playbookDir })
+      .value,
+  }));
+  if (!views.some(({ view }) => mayShareRoutes(view))) return new Map();
+  const endpoints = views.flatMap(({ file, view }) => listEndpoints(file, view));
+  const clashes = [...groupedBy(endpoints, socketKey).values()].flatMap(findClashes);
+  const byFile = groupedBy(clashes, ({ later }) => later.file);
+  return new Map(
+    [...inventories].map(([file, { resolved, silencing }]) => {
+      const pairs = groupedBy(byFile.get(file) ?? [], ({ earlier }) => earlier.file);
+      const warnings = [...pairs.values()].map((ofPair) => report(ofPair, resolved));
+      return [file, withoutSilenced(warnings, (warning) => warning, silencing?.comments ?? [])];
+    }),
+  );
+}
+
+/** False if every route is a `proxy_jump` with the socket that it brings. */
+function mayShareRoutes({ names, hosts }: ResolvedInventory): boolean {
+  const isForSsh = (name: string): boolean => /^ansible_(?:ssh_\w*args|control_path)$/.test(name);
+  return (
+    names.some(isForSsh) ||
+    hosts.some(
+      ({ host: { definition }, composed }) =>
+        definition.transport?.type === 'plugin' ||
+        findField(definition.transport, 'extra_args') !== undefined ||
+        composed.some(({ name }) => isForSsh(name)),
+    )
+  );
+}
+
+function listEndpoints(file: string, { hosts, inventory }: ResolvedInventory): Located[] {
+  return hosts.flatMap((host) => {
+    const connection = connectionIn(valuesByAnsibleName(host, inventory.ansible));
+    const endpoint = findEndpoint(host.host, connection);
+    return endpoint ? { ...endpoint, file } : [];
+  });
+}
+
+/** Each inventory reports the clashes among its own hosts, so one of them stands for it. */
+function findClashes(sharing: readonly [Located, ...Located[]]): Clash[] {
+  const [earlier] = sharing;
+  return sharing
+    .filter(
+      ({ file, route }) =>
+        file !== earlier.file && (route.text !== earlier.route.text || route.isRelative),
+    )
+    .map((later) => ({ later, earlier }));
+}
+
+function report(
+  clashes: readonly [Clash, ...Clash[]],
+  { inventory }: ResolvedInventory,
+): Diagnostic {
+  const [{ later, earlier }] = clashes;
+  const hosts = hostDescriber(inventory.hosts)(clashes.map((clash) => clash.later.host.name));
+  const isCertain = !later.route.isRelative && !earlier.route.isRelative;
+  const addresses = clashes.length === 1 ? 'the address' : 'the addresses';
+  return diagnostic(
+    'ansible/shared-socket',
+    later.host.definition.name,
+    `\`${earlier.file}\` ${isCertain ? 'reaches' : 'may reach'} ${addresses} of ${hosts} by another route, but with the same ssh control socket, so tasks can run on the wrong machine`,
+    {
+      related: [
+        { span: earlier.host.definition.name, message: `\`${earlier.host.name}\` is defined here` },
+      ],
+      help:
+        later.socket === undefined
+          ? 'write the jump as `proxy_jump` in a transport, or give each inventory its own `ansible_control_path`, such as `"%(directory)s/staging-%%C"`'
+          : 'give each inventory its own path for the socket',
+    },
+  );
+}
