@@ -315,10 +315,9 @@ resolve/transport-wins:
 
 resolve/transport-replaced:
   cause: >-
-    A transport of another kind replaces a lower one whole, and drops something that matters. That is a `proxy_jump`,
-    the address of an amended host, or the options of a plugin whose name is spelled differently. Or the `type` of a host replaces
-    the transport of its tag, or an ssh tag the plugin of a lower tag. It is also reported if a tag without a `type` gives
-    its user or port to a plugin.
+    A transport of another kind replaces a lower one whole, and drops something that matters. That is a `proxy_jump`, the address
+    of an amended host, the kind of a tag, or the options of a plugin whose name is spelled differently. It is also reported if a tag
+    without a `type` gives its user or port to a plugin.
   example: |
     tags:
       eu: {order: 10, transport: {proxy_jump: gate.example.org}}
