@@ -144,7 +144,8 @@ describe('examples/company', () => {
             expect(lineAt(place), path).to.match(/\S/);
             const isReference =
               /^(?:db_url|database|resolvers|inventory_secret_platform)/.test(path) ||
-              (path === 'ansible_ssh_common_args' && !inventory.startsWith('network'));
+              (/^ansible_(?:ssh_common_args|control_path)$/.test(path) &&
+                !inventory.startsWith('network'));
             expect(origins.length > 0, `${host} ${path}`).to.equal(isReference);
             for (const origin of origins)
               expect(lineAt(origin.place)).to.contain(origin.state ? 'sensitive' : 'value:');
