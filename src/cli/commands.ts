@@ -10,6 +10,7 @@ import { collectionCommand } from './commands/collection.js';
 import { completionCommand } from './commands/completion.js';
 import { diffCommand } from './commands/diff.js';
 import { doctorCommand } from './commands/doctor.js';
+import { ejectCommand } from './commands/eject.js';
 import { explainCommand } from './commands/explain.js';
 import { exportsCommand } from './commands/exports.js';
 import { formatCommand } from './commands/format.js';
@@ -33,7 +34,7 @@ import { versionCommand } from './commands/version.js';
 
 export const commands: readonly Command[] = [
   answerCommand,
-  ...forTask('Create an inventory', [initCommand, importCommand]),
+  ...forTask('Create or convert an inventory', [initCommand, importCommand, ejectCommand]),
   ...forTask('Take hosts from other sources', [refreshCommand]),
   ...forTask('Check it', [validateCommand, lintCommand, formatCommand, doctorCommand]),
   ...forTask('Look up hosts and values', [

@@ -119,6 +119,19 @@ export const vaultFlags = {
   },
 } as const satisfies Flags;
 
+/** The values of the vault flags as arguments for one of Ansible's programs. */
+export function vaultArguments(options: {
+  readonly 'vault-id': readonly string[];
+  readonly 'vault-password-file': readonly string[];
+  readonly 'ask-vault-pass': boolean;
+}): string[] {
+  return [
+    ...options['vault-id'].flatMap((id) => ['--vault-id', id]),
+    ...options['vault-password-file'].flatMap((path) => ['--vault-password-file', path]),
+    ...(options['ask-vault-pass'] ? ['--ask-vault-pass'] : []),
+  ];
+}
+
 /** `--format` with the formats of a command, the default first. */
 export function formatFlag<const Format extends readonly [string, ...string[]]>(
   ...choices: Format

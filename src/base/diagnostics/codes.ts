@@ -339,6 +339,11 @@ export const codes = {
   'import/host-order': warning,
   'import/ansible-warning': warning,
   'import/no-hostvars': warning,
+
+  'eject/not-written': error,
+  'eject/mismatch': error,
+  'eject/unprotected': error,
+  'eject/play-differs': warning,
 } as const satisfies Record<string, CodeEntry>;
 
 export type Code = keyof typeof codes;

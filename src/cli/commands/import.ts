@@ -6,7 +6,7 @@
 import { passPipes } from '../../formats/vault/pass-pipes.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
-import { flags, formatFlag, printsByFormat, vaultFlags } from '../flags.js';
+import { flags, formatFlag, printsByFormat, vaultArguments, vaultFlags } from '../flags.js';
 import { findDefaultSources } from '../import/default-sources.js';
 import type { ImportOptions } from '../import/request.js';
 import { runImport } from '../import/run-import.js';
@@ -107,11 +107,7 @@ export const importCommand = defineCommand({
           : findDefaultSources(system),
       output: options.output ?? (options.check ? 'inventory.yaml' : undefined),
       playbookDir: options['playbook-dir'],
-      vault: [
-        ...options['vault-id'].flatMap((id) => ['--vault-id', id]),
-        ...options['vault-password-file'].flatMap((path) => ['--vault-password-file', path]),
-        ...(options['ask-vault-pass'] ? ['--ask-vault-pass'] : []),
-      ],
+      vault: vaultArguments(options),
       renameVariables: options['rename-variables'],
       allowDecrypted: options['allow-decrypted'],
       keepEncrypted: options['keep-encrypted'],

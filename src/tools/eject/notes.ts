@@ -1,0 +1,140 @@
+/** Says what an ordinary inventory has no counterpart for, and what behaves differently from now on. */
+import { counted } from '../../base/text/counted.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import { displayName } from '../../base/source/display-name.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { isDisabled } from '../../inventory/model/disabled-hosts.js';
+import { controlPathVariable } from '../../inventory/resolve/control-path.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { EjectPlan } from './plan.js';
+
+/** One sentence about the result. Programs can rely on `kind`. */
+export interface EjectNote {
+  readonly kind:
+    | 'types'
+    | 'disabled'
+    | 'sources'
+    | 'upstreams'
+    | 'expressions'
+    | 'exports'
+    | 'services'
+    | 'localhost'
+    | 'moved'
+    | 'jumps'
+    | 'overridden'
+    | 'other-sources';
+  readonly text: string;
+}
+
+/** Each row has a kind, the names that it is about, and its sentence. A row without names is left out. */
+type Row = readonly [EjectNote['kind'], readonly string[], (names: string) => string];
+
+export function listNotes(
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  plan: EjectPlan,
+): readonly EjectNote[] {
+  return [...listLosses(inventory, resolved), ...listChanges(inventory, resolved, plan)]
+    .filter(([, names]) => names.length > 0)
+    .map(([kind, names, describe]) => ({ kind, text: describe(someNames(names)) }));
+}
+
+function listLosses({ loaded }: OpenInventory, { inventory }: ResolvedInventory): readonly Row[] {
+  const { allHosts = [], upstreams, exports, services, secretSources, ansible } = inventory;
+  const names = (items: Iterable<{ readonly name: string }>): string[] =>
+    Array.from(items, ({ name }) => name);
+  const declared = (loaded?.workspace.files ?? []).flatMap(({ types, variables }) =>
+    [...variables, ...types].map(({ key }) => key),
+  );
+  const disabled = names(allHosts.filter(isDisabled));
+  const expressions = [
+    ...(ansible.compose.length > 0 ? ['compose'] : []),
+    ...(ansible.groups.length > 0 ? ['groups'] : []),
+    ...(ansible.keyedGroups.length > 0 ? ['keyed_groups'] : []),
+  ];
+  return [
+    ['types', declared, (list) => `nothing checks the types of ${list} any more`],
+    [
+      'disabled',
+      disabled,
+      (list) =>
+        `the disabled ${agreeing(disabled, 'host', 'hosts')} ${list} ${agreeing(disabled, 'is', 'are')} left out`,
+    ],
+    [
+      'sources',
+      names((loaded?.hostSources?.sources ?? []).map(({ hostSource }) => hostSource)),
+      (list) =>
+        `the hosts of ${list} are written as they are now, and no longer follow their source`,
+    ],
+    [
+      'upstreams',
+      names(upstreams),
+      (list) =>
+        `the values of ${list} are written as they are now, and no longer follow their upstream`,
+    ],
+    ['expressions', expressions, (list) => `the results of ${list} are written as they are now`],
+    ['exports', names(exports), (list) => `other inventories cannot get ${list} from the result`],
+    [
+      'services',
+      [...services.keys(), ...secretSources.keys()],
+      (list) => `you still need the collection inventory_script.core for ${list}`,
+    ],
+  ];
+}
+
+function listChanges(
+  { files, path: typedPath }: OpenInventory,
+  { inventory }: ResolvedInventory,
+  { placement, copied }: EjectPlan,
+): readonly Row[] {
+  const configured = files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const others = configured.includes(typedPath)
+    ? configured.filter((path) => path !== typedPath)
+    : [];
+  // With `group_variables`, the `vars` have reached `localhost` before, but no default transport has.
+  const reached = new Set(
+    inventory.ansible.groupVariables === undefined
+      ? []
+      : inventory.vars.flatMap(({ entries }) => entries.map(({ key }) => key)),
+  );
+  const onAll = [...(placement.groups.get('all') ?? [])]
+    .filter(([name, { setting }]) => setting.written !== undefined && !reached.has(name))
+    .map(([name]) => name);
+  const withPath = [...placement.hosts]
+    .filter(([, values]) => values.get(controlPathVariable)?.origin === 'derived')
+    .map(([host]) => host);
+  const overridden = copied.pruned.flatMap((file) => file.overridden);
+  return [
+    [
+      'localhost',
+      onAll,
+      (list) =>
+        `${list} in group_vars/all now ${agreeing(onAll, 'reaches', 'reach')} localhost too`,
+    ],
+    [
+      'moved',
+      placement.moved.map(({ group, variable }) => `${group}: ${variable}`),
+      (list) =>
+        `Ansible cannot unset, so a new host does not get ${list}; the present hosts have their values in hosts.yml`,
+    ],
+    [
+      'jumps',
+      withPath,
+      () =>
+        `each host behind a jump has its own ${controlPathVariable}; give a new one another, if its address exists elsewhere too`,
+    ],
+    [
+      'overridden',
+      copied.pruned.map(({ path }) => displayName(files.system, path)),
+      (list) =>
+        `not copied, because the inventory overrides them: ${counted(overridden.length, 'value')} of ${list}`,
+    ],
+    [
+      'other-sources',
+      others.map((path) => displayName(files.system, path)),
+      (list) =>
+        `not compared: what Ansible adds from ${list}, which can now override the values of groups`,
+    ],
+  ];
+}

@@ -1,0 +1,102 @@
+/** What the project reads of the things that `eject` changes: our own variables, and the inventory's location. */
+import { dirname } from 'node:path';
+import { findWrittenUses, isCertain, isUsed } from '../../ansible/analysis/uses.js';
+import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { Project } from '../../ansible/playbooks/model.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
+import { looksLikeDerivedPath } from '../../inventory/resolve/control-path.js';
+import { openProjects } from '../import/play-folders.js';
+import type { EjectPlan } from './plan.js';
+import { listLeaves, listTexts } from './values.js';
+
+function projectsOf({ files, path }: OpenInventory): readonly Project[] {
+  return openProjects(files, [path]);
+}
+
+/** Our variables that the services, the secret sources or the project read. The others are not written. */
+export function findOwnNames(
+  inventory: OpenInventory,
+  { services, secretSources }: Inventory,
+): ReadonlySet<string> {
+  const isRead = (name: string): boolean =>
+    projectsOf(inventory).some((project) => isUsed(project, name, inventory.sourceFiles));
+  return new Set([
+    ...(secretSources.size > 0 ? ['inventory_secret_sources'] : []),
+    ...(services.size > 0 || isRead('inventory_services') ? ['inventory_services'] : []),
+    ...(isRead('inventory_tags') ? ['inventory_tags'] : []),
+  ]);
+}
+
+const locationVariables = ['inventory_dir', 'inventory_file'];
+
+/** Warns about the values and the files of the project that depend on where the typed inventory is. */
+export function findOldFolderUses(inventory: OpenInventory, plan: EjectPlan): Diagnostic[] {
+  const { system } = inventory.files;
+  const variables = listVariables(plan);
+  const warn = (
+    names: readonly string[],
+    verbs: [string, string],
+    rest: string,
+    help: string,
+  ): Diagnostic[] => {
+    if (names.length === 0) return [];
+    const message = `${someNames(names)} ${agreeing(names, ...verbs)} ${rest}`;
+    return [diagnostic('eject/play-differs', fileStart(system, inventory.path), message, { help })];
+  };
+  const typedFiles = new Set(inventory.sourceFiles.map(({ path }) => system.realPath(path)));
+  const ofLocation = locationVariables.flatMap((name) => {
+    const word = new RegExp(`\\b${name}\\b`);
+    const reads = (text: string): boolean => word.test(text) && !looksLikeDerivedPath(text);
+    const readers = [
+      ...variables.filter(([, value]) => listTexts(value).some(reads)).map(([key]) => key),
+      ...projectsOf(inventory)
+        .flatMap((project) => findWrittenUses(project, name).filter(isCertain))
+        .filter(({ span }) => !typedFiles.has(system.realPath(span.source.path)))
+        .map(({ span }) => span.source.name),
+    ];
+    const rest = `\`${name}\`, which will lead to the new folder`;
+    return warn(readers, ['uses', 'use'], rest, 'move what they refer to, or correct them');
+  });
+  const folders = inventory.sourceFiles.map(({ path }) => dirname(path));
+  const withPaths = variables
+    .filter(([, value]) => listLeaves(value).some((leaf) => isMadeAbsolute(leaf, folders)))
+    .map(([name]) => name);
+  const home = displayName(system, dirname(inventory.path)) || '.';
+  return [
+    ...ofLocation,
+    ...warn(
+      withPaths,
+      ['has', 'have'],
+      `absolute paths that were relative to the typed inventory in \`${home}\``,
+      'keep those files where they are, and correct the paths for any other checkout',
+    ),
+  ];
+}
+
+/** Each distinct value that is written, with the name of its variable. */
+function listVariables({ placement, definitions }: EjectPlan): (readonly [string, Node])[] {
+  const placed = [...placement.groups.values(), ...placement.hosts.values()].flatMap((values) =>
+    [...values].map(([name, { value }]) => [value, name] as const),
+  );
+  // The first variable of a service has the name without a digest.
+  const ofServices = [...definitions.values()].flatMap((values) => [...values].slice(0, 1));
+  return [...[...new Map(placed)].map(([value, name]) => [name, value] as const), ...ofServices];
+}
+
+/** Whether the program has made this path absolute, as it does with a key file or the template of a service. */
+function isMadeAbsolute(leaf: Node, folders: readonly string[]): boolean {
+  if ((leaf.kind !== 'string' && leaf.kind !== 'unsafe') || !leaf.value.startsWith('/'))
+    return false;
+  const written = leaf.source.text.slice(leaf.start, leaf.end);
+  const isFromRelative = /^["']?\.\.?\//.test(written);
+  return (
+    isFromRelative ||
+    (!written.includes(leaf.value) && folders.some((folder) => isWithin(folder, leaf.value)))
+  );
+}

@@ -1,0 +1,210 @@
+/**
+ * What a typed inventory says, in Ansible's names: the variables that each group sets, and the final
+ * values of each host. It is the input of `place-values.ts`, and knows nothing of `group_vars`.
+ */
+import { layersOf } from '../../ansible/layers/host-layers.js';
+import { onlyKnown } from '../../ansible/output/host-carriers.js';
+import { secretVariablesOf } from '../../ansible/output/secret-variables.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { reachableFrom } from '../../base/data/reachable.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { isWrittenBy } from '../../inventory/model/host-owner.js';
+import type { Host, Inventory, Tag } from '../../inventory/model/inventory.js';
+import { ownJump } from '../../inventory/model/jumps.js';
+import { constructedGroup, tagGroup, variableName } from '../../inventory/model/safe-name.js';
+import { hasFields, type TransportLayer } from '../../inventory/model/transport.js';
+import { derivedControlPath } from '../../inventory/resolve/control-path.js';
+import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { transportVariables, writtenVariables } from '../../inventory/resolve/transport.js';
+import { createMerger } from '../../inventory/resolve/variables.js';
+
+export const jumpVariable = 'ansible_ssh_common_args';
+
+/** A variable that a tag sets, or the inventory for `all`. */
+export interface GroupSetting {
+  /** What a host with no other tag gets. Undefined if only the hosts can tell, as for a jump through a host. */
+  readonly value: Node | undefined;
+  /** Where it is written, and how. Undefined for one of our own variables. */
+  readonly written: { readonly span: Span; readonly value: Node | undefined } | undefined;
+  /** Set for a `proxy_jump`, and for `proxy_jump: null`. */
+  readonly jump?: 'sets' | 'drops';
+}
+
+export interface TypedGroup {
+  /** Undefined for `all`. */
+  readonly tag: Tag | undefined;
+  /** In written order. */
+  readonly settings: ReadonlyMap<string, GroupSetting>;
+}
+
+export interface HostValue {
+  readonly value: Node;
+  /** `vars` and `transport` are those of the host or its amendments. `derived` is made for this host alone. */
+  readonly origin: 'vars' | 'transport' | 'derived' | 'inherited';
+  /** For `vars`: the key, and what the host would get without it. */
+  readonly key?: Span;
+  readonly inherited?: Node | undefined;
+  /** True for the empty arguments that undo the jump of a group. Only `place-values.ts` adds them. */
+  readonly isNoJump?: true;
+}
+
+export interface TypedHost {
+  readonly host: Host;
+  /** Those of its transport come first, then its own `vars` in written order. */
+  readonly values: ReadonlyMap<string, HostValue>;
+}
+
+export interface TypedValues {
+  /** `all` and the groups of tags. */
+  readonly groups: ReadonlyMap<string, TypedGroup>;
+  readonly hosts: readonly TypedHost[];
+}
+
+type MergeTags = (tags: readonly Tag[]) => ReadonlyMap<string, Node>;
+
+/** `ownNames` are those of our `inventory_…` variables that the hosts must keep. */
+export function readTypedValues(
+  resolved: ResolvedInventory,
+  ownNames: ReadonlySet<string>,
+): TypedValues {
+  const { inventory, hosts } = onlyKnown(resolved);
+  const mergeTags = tagMerger(inventory);
+  const typedHosts = hosts.map((host) => readHost(host, inventory, mergeTags, ownNames));
+  const defaults = new Set(
+    hosts.flatMap(({ host }) => host.definition.inherited ?? []).filter(isDefault),
+  );
+  const all = new Map([
+    ...[...defaults].flatMap(transportSettings),
+    ...varsSettings(inventory.vars, mergeTags([]), inventory),
+    ...[...ownNames].map(ownSetting),
+  ]);
+  const groups = new Map<string, TypedGroup>([['all', { tag: undefined, settings: all }]]);
+  for (const tag of [...inventory.tags.values()].sort(byOrder)) {
+    const merged = mergeTags(withIncluded(tag, inventory));
+    const settings = new Map([
+      ...(tag.transportLayer ? transportSettings(tag.transportLayer) : []),
+      ...varsSettings(tag.vars ? [tag.vars] : [], merged, inventory),
+      ...[...ownNames].filter((name) => changesOwnVariable(tag, name)).map(ownSetting),
+    ]);
+    groups.set(groupOfTag(tag, resolved), { tag, settings });
+  }
+  return { groups, hosts: typedHosts };
+}
+
+/** The name of a tag's group in a play, after `force_valid_group_names`. */
+function groupOfTag({ name }: Tag, { inventory, hasRenamedGroups }: ResolvedInventory): string {
+  const group = tagGroup(name, inventory.ansible);
+  return hasRenamedGroups === true ? constructedGroup(group) : group;
+}
+
+function isDefault({ owner }: TransportLayer): boolean {
+  return owner === 'host_defaults';
+}
+
+function byOrder(left: Tag, right: Tag): number {
+  return left.order - right.order || byCodePoint(left.name, right.name);
+}
+
+function withIncluded(tag: Tag, { tags }: Inventory): readonly Tag[] {
+  const listIncluded = ({ includes }: Tag): Tag[] =>
+    includes.flatMap(({ name }) => tags.get(name) ?? []);
+  return [...reachableFrom([tag], listIncluded)].sort(byOrder);
+}
+
+/** Returns a function that merges the inventory's `vars` with those of some tags, which are sorted by order. */
+function tagMerger(inventory: Inventory): MergeTags {
+  const ignore = (): undefined => undefined;
+  const merger = createMerger(inventory, true, { marked: ignore, twin: ignore, badAppend: ignore });
+  return oncePerObject(
+    (tags: readonly Tag[]) =>
+      new Map(
+        merger
+          .settled(merger.ofTags(tags))
+          .map(({ name, value }) => [variableName(name, inventory.ansible), value]),
+      ),
+  );
+}
+
+type NamedSetting = readonly [name: string, setting: GroupSetting];
+
+/** A variable that is `!unset` has no setting. */
+function varsSettings(
+  layers: readonly MapNode[],
+  merged: ReadonlyMap<string, Node>,
+  { ansible }: Inventory,
+): NamedSetting[] {
+  return layers
+    .flatMap(({ entries }) => entries)
+    .flatMap((entry): NamedSetting[] => {
+      const name = variableName(entry.key, ansible);
+      const value = merged.get(name);
+      return value ? [[name, { value, written: { span: entry, value: entry.value } }]] : [];
+    });
+}
+
+function transportSettings(layer: TransportLayer): NamedSetting[] {
+  const { transport } = layer;
+  const settings = writtenVariables(transport, { address: undefined, jump: undefined })
+    .filter(({ value }) => value.kind !== 'null')
+    .map(({ name, value }): NamedSetting => [name, { value, written: { span: value, value } }]);
+  const jump = ownJump(layer);
+  if (jump !== undefined && jump.value.kind !== 'null') {
+    const value = new Map(settings).get(jumpVariable)?.value;
+    return [...settings, [jumpVariable, { value, written: { span: jump, value }, jump: 'sets' }]];
+  }
+  const dropsJump = hasFields(transport) ? jump !== undefined : transport?.dropsJump;
+  if (dropsJump !== true || new Map(settings).has(jumpVariable)) return settings;
+  const value = noJump(layer.span);
+  const written = jump && { span: jump, value };
+  return [...settings, [jumpVariable, { value, written, jump: 'drops' }]];
+}
+
+/** Ansible cannot unset the jump of a group, but empty arguments have the same effect. */
+export function noJump(span: Span): Node {
+  return { kind: 'string', value: '', ...spanOf(span) };
+}
+
+function ownSetting(name: string): NamedSetting {
+  return [name, { value: undefined, written: undefined }];
+}
+
+function changesOwnVariable({ services }: Tag, name: string): boolean {
+  return name === 'inventory_tags' || (name === 'inventory_services' && services.length > 0);
+}
+
+function readHost(
+  resolved: ResolvedHost,
+  inventory: Inventory,
+  mergeTags: MergeTags,
+  ownNames: ReadonlySet<string>,
+): TypedHost {
+  const { host, composed, tags } = resolved;
+  const received = new Map(valuesByAnsibleName(resolved, inventory.ansible));
+  // They are written beside the templates that read them, wherever those end up.
+  for (const { name } of secretVariablesOf(resolved)) received.delete(name);
+  const values = new Map<string, HostValue>();
+  const add = (name: string, parts: Omit<HostValue, 'value'>): void => {
+    const value = received.get(name);
+    if (value !== undefined) memo(values, name, () => ({ value, ...parts }));
+  };
+  for (const { name } of composed) add(name, { origin: 'derived' });
+  for (const { name, value } of transportVariables(host)) {
+    if (value === derivedControlPath(host)) add(name, { origin: 'derived' });
+    add(name, { origin: isWrittenBy(host.definition, value) ? 'transport' : 'inherited' });
+  }
+  for (const key of host.definition.vars?.entries ?? []) {
+    const name = variableName(key.key, inventory.ansible);
+    add(name, { origin: 'vars', key, inherited: mergeTags(tags).get(name) });
+  }
+  for (const name of received.keys()) add(name, { origin: 'inherited' });
+  for (const { key, value } of ownNames.size === 0 ? [] : listOwnVariables(resolved, inventory))
+    if (ownNames.has(key)) values.set(key, { value, origin: 'inherited' });
+  return { host, values };
+}
+
+function listOwnVariables(host: ResolvedHost, inventory: Inventory): readonly Entry[] {
+  return layersOf(host, inventory).find(({ kind }) => kind === 'tool')?.vars.entries ?? [];
+}

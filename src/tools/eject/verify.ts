@@ -1,0 +1,162 @@
+/**
+ * Lets Ansible read the typed inventory and the ejected one, each with its variables files and with
+ * those of the playbooks, and compares what plays would see. No message shows a value, because Ansible
+ * has decrypted the files.
+ */
+import { dirname, join } from 'node:path';
+import {
+  noVariables,
+  parseAnsibleDocument,
+  parsePlayFacts,
+  type AnsibleDocument,
+  type PlayFacts,
+  type Variables,
+} from '../../ansible/ask/ansible-document.js';
+import { failureDiagnostics } from '../../ansible/ask/failure-diagnostics.js';
+import { mapAllLeaves } from '../../ansible/ask/leaves.js';
+import { hasUnreadSource } from '../../ansible/ask/log-diagnostics.js';
+import { temporaryFileFault, type AnsibleSession } from '../../ansible/ask/session.js';
+import { carrierPrefix } from '../../ansible/output/carriers.js';
+import { emitList } from '../../ansible/output/list.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { textOf } from '../../inventory/model/read.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
+import { findDifferences, ownVariable, type ImportDifference } from '../import/compare.js';
+import { findReorderedGroups } from '../import/host-order.js';
+import { writeJsonScript } from '../import/serve-json.js';
+import type { EjectPlan } from './plan.js';
+import { jumpVariable } from './typed-values.js';
+import { hostsFile } from './write/layout.js';
+
+export interface Verifier {
+  readonly system: System;
+  readonly session: AnsibleSession;
+  readonly resolved: ResolvedInventory;
+  /** An absolute path. */
+  readonly playbookFolder: string;
+}
+
+export interface Comparison {
+  /** `sources` stands for the typed inventory. */
+  readonly differences: readonly ImportDifference[];
+  readonly reorderedGroups: readonly string[];
+  /** The variables that are equal except for the order of their keys. */
+  readonly reorderedKeys: readonly string[];
+}
+
+type Reading = AnsibleDocument & PlayFacts;
+type Failure = readonly Diagnostic[];
+
+/**
+ * If the playbooks are beside the typed inventory, Ansible goes on reading the originals of the copied
+ * files until the user removes them. The result must then be right both before and after that.
+ */
+export async function compareWithTyped(
+  verifier: Verifier,
+  plan: EjectPlan,
+): Promise<Result<Comparison, Failure>> {
+  const { system, session, resolved, playbookFolder } = verifier;
+  const script = join(session.folder, 'typed');
+  const folder = join(session.folder, 'ejected');
+  const fault =
+    writeJsonScript(system, script, [...emitList(resolved, true)].join('')) ??
+    writeCopy(system, folder, plan);
+  if (fault !== undefined) return fail([fault]);
+  const typed = await read(verifier, script, resolved.inventory.path, []);
+  if (!typed.ok) return typed;
+  const ejected = join(folder, hostsFile);
+  const isBeside =
+    system.realPath(playbookFolder) === system.realPath(dirname(resolved.inventory.path));
+  const originals = [...plan.copied.all, ...plan.copied.pruned].map(({ path }) =>
+    system.realPath(path),
+  );
+  let comparison: Comparison | undefined;
+  for (const hidden of isBeside && originals.length > 0 ? [[], originals] : [[]]) {
+    const result = await read(verifier, ejected, ejected, hidden);
+    if (!result.ok) return result;
+    comparison = compare(typed.value, result.value, plan);
+    if (comparison.differences.length > 0) break;
+  }
+  return ok(comparison ?? { differences: [], reorderedGroups: [], reorderedKeys: [] });
+}
+
+function writeCopy(system: System, folder: string, { files }: EjectPlan): Diagnostic | undefined {
+  for (const { name, text } of files) {
+    const path = join(folder, name);
+    const failure = system.makeFolder(dirname(path)) ?? system.createFile(path, text, 0o600);
+    if (failure !== undefined) return temporaryFileFault(failure);
+  }
+  return undefined;
+}
+
+/** Reads the inventory `copy` as if it were at `target`. The files with the real paths `hidden` count as empty. */
+async function read(
+  { system, session, resolved, playbookFolder }: Verifier,
+  copy: string,
+  target: string,
+  hidden: readonly string[],
+): Promise<Result<Reading, Failure>> {
+  const { result, log } = await session.readMarked({ marks: {}, hidden, result: { copy, target } });
+  const document = hasUnreadSource(system, log) ? undefined : parseAnsibleDocument(result);
+  const plays = document && parsePlayFacts((await session.readPlays()).result);
+  if (document && plays)
+    return ok({ ...document, ...plays, hostvars: mapAllLeaves(document.hostvars, asPlainText) });
+  const request = { sources: [resolved.inventory.path], playbookDir: playbookFolder };
+  return fail(failureDiagnostics(system, session, request, log));
+}
+
+/** The mark of unsafe text makes no difference unless the text could be a template. */
+function asPlainText(leaf: Node): Node {
+  return leaf.kind === 'unsafe' && !mayBecomeTemplate(leaf.value)
+    ? { ...leaf, kind: 'string' }
+    : leaf;
+}
+
+function compare(typed: Reading, ejected: Reading, plan: EjectPlan): Comparison {
+  const kept = new Set(plan.typed.groups.get('all')?.settings.keys());
+  const isDropped = (name: string): boolean =>
+    ownVariable.test(name) && !name.startsWith('inventory_service_') && !kept.has(name);
+  const hosts = plan.typed.hosts.map(({ host }) => host.name);
+  const expected = new Map(
+    hosts.map((host) => [host, without(typed.hostvars.get(host), (name) => isDropped(name))]),
+  );
+  const actual = new Map(
+    hosts.map((host) => {
+      const isAccepted = (name: string, value: Node): boolean =>
+        expected.get(host)?.has(name) !== true && isHarmless(name, value);
+      return [host, without(ejected.hostvars.get(host), isAccepted)];
+    }),
+  );
+  const groups = new Map([...typed.groups].filter(([name]) => !name.startsWith(carrierPrefix)));
+  const differences = findDifferences(
+    { groups, hosts, final: expected, groupVars: new Map(), hostVars: new Map() },
+    { ...ejected, hostvars: actual },
+  );
+  const reorderedKeys = hosts.flatMap((host) =>
+    [...(expected.get(host) ?? [])]
+      .filter(([name, value]) => !isSameInOrder(value, actual.get(host)?.get(name)))
+      .map(([name]) => name),
+  );
+  return {
+    differences,
+    reorderedGroups: findReorderedGroups(typed, ejected),
+    reorderedKeys: [...new Set(reorderedKeys)],
+  };
+}
+
+/** A host may gain the empty arguments that undo a jump, and the secret that an overridden template reads. */
+function isHarmless(name: string, value: Node): boolean {
+  return name === jumpVariable ? textOf(value) === '' : name.startsWith('inventory_secret_');
+}
+
+function without(
+  variables: Variables = noVariables,
+  isLeftOut: (name: string, value: Node) => boolean,
+): Variables {
+  return new Map([...variables].filter(([name, value]) => !isLeftOut(name, value)));
+}

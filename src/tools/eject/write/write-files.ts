@@ -1,0 +1,187 @@
+/** Turns placed values into the texts of an ordinary inventory. Writes nothing to the disk. */
+import type { Owner } from '../../../ansible/ask/outline/outline.js';
+import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
+import type { Source } from '../../../base/source/source.js';
+import { agreeing, someNames } from '../../../base/text/some-names.js';
+import { escapeControls } from '../../../base/text/terminal.js';
+import type { Comment, Item } from '../../../formats/inventory-text/item.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { fieldsToYaml, type OutputField } from '../../import/write/field.js';
+import { commentFields } from '../../import/write/values.js';
+import type { CopiedFile, CopiedFiles } from '../copied-files.js';
+import type { GroupValue, Placement } from '../place-values.js';
+import type { TypedHost, TypedValues } from '../typed-values.js';
+import { valueKey } from '../values.js';
+import { hostsFileFields } from './hosts-file.js';
+import { hostsFile, planLayout, type Layout } from './layout.js';
+import { SourceComments } from './source-comments.js';
+import { VariableWriter, type OutputVariable } from './variable-fields.js';
+
+export interface EjectedFile {
+  /** Relative to the folder of the result. */
+  readonly name: string;
+  readonly text: string;
+  /** The absolute paths of the files whose text it has. */
+  readonly sources: readonly string[];
+  /** True if it has an unencrypted secret from the state of an upstream. */
+  readonly hasPlainSecret: boolean;
+  readonly copyOf?: CopiedFile;
+}
+
+export interface WriteInput {
+  readonly typed: TypedValues;
+  readonly placement: Placement;
+  readonly copied: CopiedFiles;
+  readonly groups: readonly GroupLinks[];
+  /** Maps the group of each service to the variables with its definition. */
+  readonly definitions: ReadonlyMap<string, ReadonlyMap<string, Node>>;
+  /** The files of the typed inventory, the main one first. */
+  readonly sources: readonly Source[];
+}
+
+interface Context extends WriteInput {
+  readonly comments: SourceComments;
+  readonly layout: Layout;
+}
+
+/** `hosts.yml` comes last. */
+export function writeFiles(input: WriteInput): readonly EjectedFile[] {
+  const { placement, copied, groups, definitions, typed } = input;
+  const groupVariables = new Map(
+    groups.map(({ name }) => [
+      name,
+      [...(placement.groups.get(name)?.keys() ?? []), ...(definitions.get(name)?.keys() ?? [])],
+    ]),
+  );
+  const layout = planLayout({ placement, copied, groupVariables });
+  const context = { ...input, layout, comments: new SourceComments(input.sources) };
+  const copies = copied.all.map((file): EjectedFile => {
+    const name = layout.pathOfCopy(file);
+    return { name, text: file.text, sources: [file.path], hasPlainSecret: false, copyOf: file };
+  });
+  return [
+    ...groups.flatMap(({ name }) => groupFile(context, name) ?? []),
+    ...typed.hosts.flatMap((host) => hostFile(context, host) ?? []),
+    ...copies,
+    inventoryFile(context),
+  ];
+}
+
+function toFile(name: string, writer: VariableWriter, fields: readonly OutputField[]): EjectedFile {
+  const { sources, hasPlainSecret } = writer;
+  sources.delete('');
+  return { name, text: fieldsToYaml(fields), sources: [...sources], hasPlainSecret };
+}
+
+function groupFile(context: Context, group: string): EjectedFile | undefined {
+  const { typed, placement, definitions, comments, layout } = context;
+  const placed = placement.groups.get(group);
+  const variables = [...(typed.groups.get(group)?.settings.keys() ?? [])].flatMap(
+    (name): OutputVariable[] => {
+      const entry = placed?.get(name);
+      if (entry === undefined) return [];
+      const remarks = describeValue(context, name, entry);
+      return [{ name, value: entry.value, span: entry.setting.written?.span, remarks }];
+    },
+  );
+  for (const [name, value] of definitions.get(group) ?? [])
+    variables.push({ name, value, span: undefined, sharedKey: 'definition' });
+  if (variables.length === 0) return undefined;
+  const writer = new VariableWriter(comments);
+  const sections = variables.flatMap(({ span }) => (span && comments.itemAt(span)?.parent) ?? []);
+  const heads = [...new Set(sections)].filter(({ key }) => key === 'vars');
+  const head = writer.ledger.take(heads.flatMap(({ above, beside }) => [...above, ...beside]));
+  const fields = [
+    ...commentFields(head.length === 0 ? [] : [...head, '']),
+    ...writer.fields(variables),
+    ...commentFields(writer.ledger.take(heads.flatMap((item) => comments.listUnwritten(item)))),
+  ];
+  return toFile(layout.fileOf({ kind: 'group', name: group }), writer, fields);
+}
+
+/** Says if the value is not the group's alone, and where an edit of it would have no effect. */
+function describeValue(
+  { layout }: Context,
+  variable: string,
+  { mergedFrom, overriders }: GroupValue,
+): readonly string[] {
+  const locate = (place: Owner | CopiedFile): string => {
+    if ('path' in place) return layout.pathOfCopy(place);
+    return place.kind === 'host' && layout.isInline(place.name, variable)
+      ? hostsFile
+      : layout.fileOf(place);
+  };
+  const files = [...overriders].map(locate);
+  const remarks = [
+    ...(mergedFrom.length < 2 ? [] : [`The result of ${someNames(mergedFrom)} together.`]),
+    ...(files.length === 0
+      ? []
+      : [`On some hosts, ${someNames(files)} ${agreeing(files, 'wins', 'win')}.`]),
+  ];
+  return remarks.map((remark) => `# ${escapeControls(remark.replaceAll('`', ''))}`);
+}
+
+/** The values of a host that stand in `hosts.yml`, or else those of its own file. */
+function listHostVariables(
+  { placement, layout }: Context,
+  { host: { name: host }, values }: TypedHost,
+  isInline: boolean,
+): OutputVariable[] {
+  const placed = placement.hosts.get(host);
+  if (placed === undefined) return [];
+  return [...new Set([...values.keys(), ...placed.keys()])].flatMap((name) => {
+    const entry = placed.get(name);
+    if (entry === undefined || layout.isInline(host, name) !== isInline) return [];
+    const { value, key, origin } = entry;
+    const span = origin === 'transport' ? value : key;
+    const isShared = isInline && layout.isShared(entry);
+    return { name, value, span, sharedKey: isShared ? `${name} ${valueKey(value)}` : undefined };
+  });
+}
+
+function hostFile(context: Context, typedHost: TypedHost): EjectedFile | undefined {
+  const variables = listHostVariables(context, typedHost, false);
+  if (variables.length === 0) return undefined;
+  const writer = new VariableWriter(context.comments);
+  const name = context.layout.fileOf({ kind: 'host', name: typedHost.host.name });
+  return toFile(name, writer, writer.fields(variables));
+}
+
+/** The sections whose comments are kept even if what they describe is gone, as a disabled host is. */
+const keptSections: ReadonlySet<string | undefined> = new Set([
+  'hosts',
+  'tags',
+  'vars',
+  'host_defaults',
+]);
+
+function inventoryFile(context: Context): EjectedFile {
+  const { typed, groups, comments, sources } = context;
+  const writer = new VariableWriter(comments);
+  const inline = new Map(
+    typed.hosts.map((typedHost) => [
+      typedHost.host.name,
+      listHostVariables(context, typedHost, true),
+    ]),
+  );
+  const paragraph = (source: Source, lines: readonly Comment[]): OutputField[] => {
+    const kept = lines.filter(({ text }) => !/^#!|^# *yaml-language-server:/.test(text));
+    if (kept.length === 0) return [];
+    writer.sources.add(source.path);
+    return commentFields(['', ...writer.ledger.take(kept), '']);
+  };
+  const roots = sources.flatMap((source) => comments.rootOf(source) ?? []);
+  const head = roots.flatMap((root) => paragraph(root.source, listHeadComments(root)));
+  const inlineOf = (host: string): readonly OutputVariable[] => inline.get(host) ?? [];
+  const body = hostsFileFields(writer, { typed, groups, comments, inlineOf });
+  const rest = roots
+    .flatMap(({ children }) => children.filter(({ key }) => keptSections.has(key)))
+    .flatMap((item) => paragraph(item.source, comments.listUnwritten(item)));
+  return toFile(hostsFile, writer, [...head, ...body, ...rest]);
+}
+
+/** The comments at the top of a file, and above its `plugin` or its list of hosts. */
+function listHeadComments({ above, children }: Item): readonly Comment[] {
+  const leading = children.filter(({ key }) => key === 'plugin' || key === 'hosts');
+  return [...above, ...leading.flatMap((item) => item.above)];
+}
