@@ -32,11 +32,19 @@ const { options, parts } = readArguments(process.argv.slice(2));
 const modes = ['--quick', '--all', '--release', '--records'];
 /** How many random cases the laws try against real Ansible. Run alone, a file tries fewer. */
 const lawCases = {
-  all: { ORDINARY_PROJECTS: 30, PLUGIN_CASES: 60, IMPORT_RUNS: 6, LAW_PROJECTS: 8, SLIP_CASES: 20 },
+  all: {
+    ORDINARY_PROJECTS: 30,
+    PLUGIN_CASES: 60,
+    IMPORT_RUNS: 6,
+    EJECT_RUNS: 10,
+    LAW_PROJECTS: 8,
+    SLIP_CASES: 20,
+  },
   release: {
     ORDINARY_PROJECTS: 200,
     PLUGIN_CASES: 300,
     IMPORT_RUNS: 30,
+    EJECT_RUNS: 80,
     PLAY_PROJECTS: 120,
     LAW_PROJECTS: 60,
     FILE_PROJECTS: 100,

@@ -93,13 +93,11 @@ function listOriginals(
     const kind = folder.kind === 'group_vars' ? 'group' : 'host';
     const owners = new Set(folder.entries.map((entry) => folder.findOwner(entry)));
     return [...owners].flatMap((name) =>
-      folder
-        .findFiles(name)
-        .map((path) => ({
-          owner: { kind, name } as const,
-          path,
-          name: relative(folder.path, path),
-        })),
+      folder.findFiles(name).map((path) => ({
+        owner: { kind, name } as const,
+        path,
+        name: relative(folder.path, path),
+      })),
     );
   });
 }

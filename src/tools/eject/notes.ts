@@ -19,6 +19,7 @@ export interface EjectNote {
     | 'expressions'
     | 'exports'
     | 'services'
+    | 'own-variables'
     | 'localhost'
     | 'moved'
     | 'jumps'
@@ -86,7 +87,7 @@ function listLosses({ loaded }: OpenInventory, { inventory }: ResolvedInventory)
 function listChanges(
   { files, path: typedPath }: OpenInventory,
   { inventory }: ResolvedInventory,
-  { placement, copied }: EjectPlan,
+  { placement, copied, typed }: EjectPlan,
 ): readonly Row[] {
   const configured = files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [];
   const others = configured.includes(typedPath)
@@ -105,7 +106,15 @@ function listChanges(
     .filter(([, values]) => values.get(controlPathVariable)?.origin === 'derived')
     .map(([host]) => host);
   const overridden = copied.pruned.flatMap((file) => file.overridden);
+  const ofGroups = ['inventory_tags', 'inventory_services'].filter((name) =>
+    typed.groups.get('all')?.settings.has(name),
+  );
   return [
+    [
+      'own-variables',
+      ofGroups,
+      (list) => `if you change the groups of a host, correct its ${list} yourself`,
+    ],
     [
       'localhost',
       onAll,

@@ -135,10 +135,9 @@ function placeVariable(contest: Contest): VariablePlacement {
   for (const receiver of receivers) if (receiver.wanted === undefined) spare(contest, receiver);
   let chosen = chooseGroupValues(contest);
   while (input.mergesMaps && dropUnwantedKeys(contest, chosen)) chosen = chooseGroupValues(contest);
-  const ofHosts = new Map<string, HostValue>();
-  for (const receiver of receivers)
-    if (receiver.wanted !== undefined && needsOwnValue(contest, chosen, receiver))
-      ofHosts.set(receiver.name, receiver.wanted);
+  if ([...settings.values()].every(({ written, jump }) => (written ?? jump) === undefined))
+    chosen = passOnDisputed(contest, chosen);
+  const ofHosts = listHostValues(contest, chosen);
   const overriders = findOverriders(contest, chosen, ofHosts);
   const ofGroups = new Map(
     [...chosen].map(([group, value]) => [
@@ -247,7 +246,32 @@ function dropUnwantedKeys({ settings, receivers }: Contest, chosen: ChosenValues
   return settings.size < before;
 }
 
-/** Step 3. A field of a transport is not repeated if a group gives the same. */
+/**
+ * Our own variables, such as `inventory_tags`, belong to no particular group. So a group whose hosts
+ * disagree leaves them to their other groups, as long as fewer hosts then need a value of their own.
+ */
+function passOnDisputed(contest: Contest, chosen: ChosenValues): ChosenValues {
+  const ofHosts = listHostValues(contest, chosen);
+  const settings = new Map(contest.settings);
+  for (const receiver of contest.receivers)
+    if (ofHosts.has(receiver.name)) settings.delete(findWinner(contest, chosen, receiver) ?? '');
+  const next = { ...contest, settings };
+  const nextChosen = chooseGroupValues(next);
+  return listHostValues(next, nextChosen).size < ofHosts.size
+    ? passOnDisputed(next, nextChosen)
+    : chosen;
+}
+
+/** Step 3. */
+function listHostValues(contest: Contest, chosen: ChosenValues): ReadonlyMap<string, HostValue> {
+  const values = new Map<string, HostValue>();
+  for (const receiver of contest.receivers)
+    if (receiver.wanted !== undefined && needsOwnValue(contest, chosen, receiver))
+      values.set(receiver.name, receiver.wanted);
+  return values;
+}
+
+/** A field of a transport is not repeated if a group gives the same. */
 function needsOwnValue(contest: Contest, chosen: ChosenValues, receiver: Receiver): boolean {
   const { wanted } = receiver;
   if (wanted?.origin === 'vars') return true;

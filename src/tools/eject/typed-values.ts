@@ -11,7 +11,7 @@ import { reachableFrom } from '../../base/data/reachable.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { isWrittenBy } from '../../inventory/model/host-owner.js';
-import type { Host, Inventory, Tag } from '../../inventory/model/inventory.js';
+import type { Host, Inventory, Name, Tag } from '../../inventory/model/inventory.js';
 import { ownJump } from '../../inventory/model/jumps.js';
 import { constructedGroup, tagGroup, variableName } from '../../inventory/model/safe-name.js';
 import { hasFields, type TransportLayer } from '../../inventory/model/transport.js';
@@ -20,6 +20,7 @@ import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js'
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { transportVariables, writtenVariables } from '../../inventory/resolve/transport.js';
 import { createMerger } from '../../inventory/resolve/variables.js';
+import { valueKey } from './values.js';
 
 export const jumpVariable = 'ansible_ssh_common_args';
 
@@ -190,11 +191,14 @@ function readHost(
     const value = received.get(name);
     if (value !== undefined) memo(values, name, () => ({ value, ...parts }));
   };
-  for (const { name } of composed) add(name, { origin: 'derived' });
-  for (const { name, value } of transportVariables(host)) {
-    if (value === derivedControlPath(host)) add(name, { origin: 'derived' });
-    add(name, { origin: isWrittenBy(host.definition, value) ? 'transport' : 'inherited' });
-  }
+  const isComposed = (name: string): boolean => composed.some((each) => each.name === name);
+  const transport = transportVariables(host).filter(({ name }) => !isComposed(name));
+  for (const { name, value } of transport)
+    if (value !== derivedControlPath(host)) {
+      received.set(name, shareWithinEntry(host, value));
+      add(name, { origin: isWrittenBy(host.definition, value) ? 'transport' : 'inherited' });
+    }
+  for (const { name } of [...composed, ...transport]) add(name, { origin: 'derived' });
   for (const key of host.definition.vars?.entries ?? []) {
     const name = variableName(key.key, inventory.ansible);
     add(name, { origin: 'vars', key, inherited: mergeTags(tags).get(name) });
@@ -203,6 +207,13 @@ function readHost(
   for (const { key, value } of ownNames.size === 0 ? [] : listOwnVariables(resolved, inventory))
     if (ownNames.has(key)) values.set(key, { value, origin: 'inherited' });
   return { host, values };
+}
+
+const valuesOfEntry = oncePerObject((_name: Name) => new Map<string, Node>());
+
+/** Gives the hosts of a range one node for the same field of their transport, as they have for their `vars`. */
+function shareWithinEntry({ definition }: Host, value: Node): Node {
+  return memo(valuesOfEntry(definition.name), `${value.start} ${valueKey(value)}`, () => value);
 }
 
 function listOwnVariables(host: ResolvedHost, inventory: Inventory): readonly Entry[] {

@@ -37,7 +37,11 @@ async function runExample(
 ): Promise<CommandOutput> {
   const words = wordsOf(command);
   // An import verifies its result by running the executable.
-  if (needsAnsible || words[0] === 'import' || command.startsWith('lint hosts'))
+  if (
+    needsAnsible ||
+    ['import', 'eject'].includes(words[0] ?? '') ||
+    command.startsWith('lint hosts')
+  )
     return await runCommandLine(await systemForImport(files), words, tool);
   const entries = Object.entries(files).map(([name, text]) => [`/fleet/${name}`, text] as const);
   return await runCommandLine(memorySystem(Object.fromEntries(entries), { cwd: '/fleet' }), words);

@@ -177,7 +177,8 @@ function inventoryFile(context: Context): EjectedFile {
   const rest = roots
     .flatMap(({ children }) => children.filter(({ key }) => keptSections.has(key)))
     .flatMap((item) => paragraph(item.source, comments.listUnwritten(item)));
-  return toFile(hostsFile, writer, [...head, ...body, ...rest]);
+  const heading = rest.length === 0 ? [] : ['', '# The other comments of the typed inventory:'];
+  return toFile(hostsFile, writer, [...head, ...body, ...commentFields(heading), ...rest]);
 }
 
 /** The comments at the top of a file, and above its `plugin` or its list of hosts. */
