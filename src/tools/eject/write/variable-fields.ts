@@ -16,7 +16,7 @@ import { plainType } from '../../../formats/yaml/read/plain-scalars.js';
 import { textToYaml } from '../../../inventory/model/yaml.js';
 import { isSameInOrder } from '../../../inventory/resolve/key-order.js';
 import type { CommentLedger } from '../../import/write/comment-ledger.js';
-import { collectionField, createField, type OutputField } from '../../import/write/field.js';
+import { collectionField, wordField, type OutputField } from '../../import/write/field.js';
 import { valueField, type ValueWriter } from '../../import/write/values.js';
 import { listTexts } from '../values.js';
 import type { SourceComments } from './source-comments.js';
@@ -65,13 +65,20 @@ export class VariableWriter {
     const alias = sharedKey === undefined ? undefined : this.anchors.get(sharedKey);
     const item = span && this.comments.itemAt(span);
     if (span !== undefined) this.sources.add(span.source.path);
-    if (alias !== undefined) return createField(label, { text: ` *${alias}` });
+    if (alias !== undefined) return wordField(label, `*${alias}`);
     const field = this.valueField(label, this.prepare(value), item, sharedKey === undefined);
     const above = [...field.above, ...remarks];
     if (sharedKey === undefined) return { ...field, above };
     const anchor = memo(this.anchors, sharedKey, () => this.nameAnchor(name));
-    const inline = field.children.length === 0 ? undefined : field.inline;
-    return { ...field, above, inline, text: ` &${anchor}${field.text}` };
+    const { inline, prefersInline, children } = field;
+    const isOneLine = inline !== undefined && (children.length === 0 || prefersInline);
+    return isOneLine
+      ? wordField(label, `&${anchor} ${inline}`, {
+          above,
+          beside: field.beside,
+          below: field.below,
+        })
+      : { ...field, above, inline: undefined, text: ` &${anchor}${field.text}` };
   }
 
   /** The prefix keeps it apart from the anchors that users have written. */

@@ -90,11 +90,13 @@ function groupFile(context: Context, group: string): EjectedFile | undefined {
   const writer = new VariableWriter(comments);
   const sections = variables.flatMap(({ span }) => (span && comments.itemAt(span)?.parent) ?? []);
   const heads = [...new Set(sections)].filter(({ key }) => key === 'vars');
-  const head = writer.ledger.take(heads.flatMap(({ above, beside }) => [...above, ...beside]));
+  const head = writer.ledger.take(
+    heads.flatMap((item) => [...(startsFile(item) ? [] : item.above), ...item.beside]),
+  );
   const fields = [
     ...commentFields(head.length === 0 ? [] : [...head, '']),
     ...writer.fields(variables),
-    ...commentFields(writer.ledger.take(heads.flatMap((item) => comments.listUnwritten(item)))),
+    ...commentFields(writer.ledger.take(heads.flatMap(({ below }) => below))),
   ];
   return toFile(layout.fileOf({ kind: 'group', name: group }), writer, fields);
 }
@@ -181,8 +183,12 @@ function inventoryFile(context: Context): EjectedFile {
   return toFile(hostsFile, writer, [...head, ...body, ...commentFields(heading), ...rest]);
 }
 
-/** The comments at the top of a file, and above its `plugin` or its list of hosts. */
+function startsFile(item: Item): boolean {
+  return item.parent?.parent === undefined && item.parent?.children[0] === item;
+}
+
+/** The comments at the top of a file, and above its list of hosts. */
 function listHeadComments({ above, children }: Item): readonly Comment[] {
-  const leading = children.filter(({ key }) => key === 'plugin' || key === 'hosts');
+  const leading = children.filter((item) => startsFile(item) || item.key === 'hosts');
   return [...above, ...leading.flatMap((item) => item.above)];
 }
