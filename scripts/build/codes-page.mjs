@@ -13,6 +13,7 @@ const sections = {
   ansible: 'host patterns (`inventory-script hosts`)',
   report: 'lists, pages and files that commands write (`hosts`, `graph`, `report`)',
   import: 'converting ordinary inventories to typed ones (`inventory-script import`)',
+  eject: 'converting typed inventories to ordinary ones (`inventory-script eject`)',
 };
 
 /**

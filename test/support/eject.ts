@@ -1,15 +1,26 @@
 /** Runs `eject` with a real Ansible, and asks a play what it sees of an inventory. */
 import { expect } from 'chai';
-import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { System } from '../../src/base/platform/system.js';
 import { temporaryFolder, tool, type Ansible } from './ansible.js';
 import { runCommandLine, type CommandOutput } from './command-line.js';
+import { importServers } from './import.js';
+
+type Files = Readonly<Record<string, string>>;
 
 export const shebang = '#!/usr/bin/env inventory-script\nplugin: inventory-script\n';
 
 /** A new folder with these files. Those with a shebang are executable. */
-export function projectWith(files: Readonly<Record<string, string>>): string {
+export function projectWith(files: Files): string {
   const folder = temporaryFolder('eject');
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
@@ -32,6 +43,39 @@ export function readTree(folder: string): Record<string, string> {
       .filter((name) => statSync(join(folder, name)).isFile())
       .map((name) => [name, readFileSync(join(folder, name), 'utf8')]),
   );
+}
+
+/** The typed inventory is in `fleet`, and the playbooks are above it. */
+export function fleet(inventory: string, others: Files = {}): Files {
+  return { 'fleet/inventory.yaml': inventory, ...others };
+}
+
+/** Starts the newest Ansible. `ejected` expects files and returns them, and `refusal` expects none and returns the messages. */
+export async function openEject() {
+  const servers = await importServers();
+  const server = servers.at(-1) ?? servers[0];
+
+  async function eject(files: Files, ...args: string[]) {
+    const cwd = projectWith(files);
+    const system = 'ansible.cfg' in files ? server.realSystemIn(cwd) : server.systemIn(cwd);
+    const output = await ejectIn(system, 'fleet', ...args);
+    const folder = join(cwd, 'plain');
+    return { ...output, cwd, written: existsSync(folder) ? readTree(folder) : undefined };
+  }
+
+  async function ejected(files: Files, ...args: string[]): Promise<Files> {
+    const { exitCode, stderr, written = {} } = await eject(files, ...args);
+    expect(exitCode, stderr).to.equal(0);
+    return written;
+  }
+
+  async function refusal(files: Files, ...args: string[]): Promise<string> {
+    const { exitCode, stderr, written } = await eject(files, ...args);
+    expect({ exitCode, written }, stderr).to.deep.equal({ exitCode: 1, written: undefined });
+    return stderr;
+  }
+
+  return { server, eject, ejected, refusal };
 }
 
 const play = `- hosts: localhost

@@ -36,7 +36,11 @@ export function listNotes(
   resolved: ResolvedInventory,
   plan: EjectPlan,
 ): readonly EjectNote[] {
-  return [...listLosses(inventory, resolved), ...listChanges(inventory, resolved, plan)]
+  return [
+    ...listLosses(inventory, resolved),
+    ...listChanges(resolved, plan),
+    ...listOtherFiles(inventory, plan),
+  ]
     .filter(([, names]) => names.length > 0)
     .map(([kind, names, describe]) => ({ kind, text: describe(someNames(names)) }));
 }
@@ -85,14 +89,9 @@ function listLosses({ loaded }: OpenInventory, { inventory }: ResolvedInventory)
 }
 
 function listChanges(
-  { files, path: typedPath }: OpenInventory,
   { inventory }: ResolvedInventory,
-  { placement, copied, typed }: EjectPlan,
+  { placement, typed }: EjectPlan,
 ): readonly Row[] {
-  const configured = files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [];
-  const others = configured.includes(typedPath)
-    ? configured.filter((path) => path !== typedPath)
-    : [];
   // With `group_variables`, the `vars` have reached `localhost` before, but no default transport has.
   const reached = new Set(
     inventory.ansible.groupVariables === undefined
@@ -105,7 +104,6 @@ function listChanges(
   const withPath = [...placement.hosts]
     .filter(([, values]) => values.get(controlPathVariable)?.origin === 'derived')
     .map(([host]) => host);
-  const overridden = copied.pruned.flatMap((file) => file.overridden);
   const ofGroups = ['inventory_tags', 'inventory_services'].filter((name) =>
     typed.groups.get('all')?.settings.has(name),
   );
@@ -133,6 +131,19 @@ function listChanges(
       () =>
         `each host behind a jump has its own ${controlPathVariable}; give a new one another, if its address exists elsewhere too`,
     ],
+  ];
+}
+
+function listOtherFiles(
+  { files, path: typedPath }: OpenInventory,
+  { copied }: EjectPlan,
+): readonly Row[] {
+  const configured = files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const others = configured.includes(typedPath)
+    ? configured.filter((path) => path !== typedPath)
+    : [];
+  const overridden = copied.pruned.flatMap((file) => file.overridden);
+  return [
     [
       'overridden',
       copied.pruned.map(({ path }) => displayName(files.system, path)),

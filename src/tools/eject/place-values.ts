@@ -119,7 +119,12 @@ function* listContests(input: PlacementInput): Iterable<Contest> {
             groups.some((group) => copied.find('group', group, variable))));
       return { name, groups, wanted: isOverridden ? undefined : value };
     });
-    yield { input, variable, settings: settings.get(variable) ?? new Map(), receivers };
+    yield {
+      input,
+      variable,
+      settings: settings.get(variable) ?? new Map<string, GroupSetting>(),
+      receivers,
+    };
   }
 }
 

@@ -1,47 +1,22 @@
-/** What `eject` writes, and what it refuses. A real Ansible verifies each result, as it does for users. */
+/** Where `eject` puts each value. A real Ansible verifies each result, as it does for users. */
 import { expect } from 'chai';
-import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { overlay } from '../../../src/base/platform/system.js';
-import { ansibleVersions, projectRoot, temporaryFolder, tool } from '../../support/ansible.js';
-import { runCommandLine } from '../../support/command-line.js';
-import { ejectIn, projectWith, readTree, seenInPlay } from '../../support/eject.js';
-import { importIn, importServers } from '../../support/import.js';
-import { testRepository } from '../../support/repository.js';
-import { vaultText } from '../../support/vault.js';
+import { ansibleVersions, projectRoot, temporaryFolder } from '../../support/ansible.js';
+import {
+  ejectIn,
+  fleet,
+  openEject,
+  projectWith,
+  readTree,
+  seenInPlay,
+} from '../../support/eject.js';
+import { importIn } from '../../support/import.js';
 
-const servers = await importServers();
-const server = servers.at(-1) ?? servers[0];
+const { server, eject, ejected } = await openEject();
 const [ansible] = (await ansibleVersions()).slice(-1);
 if (ansible === undefined) throw new Error('no Ansible');
-
-type Files = Readonly<Record<string, string>>;
-
-/** The typed inventory is in `fleet`, and the playbooks are above it. */
-function fleet(inventory: string, others: Files = {}): Files {
-  return { 'fleet/inventory.yaml': inventory, ...others };
-}
-
-async function eject(files: Files, ...args: string[]) {
-  const cwd = projectWith(files);
-  const system = 'ansible.cfg' in files ? server.realSystemIn(cwd) : server.systemIn(cwd);
-  const output = await ejectIn(system, 'fleet', ...args);
-  const folder = join(cwd, 'plain');
-  return { ...output, cwd, written: existsSync(folder) ? readTree(folder) : undefined };
-}
-
-async function ejected(files: Files, ...args: string[]): Promise<Files> {
-  const { exitCode, stderr, written = {} } = await eject(files, ...args);
-  expect(exitCode, stderr).to.equal(0);
-  return written;
-}
-
-async function refusal(files: Files, ...args: string[]): Promise<string> {
-  const { exitCode, stderr, written } = await eject(files, ...args);
-  expect({ exitCode, written }, stderr).to.deep.equal({ exitCode: 1, written: undefined });
-  return stderr;
-}
 
 function copyExample(name: string): string {
   const cwd = temporaryFolder('example');
@@ -52,8 +27,6 @@ function copyExample(name: string): string {
 function hostsIn(text = ''): Record<string, Record<string, unknown> | null> {
   return (parse(text) as { all: { hosts: ReturnType<typeof hostsIn> } }).all.hosts;
 }
-
-const password = ['--vault-password-file', 'password'];
 
 describe('eject', function () {
   this.timeout(120_000);
@@ -253,7 +226,7 @@ hosts: [{each: cmdb, name: "\${cmdb.name}", vars: {note: "\${cmdb.note}"}}]`,
     const { stdout } = await eject(
       fleet(`variables: {port: port}
 vars: {port: 80, certs: "{{ inventory_dir }}/keys"}
-ansible: {keyed_groups: [{key: port, prefix: port}]}
+ansible: {keyed_groups: [{key: inventory_hostname, prefix: name}]}
 hosts: [{name: a}, {name: b, disabled: true}]`),
       '--format=json',
     );
@@ -273,90 +246,6 @@ hosts: [{name: a}, {name: b, disabled: true}]`),
     ]);
     expect(result.diagnostics[0]?.message).to.include('`certs` uses `inventory_dir`');
   });
-
-  describe('with variables files beside the typed inventory', () => {
-    const inventory =
-      'tags: {web: {vars: {port: 8080}}}\nhosts: [{name: a, tags: [web], vars: {size: 1}}]';
-
-    it('copies them without the overridden values, and writes a value once', async () => {
-      const written = await ejected(
-        fleet(inventory, {
-          'fleet/group_vars/web.yml': '# old\nport: 80\n# by number\nvlans: {10: lan}\n',
-          'fleet/group_vars/later.json': '{"port": 1}',
-          'fleet/host_vars/a.yml': 'size: 2\n',
-        }),
-      );
-      expect({ ...written, 'hosts.yml': '' }).to.deep.equal({
-        'group_vars/later.json': '{"port": 1}',
-        'group_vars/web/inventory.yml': 'port: 8080\n',
-        'group_vars/web/vars.yml': '# by number\nvlans: {10: lan}\n',
-        'host_vars/a.yml': 'size: 2\n',
-        'hosts.yml': '',
-      });
-      expect(written['hosts.yml']).not.to.include('size');
-    });
-
-    const vault = vaultText('port: 80\ntoken: tiger-lily\n', 'secret');
-    const withVault = fleet(inventory, { 'fleet/group_vars/web.yml': vault, password: 'secret' });
-
-    it('copies an encrypted one whole, and still overrides it', async () => {
-      const written = await ejected(withVault, ...password);
-      expect(written).to.include({
-        'group_vars/web/vault.yml': vault,
-        'group_vars/web/zz-inventory.yml': 'port: 8080\n',
-      });
-      expect(JSON.stringify(written)).not.to.include('tiger-lily');
-    });
-
-    it('needs the password of an encrypted one', async () => {
-      expect(await refusal(withVault)).to.match(
-        /web\.yml.* is encrypted, but there is no vault password/,
-      );
-    });
-
-    it('gives each file the permissions of its source', async () => {
-      const cwd = projectWith(withVault);
-      chmodSync(join(cwd, 'fleet/inventory.yaml'), 0o600);
-      chmodSync(join(cwd, 'fleet/group_vars'), 0o700);
-      expect(await ejectIn(server.systemIn(cwd), 'fleet', ...password)).to.include({ exitCode: 0 });
-      for (const name of Object.keys(readTree(join(cwd, 'plain'))))
-        expect(statSync(join(cwd, 'plain', name)).mode & 0o077, name).to.equal(0);
-    });
-
-    it('says to remove the originals if the playbooks are beside them', async () => {
-      const files = fleet(inventory, { 'fleet/group_vars/all.yml': 'zone: eu\n' });
-      const { stdout, written } = await eject(files, '--playbook-dir', 'fleet');
-      expect(written).to.include({ 'group_vars/all.yml': 'zone: eu\n' });
-      expect(stdout).to.include('remove `fleet/group_vars/all.yml`');
-    });
-
-    it('lets them win where `variables: groups` did', async () => {
-      const written = await ejected(
-        fleet(
-          'ansible: {variables: groups}\ntags: {web: {vars: {port: 8080}}}\nhosts: [{name: "a[1:2]", tags: [web]}]',
-          { 'fleet/group_vars/web.yml': 'port: 80\n' },
-        ),
-      );
-      expect(written['group_vars/web.yml']).to.equal('port: 80\n');
-    });
-
-    for (const [file, line, message] of [
-      ['.gitignore', 'web.yml', 'Git ignores'],
-      ['.gitattributes', 'web.yml filter=git-crypt', 'git-crypt protects'],
-    ] as const)
-      it(`keeps the protection of ${file}`, async () => {
-        const { root, write } = testRepository();
-        write(fleet(inventory, { 'fleet/group_vars/web.yml': 'token: hush\n', [file]: line }));
-        const refused = await ejectIn(server.systemIn(root), 'fleet');
-        expect(refused.stderr).to.match(
-          new RegExp(`${message} .*web/vars.yml.*\\[eject/unprotected\\]`),
-        );
-        expect(existsSync(join(root, 'plain'))).to.equal(false);
-        write({ [file]: `${line}\n${line.replace('web.yml', 'plain/group_vars/web/vars.yml')}\n` });
-        expect(await ejectIn(server.systemIn(root), 'fleet')).to.include({ exitCode: 0 });
-      });
-  });
-
   describe("with the project's settings", () => {
     it('undoes no `!replace` under `hash_behaviour = merge`', async () => {
       const written = await ejected(
@@ -385,107 +274,6 @@ hosts: [{name: a, tags: [base, lean]}, {name: b, tags: [base]}]`,
       );
       expect(written).to.include({ 'group_vars/web_eu.yml': 'a: 1\n' });
       expect(stdout).to.include('add `yaml` to `enable_plugins`');
-    });
-  });
-
-  describe('with an upstream', () => {
-    const files = fleet(
-      `upstreams: {core: {source: ../core}}
-tags: {web: {vars: {url: "db://app:\${core.token}@db", vpc: "\${core.vpc}"}}}
-hosts: [{name: a, tags: [web]}, {name: b, tags: [web], vars: {url: none}}]`,
-      {
-        'core/inventory.yaml':
-          'exports: {vpc: {type: string}, token: {type: string, sensitive: true}}\nhosts: []',
-        password: 'secret',
-      },
-    );
-
-    it('writes nothing while a value is not known', async () => {
-      expect(await refusal(files)).to.match(/`core.vpc` is not known yet.*run `apply`/);
-    });
-
-    it('writes its present values, and leaves its secrets encrypted', async () => {
-      const cwd = projectWith(files);
-      const system = server.systemIn(cwd);
-      const apply = [
-        '-i',
-        'core',
-        'apply',
-        '--set',
-        'vpc={{ x }}',
-        '--set',
-        'token=tiger-lily',
-        ...password,
-      ];
-      expect(await runCommandLine(system, apply)).to.include({ exitCode: 0 });
-      const { stdout, stderr } = await ejectIn(system, 'fleet');
-      expect(stdout, stderr).to.include('the values of `core` are written as they are now');
-      const text = readTree(join(cwd, 'plain'))['group_vars/web.yml'];
-      expect(text)
-        .to.include('vpc: !unsafe "{{ x }}"')
-        .and.include('inventory_secret_core_token: !vault');
-      expect(await seenInPlay(ansible, cwd, 'plain/hosts.yml', { args: password })).to.include(
-        'host a url "db://app:tiger-lily@db"',
-      );
-    });
-  });
-
-  describe('writes nothing', () => {
-    const inventory = 'vars: {token: new}\nhosts: [{name: a}]';
-
-    it('if a file beside the playbooks would now win, and shows no value', async () => {
-      const files = {
-        'group_vars/all.yml': vaultText('token: tiger-lily\n', 'secret'),
-        password: 'secret',
-      };
-      const message = await refusal(fleet(inventory, files), ...password);
-      expect(message).to.match(
-        /`token` would change on host `a`, because `group_vars\/all.yml`.*\[eject\/mismatch\]/,
-      );
-      expect(message).not.to.include('tiger-lily');
-    });
-
-    it('if the inventory has an error', async () => {
-      expect(await refusal(fleet('hosts: [{name: a, tags: [wbe]}]'))).to.include(
-        'unknown tag `wbe`',
-      );
-    });
-
-    it('if Ansible cannot read a variables file', async () => {
-      const files = fleet(inventory, { 'fleet/group_vars/all.yml': 'a: [1\n' });
-      expect(await refusal(files)).to.include('fleet/group_vars/all.yml:');
-    });
-
-    it('into a folder that has files, or over a file', async () => {
-      for (const name of ['plain/notes.txt', 'plain']) {
-        const cwd = projectWith(fleet(inventory, { [name]: 'mine' }));
-        const before = readTree(cwd);
-        const { stderr } = await ejectIn(server.systemIn(cwd), 'fleet');
-        expect(stderr).to.match(/`plain` cannot be written.*\[eject\/not-written\]/);
-        expect(readTree(cwd)).to.deep.equal(before);
-      }
-    });
-
-    it('if the last file cannot be written', async () => {
-      const cwd = projectWith(fleet(inventory));
-      mkdirSync(join(cwd, 'plain'));
-      const real = server.systemIn(cwd);
-      const system = overlay(real, {
-        createFile: (path, text, mode) =>
-          path === join(cwd, 'plain/hosts.yml')
-            ? { failure: 'other', detail: 'the disk is full' }
-            : real.createFile(path, text, mode),
-      });
-      const { exitCode, stderr } = await ejectIn(system, 'fleet');
-      expect([exitCode, readdirSync(join(cwd, 'plain'))]).to.deep.equal([1, []]);
-      expect(stderr).to.include('the disk is full');
-    });
-
-    it('without --output', async () => {
-      const system = server.systemIn(projectWith(fleet(inventory)));
-      const { exitCode, stderr } = await runCommandLine(system, ['eject', 'fleet'], tool);
-      expect(exitCode).to.equal(2);
-      expect(stderr).to.include('eject requires --output DIR');
     });
   });
 });
