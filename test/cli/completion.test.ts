@@ -203,6 +203,7 @@ describe('the names of an inventory', () => {
     ['a merge key', 'tags:\n  <<: {home: {}}\nhosts: []\n'],
     ['an explicit key', '? hosts\n: []\n'],
     ['Windows line endings', 'hosts:\r\n  - name: gena\r\n', true],
+    ['an amendment', 'hosts:\n  - {name: gena}\n  - {name: gena, amends: true}\n'],
     ['another top', '{hosts: []}\n'],
     ['a multi-line name', 'hosts:\n  - name:\n      gena\n', true],
   ];

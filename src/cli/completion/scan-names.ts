@@ -43,6 +43,8 @@ export function scanNames(text: string): ScannedNames | undefined {
   if (
     first === undefined ||
     text.includes('\n?') ||
+    // An amendment has a name, but defines no host.
+    text.includes('amends:') ||
     sections.some(({ key }) => key === '<<' || key === 'host_sources')
   )
     return undefined;
