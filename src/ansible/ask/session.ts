@@ -102,6 +102,8 @@ export interface MarkedRequest {
   readonly hidden: readonly string[];
   /** An executable inventory to read instead of the sources, as if it were at `target`. */
   readonly result?: { readonly copy: string; readonly target: string };
+  /** The folder of the playbooks, from this request on. */
+  readonly playbook_dir?: string;
 }
 
 /** What Ansible gets in place of a source, which it then does not open. */
@@ -230,7 +232,7 @@ function startFault(system: System, run: ProgramRun): Diagnostic {
   const path = findAnsible(system);
   const help =
     path === undefined
-      ? 'install Ansible or add it to the PATH; the import uses it to read the sources'
+      ? 'install Ansible or add it to the PATH; this command lets it read the inventory'
       : `check the first line of \`${path}\`: the Python that it names may not exist, for example after a virtual environment was moved`;
   const message = `cannot run \`ansible-inventory\`: ${run.detail}`;
   return diagnostic('import/no-ansible', nowhere, message, { help });

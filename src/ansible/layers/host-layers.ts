@@ -1,7 +1,7 @@
 /** The layers of a host's variables, lowest first, with the location of every value. `explain` uses them. */
 import { secretVariablesOf } from '../output/secret-variables.js';
 import type { Inventory, Tag } from '../../inventory/model/inventory.js';
-import { definitionVariable } from '../../inventory/model/definition-variable.js';
+import { serviceData } from '../../inventory/resolve/service-data.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
 import type { Membership } from '../../inventory/resolve/constructed-groups.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
@@ -160,15 +160,16 @@ function layer(kind: Exclude<Layer['kind'], 'tag'>, vars: MapNode | undefined): 
   return vars && { kind, name: undefined, order: undefined, vars };
 }
 
-function serviceNode({ service, tagService }: Assignment, inventory: Inventory): Node {
-  return mapNode(tagService, [
-    ...(inventory.ansible.serviceGroups
-      ? [entry('definition', textNode(definitionVariable(service), tagService))]
-      : []),
-    entry('name', textNode(service.name, tagService)),
-    entry('order', { kind: 'int', value: service.order ?? 0, ...spanOf(tagService) }),
-    entry('state', textNode(tagService.state, tagService)),
-  ]);
+function serviceNode(assignment: Assignment, inventory: Inventory): Node {
+  const span = assignment.tagService;
+  const toNode = (value: string | number): Node =>
+    typeof value === 'string' ? textNode(value, span) : { kind: 'int', value, ...spanOf(span) };
+  return mapNode(
+    span,
+    Object.entries(serviceData(assignment, inventory)).flatMap(([key, value]) =>
+      value === undefined ? [] : entry(key, toNode(value)),
+    ),
+  );
 }
 
 function secretSourcesEntries(span: Span, { secretSources }: Inventory): readonly Entry[] {

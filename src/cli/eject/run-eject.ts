@@ -3,7 +3,7 @@
  * existing file is replaced.
  * Loads late: only `eject` needs it.
  */
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -62,11 +62,13 @@ function withProjectSettings(system: System, inventory: string): System {
 
 function checkFolder(system: System, output: string, { path }: OpenInventory): Diagnostic[] {
   const folder = resolve(system.cwd, output);
-  const kind = system.kindOf(folder);
   const help = 'name a new or empty folder';
-  if (kind !== undefined && kind !== 'folder')
-    return [notWritten(system, folder, 'it is not a folder', help)];
-  if (kind === 'folder' && system.listFolder(folder)?.length !== 0)
+  const existing = dirname(listNewFolders(system, folder).at(-1) ?? join(folder, 'any'));
+  if (system.kindOf(existing) !== 'folder')
+    return [
+      notWritten(system, folder, `\`${displayName(system, existing)}\` is not a folder`, help),
+    ];
+  if (existing === folder && system.listFolder(folder)?.length !== 0)
     return [notWritten(system, folder, 'it has files already', help)];
   const isAmongVariables = ['group_vars', 'host_vars'].some((name) =>
     isWithin(join(dirname(path), name), folder),
@@ -76,6 +78,14 @@ function checkFolder(system: System, output: string, { path }: OpenInventory): D
     : [];
 }
 
+/** The folders that must be created, the innermost first. A link without a target exists, and must be left alone. */
+function listNewFolders(system: System, folder: string): readonly string[] {
+  const exists = (path: string): boolean =>
+    system.kindOf(path) !== undefined ||
+    system.listFolder(dirname(path))?.includes(basename(path)) === true;
+  return listUpTo(folder, exists);
+}
+
 async function ejectAndWrite(
   system: System,
   { output, playbookDir, vault }: EjectOptions,
@@ -83,28 +93,27 @@ async function ejectAndWrite(
 ): Promise<Outcome<Written | undefined>> {
   const folder = resolve(system.cwd, output);
   const resolved = inventory.select(everything).value;
-  const playbookFolder = inventory.readSettings(playbookDir).playbookFolder ?? system.cwd;
   const { value: ejected, diagnostics } = await ejectInventory(system, {
     inventory,
     resolved,
-    playbookFolder,
+    playbookDir,
     vault,
   });
   if (ejected === undefined) return { value: undefined, diagnostics };
   const origin = originOf(inventory);
-  const states = [...(inventory.loaded?.workspace.upstreams?.states.values() ?? [])].flatMap(
-    (read) => (read.kind === 'present' ? read.state.source.path : []),
-  );
+  // An unencrypted secret comes from the state of an upstream, or from the file with its export.
+  const ownFiles = new Set(inventory.sourceFiles.map(({ path }) => path));
+  const outsideFiles = origin.files.filter((path) => !ownFiles.has(path));
   const transfers = ejected.plan.files.map(({ name, sources, hasPlainSecret }) => ({
     path: join(folder, name),
-    sources: hasPlainSecret ? [...sources, ...states] : sources,
+    sources: hasPlainSecret ? [...sources, ...outsideFiles] : sources,
   }));
   let errors = await checkProtection(system, transfers);
   if (errors.length === 0)
     errors = await withSignalsHeld(system, () => writeAll(system, folder, ejected, origin));
   return errors.length > 0
     ? { value: undefined, diagnostics: errors }
-    : { value: { ...ejected, inventory, output, playbookFolder }, diagnostics };
+    : { value: { ...ejected, inventory, output }, diagnostics };
 }
 
 /** `hosts.yml` comes last, so it never exists without its variables. */
@@ -114,7 +123,7 @@ function writeAll(
   { plan }: Ejected,
   origin: FileOrigin,
 ): Diagnostic[] {
-  const topNewFolder = listUpTo(folder, (path) => system.kindOf(path) !== undefined).at(-1);
+  const topNewFolder = listNewFolders(system, folder).at(-1);
   const created = topNewFolder
     ? [topNewFolder]
     : ['group_vars', 'host_vars'].map((name) => join(folder, name));

@@ -16,7 +16,6 @@ export interface Written extends Ejected {
   readonly inventory: OpenInventory;
   /** The folder as the user has named it. */
   readonly output: string;
-  readonly playbookFolder: string;
 }
 
 export function describeResult(system: System, written: Written): string {
@@ -38,23 +37,22 @@ export function describeResult(system: System, written: Written): string {
 
 function listNextSteps(
   system: System,
-  { inventory, output, playbookFolder, plan }: Written,
+  { inventory, output, plan, otherSources, readsOriginals }: Written,
 ): readonly string[] {
   const config = inventory.files.config();
   const base = config.file === undefined ? system.cwd : dirname(config.file.path);
-  const source = relativePath(base, resolve(system.cwd, output, hostsFile));
+  const sources = [resolve(system.cwd, output, hostsFile), ...otherSources];
   const enabled = config.get(settings.INVENTORY_ENABLED)?.value.map(shortPluginName);
-  const isBeside = system.realPath(playbookFolder) === system.realPath(dirname(inventory.path));
-  const originals = (isBeside ? [...plan.copied.all, ...plan.copied.pruned] : []).map(({ path }) =>
-    displayName(system, path),
+  const folders = (readsOriginals ? [...plan.copied.all, ...plan.copied.pruned] : []).map(
+    ({ owner }) => displayName(system, join(dirname(inventory.path), `${owner.kind}_vars`)),
   );
   return [
-    `set \`inventory = ${source}\` in ansible.cfg, or pass that file to -i`,
+    `set \`inventory = ${sources.map((path) => relativePath(base, path)).join(',')}\` in ansible.cfg, or pass that to -i`,
     ...(enabled?.includes('yaml') === false ? ['add `yaml` to `enable_plugins`'] : []),
-    ...(originals.length === 0
+    ...(folders.length === 0
       ? []
       : [
-          `remove ${someNames(originals)}, unless other inventories need them; files beside the playbooks win over your edits in ${output}`,
+          `remove all variables files in ${someNames(folders)}, unless other inventories need them; beside the playbooks, they win over your edits in ${output}`,
         ]),
     `remove ${displayName(system, inventory.path)} once nothing uses it`,
   ];

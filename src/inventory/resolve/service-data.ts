@@ -10,7 +10,10 @@ export function servicesData(services: readonly Assignment[], inventory: Invento
 }
 
 /** One item of `inventory_services`. */
-export function serviceData({ service, tagService }: Assignment, inventory: Inventory): Data {
+export function serviceData(
+  { service, tagService }: Assignment,
+  inventory: Inventory,
+): Readonly<Record<string, string | number | undefined>> {
   return {
     definition: inventory.ansible.serviceGroups ? definitionVariable(service) : undefined,
     name: service.name,

@@ -59,10 +59,12 @@ export async function readCopiedFiles(
   const diagnostics: Diagnostic[] = [];
   for (const original of listOriginals(files, folder, session.settings.varsExtensions)) {
     const read = files.read(original.path);
+    // An image has no variables. If Ansible does read such a file, the verification fails.
+    if (!read.ok && read.error.failure === 'not-text') continue;
     if (!read.ok || isGitCryptText(read.value.text)) {
       const span = fileStart(files.system, original.path);
       const message = `\`${span.source.name}\` cannot be read, and so cannot be copied`;
-      const help = read.ok ? unlockHelp : 'make it a readable file in UTF-8, or remove it';
+      const help = read.ok ? unlockHelp : 'make it readable, or remove it';
       diagnostics.push(diagnostic('eject/not-written', span, message, { help }));
       continue;
     }

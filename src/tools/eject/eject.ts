@@ -4,11 +4,12 @@
  */
 import { join } from 'node:path';
 import { failureDiagnostics } from '../../ansible/ask/failure-diagnostics.js';
-import { temporaryFileFault, withAnsible } from '../../ansible/ask/session.js';
+import { temporaryFileFault, withAnsible, type AnsibleSession } from '../../ansible/ask/session.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import {
   diagnostic,
   hasErrors,
+  withoutRepeats,
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
@@ -17,15 +18,20 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js
 import { reportComparison } from './mismatches.js';
 import { listNotes, type EjectNote } from './notes.js';
 import { planEject, type EjectPlan } from './plan.js';
-import { findOldFolderUses, findOwnNames } from './project-reads.js';
-import { compareWithTyped, type Verifier } from './verify.js';
+import {
+  findOldFolderUses,
+  findOwnNames,
+  listOtherSources,
+  listPlaybookFolders,
+} from './project-reads.js';
+import { compareWithTyped, prepareComparison, readsOriginals, type Verifier } from './verify.js';
 
 export interface EjectRequest {
   readonly inventory: OpenInventory;
   /** All its hosts, without errors. */
   readonly resolved: ResolvedInventory;
-  /** An absolute path. */
-  readonly playbookFolder: string;
+  /** The value of `--playbook-dir`. */
+  readonly playbookDir: string | undefined;
   /** Ansible's options for vault passwords. */
   readonly vault: readonly string[];
 }
@@ -33,6 +39,10 @@ export interface EjectRequest {
 export interface Ejected {
   readonly plan: EjectPlan;
   readonly notes: readonly EjectNote[];
+  /** The absolute paths of the other sources in Ansible's `inventory` setting. */
+  readonly otherSources: readonly string[];
+  /** True if some playbooks go on reading the variables files that were copied. */
+  readonly readsOriginals: boolean;
 }
 
 /** The value is undefined if there is an error. */
@@ -40,12 +50,11 @@ export async function ejectInventory(
   system: System,
   request: EjectRequest,
 ): Promise<Outcome<Ejected | undefined>> {
-  const { resolved, playbookFolder } = request;
   const unknown = findUnknownValues(request.inventory);
   if (unknown.length > 0) return { value: undefined, diagnostics: unknown };
   const result = await withAnsible(
     system,
-    (session) => ejectWith({ system, session, resolved, playbookFolder }, request),
+    (session) => ejectWith(system, session, request),
     // The project may enable only our plugin. Its other settings count.
     () => ({ ...system.env, ANSIBLE_INVENTORY_ENABLED: 'script,yaml' }),
   );
@@ -53,28 +62,53 @@ export async function ejectInventory(
 }
 
 async function ejectWith(
-  verifier: Verifier,
-  request: EjectRequest,
+  system: System,
+  session: AnsibleSession,
+  { inventory, resolved, playbookDir, vault }: EjectRequest,
 ): Promise<Outcome<Ejected | undefined>> {
-  const { inventory, resolved } = request;
-  const refusals = await startSession(verifier, request.vault);
+  const [main, ...others] = listPlaybookFolders(inventory, playbookDir);
+  const verifier = { system, session, resolved, playbookFolder: main };
+  const verifiers = [
+    verifier,
+    ...others.map((playbookFolder) => ({ ...verifier, playbookFolder })),
+  ];
+  const refusals = await startSession(verifier, vault);
   if (refusals.length > 0) return { value: undefined, diagnostics: refusals };
   const ownNames = findOwnNames(inventory, resolved.inventory);
-  const { value: plan, diagnostics } = await planEject(verifier.session, {
-    inventory,
-    resolved,
-    ownNames,
-  });
-  if (hasErrors(diagnostics)) return { value: undefined, diagnostics };
-  const comparison = await compareWithTyped(verifier, plan);
-  const findings = comparison.ok
-    ? await reportComparison(verifier, inventory.files, plan, comparison.value)
-    : comparison.error;
-  if (!comparison.ok || hasErrors(findings)) return { value: undefined, diagnostics: findings };
+  const planned = await planEject(session, { inventory, resolved, ownNames });
+  if (hasErrors(planned.diagnostics)) return { ...planned, value: undefined };
+  const plan = planned.value;
+  const findings = await verify(verifiers, inventory, plan);
+  if (hasErrors(findings)) return { value: undefined, diagnostics: findings };
+  const otherSources = listOtherSources(inventory, session.settings);
   return {
-    value: { plan, notes: listNotes(inventory, resolved, plan) },
+    value: {
+      plan,
+      notes: listNotes(inventory, resolved, plan, otherSources),
+      otherSources,
+      readsOriginals: verifiers.some(readsOriginals),
+    },
     diagnostics: [...findings, ...findOldFolderUses(inventory, plan)],
   };
+}
+
+/** There is one verifier for each folder of playbooks. The first one with an error ends the work. */
+async function verify(
+  verifiers: readonly Verifier[],
+  { files }: OpenInventory,
+  plan: EjectPlan,
+): Promise<readonly Diagnostic[]> {
+  let findings: readonly Diagnostic[] = [];
+  for (const [index, verifier] of verifiers.entries()) {
+    const fault = index === 0 ? prepareComparison(verifier, plan) : undefined;
+    if (fault !== undefined) return [fault];
+    const comparison = await compareWithTyped(verifier, plan);
+    if (!comparison.ok) return comparison.error;
+    const ofFolder = await reportComparison(verifier, files, plan, comparison.value);
+    findings = withoutRepeats([...findings, ...ofFolder]);
+    if (hasErrors(findings)) break;
+  }
+  return findings;
 }
 
 /** Ansible takes the passwords and the folder of the playbooks with its first sources, which have no hosts here. */

@@ -74,7 +74,7 @@ function reportValue(
   return diagnostic('eject/mismatch', inCopies ?? start, message, {
     help:
       inCopies === undefined
-        ? 'with `hash_behaviour = merge` or a vars plugin, Ansible adds to its value; write the whole value in the inventory'
+        ? 'look for what else gives it a value: a file of `host_vars` with a similar name, a vars plugin, or `hash_behaviour = merge`'
         : 'move this value into the inventory, where `order` says what wins',
   });
 }

@@ -3,11 +3,11 @@ import { counted } from '../../base/text/counted.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { settings } from '../../formats/ansible-config/settings.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { controlPathVariable } from '../../inventory/resolve/control-path.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { EjectPlan } from './plan.js';
+import { jumpVariable } from './typed-values.js';
 
 /** One sentence about the result. Programs can rely on `kind`. */
 export interface EjectNote {
@@ -23,6 +23,7 @@ export interface EjectNote {
     | 'localhost'
     | 'moved'
     | 'jumps'
+    | 'direct-hosts'
     | 'overridden'
     | 'other-sources';
   readonly text: string;
@@ -35,11 +36,12 @@ export function listNotes(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
   plan: EjectPlan,
+  otherSources: readonly string[],
 ): readonly EjectNote[] {
   return [
     ...listLosses(inventory, resolved),
     ...listChanges(resolved, plan),
-    ...listOtherFiles(inventory, plan),
+    ...listOtherFiles(inventory, plan, otherSources),
   ]
     .filter(([, names]) => names.length > 0)
     .map(([kind, names, describe]) => ({ kind, text: describe(someNames(names)) }));
@@ -104,6 +106,12 @@ function listChanges(
   const withPath = [...placement.hosts]
     .filter(([, values]) => values.get(controlPathVariable)?.origin === 'derived')
     .map(([host]) => host);
+  const direct = [
+    ...[...placement.hosts].filter(([, values]) => values.get(jumpVariable)?.isNoJump),
+    ...[...placement.groups].filter(
+      ([, values]) => values.get(jumpVariable)?.setting.jump === 'drops',
+    ),
+  ].map(([name]) => name);
   const ofGroups = ['inventory_tags', 'inventory_services'].filter((name) =>
     typed.groups.get('all')?.settings.has(name),
   );
@@ -123,7 +131,13 @@ function listChanges(
       'moved',
       placement.moved.map(({ group, variable }) => `${group}: ${variable}`),
       (list) =>
-        `Ansible cannot unset, so a new host does not get ${list}; the present hosts have their values in hosts.yml`,
+        `${list} cannot stay on the group, because a member must not get it; the present hosts keep their values, but a new one gets none`,
+    ],
+    [
+      'direct-hosts',
+      typed.directArguments === '' ? [] : direct,
+      (list) =>
+        `${list} must not take the jump of their group, and so got a copy of \`ssh_common_args\` from Ansible's settings`,
     ],
     [
       'jumps',
@@ -135,13 +149,10 @@ function listChanges(
 }
 
 function listOtherFiles(
-  { files, path: typedPath }: OpenInventory,
+  { files }: OpenInventory,
   { copied }: EjectPlan,
+  others: readonly string[],
 ): readonly Row[] {
-  const configured = files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [];
-  const others = configured.includes(typedPath)
-    ? configured.filter((path) => path !== typedPath)
-    : [];
   const overridden = copied.pruned.flatMap((file) => file.overridden);
   return [
     [
@@ -154,7 +165,7 @@ function listOtherFiles(
       'other-sources',
       others.map((path) => displayName(files.system, path)),
       (list) =>
-        `not compared: what Ansible adds from ${list}, which can now override the values of groups`,
+        `not compared: the hosts and values of ${list}; those hosts now get the values of their groups in the result, and those values can override them`,
     ],
   ];
 }

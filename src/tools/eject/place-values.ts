@@ -4,7 +4,7 @@
  * unset it. For each variable, there are three steps:
  *
  * 1. A group gives it up if one of its hosts must not have it. A jump stays, and such a host gets
- *    empty arguments.
+ *    arguments without it.
  * 2. Each remaining group gets the value of the hosts for which it wins. It keeps what its tag says
  *    if any of them has that, and otherwise takes the most frequent value.
  * 3. A host gets a value of its own if it has set one, or if its groups give it another.
@@ -93,12 +93,24 @@ export function placeValues(input: PlacementInput): Placement {
   return { groups, hosts, moved };
 }
 
-function* listContests(input: PlacementInput): Iterable<Contest> {
-  const { typed, groupsOf, copied, mergesMaps } = input;
+/** Maps each variable to the groups that set it. In a group that only a play fills, a copied file wins as it does today. */
+function listSettings({
+  typed,
+  groupsOf,
+  copied,
+}: PlacementInput): ReadonlyMap<string, Map<string, GroupSetting>> {
+  const filled = new Set(typed.hosts.flatMap(({ host }) => groupsOf(host.name)));
   const settings = new Map<string, Map<string, GroupSetting>>();
   for (const [group, typedGroup] of typed.groups)
     for (const [variable, setting] of typedGroup.settings)
-      memo(settings, variable, () => new Map()).set(group, setting);
+      if (filled.has(group) || copied.find('group', group, variable) === undefined)
+        memo(settings, variable, () => new Map()).set(group, setting);
+  return settings;
+}
+
+function* listContests(input: PlacementInput): Iterable<Contest> {
+  const { typed, groupsOf, copied, mergesMaps } = input;
+  const settings = listSettings(input);
   const hostsByVariable = new Map<string, TypedHost[]>(
     [...settings.keys()].map((key) => [key, []]),
   );
@@ -154,7 +166,10 @@ function placeVariable(contest: Contest): VariablePlacement {
 }
 
 /** Step 1: keeps the values of the typed inventory from a host that lacks the variable, or has it from a file. */
-function spare({ input: { copied }, variable, settings }: Contest, receiver: Receiver): void {
+function spare(
+  { input: { copied, typed }, variable, settings }: Contest,
+  receiver: Receiver,
+): void {
   if (copied.find('host', receiver.name, variable) !== undefined) return;
   const { groups } = receiver;
   const fileRank = groups.findLastIndex((group) => copied.find('group', group, variable));
@@ -162,7 +177,12 @@ function spare({ input: { copied }, variable, settings }: Contest, receiver: Rec
     const setting = settings.get(group);
     const span: Span | undefined = setting?.written?.span ?? setting?.value;
     if (setting?.jump === undefined || span === undefined || fileRank >= 0) settings.delete(group);
-    else receiver.wanted = { value: noJump(span), origin: 'inherited', isNoJump: true };
+    else
+      receiver.wanted = {
+        value: noJump(span, typed.directArguments),
+        origin: 'inherited',
+        isNoJump: true,
+      };
   }
 }
 

@@ -14,6 +14,7 @@ import { dataToJson } from '../../inventory/model/json.js';
 import type { RankedGroup } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { readCopiedFiles, type CopiedFiles, type IsOverridden } from './copied-files.js';
+import { hiddenSourceLister } from './hidden-sources.js';
 import { placeValues, type Placement, type PlacementInput } from './place-values.js';
 import { addPriorities } from './priorities.js';
 import { readTypedValues, type TypedHost, type TypedValues } from './typed-values.js';
@@ -41,7 +42,7 @@ export async function planEject(
   session: AnsibleSession,
   { inventory, resolved, ownNames }: PlanInput,
 ): Promise<Outcome<EjectPlan>> {
-  const typed = readTypedValues(resolved, ownNames);
+  const typed = readTypedValues(resolved, ownNames, readDirectArguments(inventory));
   const listed = listGroups(resolved);
   const groups = addPriorities(listed, typed);
   const rankedOf = rankGroups(groups);
@@ -64,8 +65,21 @@ export async function planEject(
   const placement = placeValues({ ...rules, copied });
   const definitions = new Map(listed.map((group) => [group.name, readDefinitions(group)]));
   const plan = { typed, placement, copied, groups, definitions };
-  const files = writeFiles({ ...plan, sources: inventory.sourceFiles });
+  const files = writeFiles({
+    ...plan,
+    sources: inventory.sourceFiles,
+    listHiddenSources: hiddenSourceLister(resolved.inventory, inventory.sourceFiles),
+  });
   return { value: { ...plan, files }, diagnostics };
+}
+
+function readDirectArguments({ files }: OpenInventory): string {
+  const setting = files.config().get({
+    type: 'string',
+    env: ['ANSIBLE_SSH_COMMON_ARGS'],
+    ini: ['ssh_connection.ssh_common_args'],
+  });
+  return setting?.value ?? '';
 }
 
 /** The groups that a play sees, without those that only carry shared values. */

@@ -1,22 +1,56 @@
-/** What the project reads of the things that `eject` changes: our own variables, and the inventory's location. */
-import { dirname } from 'node:path';
+/** What the project around a typed inventory means for `eject`: its playbooks, its other sources, and what it reads. */
+import { dirname, join } from 'node:path';
 import { findWrittenUses, isCertain, isUsed } from '../../ansible/analysis/uses.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import type { AnsibleSettings } from '../../ansible/ask/settings.js';
+import { findSourceFiles } from '../../ansible/ask/source-files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../ansible/playbooks/model.js';
+import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
+import { settings } from '../../formats/ansible-config/settings.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { looksLikeDerivedPath } from '../../inventory/resolve/control-path.js';
-import { openProjects } from '../import/play-folders.js';
+import { listPlayFolders, openProjects } from '../import/play-folders.js';
 import type { EjectPlan } from './plan.js';
 import { listLeaves, listTexts } from './values.js';
 
 function projectsOf({ files, path }: OpenInventory): readonly Project[] {
   return openProjects(files, [path]);
+}
+
+/** The folders whose variables files plays get. Without `--playbook-dir`, they are the usual one, and each with playbooks and such files. */
+export function listPlaybookFolders(
+  inventory: OpenInventory,
+  playbookDir: string | undefined,
+): readonly [string, ...string[]] {
+  const { system } = inventory.files;
+  const main = inventory.readSettings(playbookDir).playbookFolder ?? system.cwd;
+  if (playbookDir !== undefined) return [main];
+  const hasVariables = (folder: string): boolean =>
+    varsKinds.some((kind) => system.kindOf(join(folder, kind)) === 'folder');
+  const others = listPlayFolders(projectsOf(inventory), [inventory.path])
+    .map(({ path }) => path)
+    .filter((path) => path !== system.realPath(main) && hasVariables(path));
+  return [main, ...new Set(others)];
+}
+
+/** The files that Ansible's `inventory` setting loads together with the typed inventory, also from a folder. */
+export function listOtherSources(
+  { files, path, sourceFiles }: OpenInventory,
+  ansible: AnsibleSettings,
+): readonly string[] {
+  const { system } = files;
+  const configured = files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const { read } = findSourceFiles(system, configured, ansible);
+  const typedFiles = new Set(sourceFiles.map((source) => system.realPath(source.path)));
+  return read.some((source) => system.realPath(source) === system.realPath(path))
+    ? read.filter((source) => !typedFiles.has(system.realPath(source)))
+    : [];
 }
 
 /** Our variables that the services, the secret sources or the project read. The others are not written. */

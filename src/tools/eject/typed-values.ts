@@ -48,7 +48,7 @@ export interface HostValue {
   /** For `vars`: the key, and what the host would get without it. */
   readonly key?: Span;
   readonly inherited?: Node | undefined;
-  /** True for the empty arguments that undo the jump of a group. Only `place-values.ts` adds them. */
+  /** True for the arguments that undo the jump of a group. Only `place-values.ts` adds them. */
   readonly isNoJump?: true;
 }
 
@@ -62,6 +62,8 @@ export interface TypedValues {
   /** `all` and the groups of tags. */
   readonly groups: ReadonlyMap<string, TypedGroup>;
   readonly hosts: readonly TypedHost[];
+  /** What a host without `ansible_ssh_common_args` passes to ssh: the `ssh_common_args` of Ansible's settings, or nothing. */
+  readonly directArguments: string;
 }
 
 type MergeTags = (tags: readonly Tag[]) => ReadonlyMap<string, Node>;
@@ -70,6 +72,7 @@ type MergeTags = (tags: readonly Tag[]) => ReadonlyMap<string, Node>;
 export function readTypedValues(
   resolved: ResolvedInventory,
   ownNames: ReadonlySet<string>,
+  directArguments: string,
 ): TypedValues {
   const { inventory, hosts } = onlyKnown(resolved);
   const mergeTags = tagMerger(inventory);
@@ -78,7 +81,7 @@ export function readTypedValues(
     hosts.flatMap(({ host }) => host.definition.inherited ?? []).filter(isDefault),
   );
   const all = new Map([
-    ...[...defaults].flatMap(transportSettings),
+    ...[...defaults].flatMap((layer) => transportSettings(layer, directArguments)),
     ...varsSettings(inventory.vars, mergeTags([]), inventory),
     ...[...ownNames].map(ownSetting),
   ]);
@@ -86,13 +89,13 @@ export function readTypedValues(
   for (const tag of [...inventory.tags.values()].sort(byOrder)) {
     const merged = mergeTags(withIncluded(tag, inventory));
     const settings = new Map([
-      ...(tag.transportLayer ? transportSettings(tag.transportLayer) : []),
+      ...(tag.transportLayer ? transportSettings(tag.transportLayer, directArguments) : []),
       ...varsSettings(tag.vars ? [tag.vars] : [], merged, inventory),
       ...[...ownNames].filter((name) => changesOwnVariable(tag, name)).map(ownSetting),
     ]);
     groups.set(groupOfTag(tag, resolved), { tag, settings });
   }
-  return { groups, hosts: typedHosts };
+  return { groups, hosts: typedHosts, directArguments };
 }
 
 /** The name of a tag's group in a play, after `force_valid_group_names`. */
@@ -146,7 +149,7 @@ function varsSettings(
     });
 }
 
-function transportSettings(layer: TransportLayer): NamedSetting[] {
+function transportSettings(layer: TransportLayer, directArguments: string): NamedSetting[] {
   const { transport } = layer;
   const settings = writtenVariables(transport, { address: undefined, jump: undefined })
     .filter(({ value }) => value.kind !== 'null')
@@ -158,14 +161,14 @@ function transportSettings(layer: TransportLayer): NamedSetting[] {
   }
   const dropsJump = hasFields(transport) ? jump !== undefined : transport?.dropsJump;
   if (dropsJump !== true || new Map(settings).has(jumpVariable)) return settings;
-  const value = noJump(layer.span);
+  const value = noJump(layer.span, directArguments);
   const written = jump && { span: jump, value };
   return [...settings, [jumpVariable, { value, written, jump: 'drops' }]];
 }
 
-/** Ansible cannot unset the jump of a group, but empty arguments have the same effect. */
-export function noJump(span: Span): Node {
-  return { kind: 'string', value: '', ...spanOf(span) };
+/** Ansible cannot unset the jump of a group, but the arguments that apply without one have the same effect. */
+export function noJump(span: Span, directArguments: string): Node {
+  return { kind: 'string', value: directArguments, ...spanOf(span) };
 }
 
 function ownSetting(name: string): NamedSetting {

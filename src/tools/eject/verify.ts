@@ -52,37 +52,54 @@ export interface Comparison {
 type Reading = AnsibleDocument & PlayFacts;
 type Failure = readonly Diagnostic[];
 
-/**
- * If the playbooks are beside the typed inventory, Ansible goes on reading the originals of the copied
- * files until the user removes them. The result must then be right both before and after that.
- */
+/** Writes both inventories to the folder of the session, where `compareWithTyped` expects them. */
+export function prepareComparison(
+  { system, session, resolved }: Verifier,
+  plan: EjectPlan,
+): Diagnostic | undefined {
+  const { script, ejected } = locateCopies(session);
+  return (
+    writeJsonScript(system, script, [...emitList(resolved, true)].join('')) ??
+    writeCopy(system, dirname(ejected), plan)
+  );
+}
+
+function locateCopies({ folder }: AnsibleSession): {
+  readonly script: string;
+  readonly ejected: string;
+} {
+  return { script: join(folder, 'typed'), ejected: join(folder, 'ejected', hostsFile) };
+}
+
+/** Whether the playbooks of a folder go on reading the originals of the copied files. */
+export function readsOriginals({
+  system,
+  resolved,
+  playbookFolder,
+}: Omit<Verifier, 'session'>): boolean {
+  return system.realPath(playbookFolder) === system.realPath(dirname(resolved.inventory.path));
+}
+
+/** For playbooks that read the originals, the result must be right both before and after the user removes those. */
 export async function compareWithTyped(
   verifier: Verifier,
   plan: EjectPlan,
 ): Promise<Result<Comparison, Failure>> {
-  const { system, session, resolved, playbookFolder } = verifier;
-  const script = join(session.folder, 'typed');
-  const folder = join(session.folder, 'ejected');
-  const fault =
-    writeJsonScript(system, script, [...emitList(resolved, true)].join('')) ??
-    writeCopy(system, folder, plan);
-  if (fault !== undefined) return fail([fault]);
+  const { system, session, resolved } = verifier;
+  const { script, ejected } = locateCopies(session);
   const typed = await read(verifier, script, resolved.inventory.path, []);
   if (!typed.ok) return typed;
-  const ejected = join(folder, hostsFile);
-  const isBeside =
-    system.realPath(playbookFolder) === system.realPath(dirname(resolved.inventory.path));
-  const originals = [...plan.copied.all, ...plan.copied.pruned].map(({ path }) =>
-    system.realPath(path),
-  );
-  let comparison: Comparison | undefined;
-  for (const hidden of isBeside && originals.length > 0 ? [[], originals] : [[]]) {
+  const compareWithout = async (
+    hidden: readonly string[],
+  ): Promise<Result<Comparison, Failure>> => {
     const result = await read(verifier, ejected, ejected, hidden);
-    if (!result.ok) return result;
-    comparison = compare(typed.value, result.value, plan);
-    if (comparison.differences.length > 0) break;
-  }
-  return ok(comparison ?? { differences: [], reorderedGroups: [], reorderedKeys: [] });
+    return result.ok ? ok(compare(typed.value, result.value, plan)) : result;
+  };
+  const first = await compareWithout([]);
+  const originals = readsOriginals(verifier) ? [...plan.copied.all, ...plan.copied.pruned] : [];
+  return !first.ok || first.value.differences.length > 0 || originals.length === 0
+    ? first
+    : await compareWithout(originals.map(({ path }) => system.realPath(path)));
 }
 
 function writeCopy(system: System, folder: string, { files }: EjectPlan): Diagnostic | undefined {
@@ -101,7 +118,12 @@ async function read(
   target: string,
   hidden: readonly string[],
 ): Promise<Result<Reading, Failure>> {
-  const { result, log } = await session.readMarked({ marks: {}, hidden, result: { copy, target } });
+  const { result, log } = await session.readMarked({
+    marks: {},
+    hidden,
+    result: { copy, target },
+    playbook_dir: playbookFolder,
+  });
   const document = hasUnreadSource(system, log) ? undefined : parseAnsibleDocument(result);
   const plays = document && parsePlayFacts((await session.readPlays()).result);
   if (document && plays)
@@ -128,7 +150,7 @@ function compare(typed: Reading, ejected: Reading, plan: EjectPlan): Comparison 
   const actual = new Map(
     hosts.map((host) => {
       const isAccepted = (name: string, value: Node): boolean =>
-        expected.get(host)?.has(name) !== true && isHarmless(name, value);
+        expected.get(host)?.has(name) !== true && isHarmless(name, value, plan);
       return [host, without(ejected.hostvars.get(host), isAccepted)];
     }),
   );
@@ -149,9 +171,11 @@ function compare(typed: Reading, ejected: Reading, plan: EjectPlan): Comparison 
   };
 }
 
-/** A host may gain the empty arguments that undo a jump, and the secret that an overridden template reads. */
-function isHarmless(name: string, value: Node): boolean {
-  return name === jumpVariable ? textOf(value) === '' : name.startsWith('inventory_secret_');
+/** A host may gain the arguments that undo a jump, and the secret that an overridden template reads. */
+function isHarmless(name: string, value: Node, { typed }: EjectPlan): boolean {
+  return name === jumpVariable
+    ? textOf(value) === typed.directArguments
+    : name.startsWith('inventory_secret_');
 }
 
 function without(

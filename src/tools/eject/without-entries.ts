@@ -40,13 +40,14 @@ function joinAsFlowMap(items: readonly Item[]): string {
   return `{\n  ${entries.join(',\n  ')}\n}\n`;
 }
 
-/** Removes the lines of an entry, with the comments directly above it. */
-function removeLines({ source, start, valueEnd, above }: Item): TextEdit {
+/** Removes the lines of an entry, with the comments directly above it. Those above the first entry may be about the whole file. */
+function removeLines({ source, start, valueEnd, above, parent }: Item): TextEdit {
+  const [firstComment] = parent?.children[0]?.start === start ? [] : above;
   const { text } = source;
   const lineEnd = text.indexOf('\n', valueEnd);
   return {
     source,
-    start: text.lastIndexOf('\n', above[0]?.offset ?? start) + 1,
+    start: text.lastIndexOf('\n', firstComment?.offset ?? start) + 1,
     end: lineEnd < 0 ? text.length : lineEnd + 1,
     text: '',
   };

@@ -168,7 +168,7 @@ function reportUnencrypted(
     return [{ ...diagnostic('import/encrypted-file', file.span, message), severity: 'warning' }];
   return [
     diagnostic('import/encrypted-file', file.span, message, {
-      help: 'if they are not secret, pass `--allow-decrypted`; other strings stay encrypted',
+      help: `${file.owner ? 'pass `--keep-encrypted` to leave the file in place; or, ' : ''}if they are not secret, pass \`--allow-decrypted\`; other strings stay encrypted`,
     }),
   ];
 }

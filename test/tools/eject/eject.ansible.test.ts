@@ -118,7 +118,7 @@ hosts:
     expect(written?.['hosts.yml']).to.include(
       '    a[1:3]: {proxy: &shared_proxy squid}\n    direct:\n    b: {proxy: *shared_proxy}\n',
     );
-    expect(stdout).to.include('a new host does not get `web: proxy`');
+    expect(stdout).to.include('`web: proxy` cannot stay on the group');
   });
 
   it('shares a merged map between the hosts that no group can give it', async () => {
@@ -181,6 +181,13 @@ hosts: [{name: a, tags: [web]}, {name: b, tags: [web, big]}, {name: c, tags: [we
       ['gate-us', ''],
     ]);
   });
+
+  for (const name of ['stack', 'apply', 'spreadsheet'])
+    it(`writes examples/${name}`, async () => {
+      const { exitCode, stdout, stderr } = await ejectIn(server.systemIn(copyExample(name)));
+      expect(exitCode, stderr).to.equal(0);
+      expect(stdout).to.include('verified');
+    });
 
   it('brings an imported inventory back, with the same values and order in a play', async () => {
     const cwd = projectWith({
@@ -261,6 +268,35 @@ hosts: [{name: a, tags: [base, lean]}, {name: b, tags: [base]}]`,
         a: { app: { workers: 1 } },
         b: { app: { debug: true } },
       });
+    });
+
+    it('gives a bastion the `ssh_common_args` that it has today', async () => {
+      const { stdout, written } = await eject(
+        fleet(
+          'host_defaults:\n  # All through the gate.\n  transport: {proxy_jump: {host: gate}}\nhosts: [{name: gate}, {name: a}]',
+          {
+            'ansible.cfg': '[ssh_connection]\nssh_common_args = -o ServerAliveInterval=7\n',
+          },
+        ),
+      );
+      expect(hostsIn(written?.['hosts.yml']).gate).to.deep.equal({
+        ansible_ssh_common_args: '-o ServerAliveInterval=7',
+      });
+      expect(written?.['group_vars/all.yml']).to.match(
+        /^# All through the gate.\n[^]*: "-J gate"\n$/,
+      );
+      expect(stdout).to.include('`gate` must not take the jump');
+    });
+
+    it('names the other sources in the folder of the `inventory` setting', async () => {
+      const { stdout } = await eject(
+        fleet('hosts: [{name: a}]', {
+          'fleet/extra': 'b\n',
+          'ansible.cfg': '[defaults]\ninventory = fleet\n',
+        }),
+      );
+      expect(stdout).to.include('not compared: the hosts and values of `fleet/extra`');
+      expect(stdout).to.include('inventory = plain/hosts.yml,fleet/extra');
     });
 
     it('uses the names that `force_valid_group_names` gives, also if only our plugin is enabled', async () => {

@@ -1,6 +1,6 @@
 /** What `eject` does with variables files and secrets, and when it writes nothing. */
 import { expect } from 'chai';
-import { chmodSync, existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { overlay } from '../../../src/base/platform/system.js';
 import { ansibleVersions, tool } from '../../support/ansible.js';
@@ -32,7 +32,8 @@ describe('eject', function () {
     it('copies them without the overridden values, and writes a value once', async () => {
       const written = await ejected(
         fleet(inventory, {
-          'fleet/group_vars/web.yml': '# old\nport: 80\n# by number\nvlans: {10: lan}\n',
+          'fleet/group_vars/web.yml':
+            '# head\nzone: eu\n# old\nport: 80\n# by number\nvlans: {10: lan}\n',
           'fleet/group_vars/later.json': '{"port": 1}',
           'fleet/host_vars/a.yml': 'size: 2\n',
         }),
@@ -40,7 +41,7 @@ describe('eject', function () {
       expect({ ...written, 'hosts.yml': '' }).to.deep.equal({
         'group_vars/later.json': '{"port": 1}',
         'group_vars/web/inventory.yml': 'port: 8080\n',
-        'group_vars/web/vars.yml': '# by number\nvlans: {10: lan}\n',
+        'group_vars/web/vars.yml': '# head\nzone: eu\n# by number\nvlans: {10: lan}\n',
         'host_vars/a.yml': 'size: 2\n',
         'hosts.yml': '',
       });
@@ -78,7 +79,17 @@ describe('eject', function () {
       const files = fleet(inventory, { 'fleet/group_vars/all.yml': 'zone: eu\n' });
       const { stdout, written } = await eject(files, '--playbook-dir', 'fleet');
       expect(written).to.include({ 'group_vars/all.yml': 'zone: eu\n' });
-      expect(stdout).to.include('remove `fleet/group_vars/all.yml`');
+      expect(stdout).to.include('remove all variables files in `fleet/group_vars`');
+    });
+
+    it('lets the file win in a group that only a play fills', async () => {
+      const written = await ejected(
+        fleet('tags: {later: {vars: {port: 1}}}\nhosts: [{name: a}]', {
+          'fleet/group_vars/later.yml': 'port: 2\n',
+        }),
+      );
+      expect(written).to.have.keys('hosts.yml', 'group_vars/later.yml');
+      expect(written).to.include({ 'group_vars/later.yml': 'port: 2\n' });
     });
 
     it('lets them win where `variables: groups` did', async () => {
@@ -106,6 +117,26 @@ describe('eject', function () {
         write({ [file]: `${line}\n${line.replace('web.yml', 'plain/group_vars/web/vars.yml')}\n` });
         expect(await ejectIn(server.systemIn(root), 'fleet')).to.include({ exitCode: 0 });
       });
+  });
+
+  it('protects each file that has text of an ignored host source', async () => {
+    const { root, write } = testRepository();
+    write(
+      fleet(
+        `host_sources: {cmdb: {type: csv, file: cmdb.csv, fields: {name: hostname, address: ip, door: string}}}
+tags: {inner: {transport: {proxy_jump: {host: gate}}}}
+hosts:
+  - {each: cmdb, name: "\${cmdb.name}", transport: {host: "\${cmdb.address}"}, vars: {door: "\${cmdb.door}"}}
+  - {name: a, tags: [inner]}`,
+        {
+          'fleet/cmdb.csv': 'name,address,door\ngate,192.0.2.1,hush\n',
+          '.gitignore': '*.csv\nhosts.yml\n',
+        },
+      ),
+    );
+    expect((await ejectIn(server.systemIn(root), 'fleet')).stderr).to.include(
+      'would commit its text in `plain/group_vars/inner.yml` and `plain/host_vars/gate.yml`',
+    );
   });
 
   describe('with an upstream', () => {
@@ -163,6 +194,25 @@ hosts: [{name: a, tags: [web]}, {name: b, tags: [web], vars: {url: none}}]`,
         /`token` would change on host `a`, because `group_vars\/all.yml`.*\[eject\/mismatch\]/,
       );
       expect(message).not.to.include('tiger-lily');
+    });
+
+    it('if a file beside the playbooks of another folder would now win', async () => {
+      const files = {
+        'plays/site.yml': '[{hosts: all, tasks: []}]',
+        'plays/group_vars/all.yml': 'token: old\n',
+      };
+      expect(await refusal(fleet(inventory, files))).to.include(
+        'because `plays/group_vars/all.yml`',
+      );
+    });
+
+    it('through a link without a target, which stays', async () => {
+      const cwd = projectWith(fleet(inventory));
+      symlinkSync('later', join(cwd, 'plain'));
+      expect((await ejectIn(server.systemIn(cwd), 'fleet')).stderr).to.include(
+        '`plain` is not a folder',
+      );
+      expect(readdirSync(cwd)).to.have.members(['fleet', 'plain']);
     });
 
     it('if the inventory has an error', async () => {

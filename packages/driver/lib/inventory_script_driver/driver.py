@@ -291,10 +291,16 @@ class Driver(InventoryCLI):
             return self.document(export=False)
 
     def read_marked(
-        self, marks: dict[str, str], hidden: list[str], result: dict[str, str] | None = None
+        self,
+        marks: dict[str, str],
+        hidden: list[str],
+        result: dict[str, str] | None = None,
+        playbook_dir: str | None = None,
     ) -> str:
         from . import masks
 
+        if playbook_dir is not None:
+            self.loader.set_basedir(playbook_dir)
         masks.marks, masks.hidden = marks, set(hidden)
         if result is None:
             self.inventory = self.whole_sources or InventoryManager(self.loader, self.source_paths)

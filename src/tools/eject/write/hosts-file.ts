@@ -20,6 +20,7 @@ import {
   wordField,
   type OutputField,
 } from '../../import/write/field.js';
+import { listFilesOfHost } from '../hidden-sources.js';
 import type { TypedValues } from '../typed-values.js';
 import type { SourceComments } from './source-comments.js';
 import type { OutputVariable, VariableWriter } from './variable-fields.js';
@@ -80,6 +81,7 @@ function foldHosts(
 
 function hostFields(context: Context): OutputField[] {
   const { writer, hosts, inlineOf } = context;
+  for (const path of [...hosts.values()].flatMap(listFilesOfHost)) writer.sources.add(path);
   const signatureOf = (host: string): string =>
     JSON.stringify(inlineOf(host).map(({ name, value }) => [name, valueKey(value)]));
   const entries = foldHosts(context, [...hosts.keys()], signatureOf);
@@ -101,9 +103,8 @@ function hostFields(context: Context): OutputField[] {
 }
 
 /** The items of `hosts` that define and amend a host. */
-function listEntryItems({ comments, writer }: Context, definition: HostDefinition): Item[] {
-  return [definition, ...(definition.amended?.by ?? [])].flatMap(({ name, entry, record }) => {
-    for (const { source } of [name, record ?? name]) writer.sources.add(source.path);
+function listEntryItems({ comments }: Context, definition: HostDefinition): Item[] {
+  return [definition, ...(definition.amended?.by ?? [])].flatMap(({ name, entry }) => {
     let item = comments.itemAt(entry?.node ?? name);
     while (item !== undefined && item.parent?.key !== 'hosts') item = item.parent;
     return item ?? [];

@@ -26,6 +26,8 @@ export interface OutputVariable {
   readonly value: Node;
   /** Where it is written in the typed inventory. */
   readonly span: Span | undefined;
+  /** The files that it has text from, besides those in which it is written. */
+  readonly sources?: readonly string[];
   /** Our own comments, which follow those of the user. */
   readonly remarks?: readonly string[];
   /** Set if the file has this value several times, under this key. All but the first become aliases. */
@@ -60,7 +62,9 @@ export class VariableWriter {
     ].map((variable) => this.field(variable));
   }
 
-  private field({ name, value, span, remarks = [], sharedKey }: OutputVariable): OutputField {
+  private field(variable: OutputVariable): OutputField {
+    const { name, value, span, sources = [], remarks = [], sharedKey } = variable;
+    for (const path of sources) this.sources.add(path);
     const label = `${textToYaml(name)}:`;
     const alias = sharedKey === undefined ? undefined : this.anchors.get(sharedKey);
     const item = span && this.comments.itemAt(span);

@@ -9,6 +9,7 @@ import type { Node } from '../../../formats/yaml/node.js';
 import { fieldsToYaml, type OutputField } from '../../import/write/field.js';
 import { commentFields } from '../../import/write/values.js';
 import type { CopiedFile, CopiedFiles } from '../copied-files.js';
+import type { ListHiddenSources } from '../hidden-sources.js';
 import type { GroupValue, Placement } from '../place-values.js';
 import type { TypedHost, TypedValues } from '../typed-values.js';
 import { valueKey } from '../values.js';
@@ -37,6 +38,7 @@ export interface WriteInput {
   readonly definitions: ReadonlyMap<string, ReadonlyMap<string, Node>>;
   /** The files of the typed inventory, the main one first. */
   readonly sources: readonly Source[];
+  readonly listHiddenSources: ListHiddenSources;
 }
 
 interface Context extends WriteInput {
@@ -81,15 +83,16 @@ function groupFile(context: Context, group: string): EjectedFile | undefined {
       const entry = placed?.get(name);
       if (entry === undefined) return [];
       const remarks = describeValue(context, name, entry);
-      return [{ name, value: entry.value, span: entry.setting.written?.span, remarks }];
+      const sources = context.listHiddenSources(name, undefined);
+      return [{ name, value: entry.value, span: entry.setting.written?.span, sources, remarks }];
     },
   );
   for (const [name, value] of definitions.get(group) ?? [])
     variables.push({ name, value, span: undefined, sharedKey: 'definition' });
   if (variables.length === 0) return undefined;
   const writer = new VariableWriter(comments);
-  const sections = variables.flatMap(({ span }) => (span && comments.itemAt(span)?.parent) ?? []);
-  const heads = [...new Set(sections)].filter(({ key }) => key === 'vars');
+  const sections = variables.flatMap(({ span }) => listSections(span && comments.itemAt(span)));
+  const heads = [...new Set(sections)].sort((left, right) => left.start - right.start);
   const head = writer.ledger.take(
     heads.flatMap((item) => [...(startsFile(item) ? [] : item.above), ...item.beside]),
   );
@@ -99,6 +102,13 @@ function groupFile(context: Context, group: string): EjectedFile | undefined {
     ...commentFields(writer.ledger.take(heads.flatMap(({ below }) => below))),
   ];
   return toFile(layout.fileOf({ kind: 'group', name: group }), writer, fields);
+}
+
+/** The keys above a variable whose comments describe the whole file of its group. */
+function listSections(item: Item | undefined): readonly Item[] {
+  const parent = item?.parent;
+  const isSection = ['vars', 'transport', 'options', 'host_defaults'].includes(parent?.key ?? '');
+  return parent && isSection ? [parent, ...listSections(parent)] : [];
 }
 
 /** Says if the value is not the group's alone, and where an edit of it would have no effect. */
@@ -125,10 +135,12 @@ function describeValue(
 
 /** The values of a host that stand in `hosts.yml`, or else those of its own file. */
 function listHostVariables(
-  { placement, layout }: Context,
-  { host: { name: host }, values }: TypedHost,
+  { placement, layout, listHiddenSources }: Context,
+  typedHost: TypedHost,
   isInline: boolean,
 ): OutputVariable[] {
+  const { values } = typedHost;
+  const host = typedHost.host.name;
   const placed = placement.hosts.get(host);
   if (placed === undefined) return [];
   return [...new Set([...values.keys(), ...placed.keys()])].flatMap((name) => {
@@ -137,7 +149,8 @@ function listHostVariables(
     const { value, key, origin } = entry;
     const span = origin === 'transport' ? value : key;
     const isShared = isInline && layout.isShared(entry);
-    return { name, value, span, sharedKey: isShared ? `${name} ${valueKey(value)}` : undefined };
+    const sharedKey = isShared ? `${name} ${valueKey(value)}` : undefined;
+    return { name, value, span, sharedKey, sources: listHiddenSources(name, typedHost.host) };
   });
 }
 
@@ -155,6 +168,9 @@ const keptSections: ReadonlySet<string | undefined> = new Set([
   'tags',
   'vars',
   'host_defaults',
+  'compose',
+  'groups',
+  'keyed_groups',
 ]);
 
 function inventoryFile(context: Context): EjectedFile {
@@ -177,7 +193,10 @@ function inventoryFile(context: Context): EjectedFile {
   const inlineOf = (host: string): readonly OutputVariable[] => inline.get(host) ?? [];
   const body = hostsFileFields(writer, { typed, groups, comments, inlineOf });
   const rest = roots
-    .flatMap(({ children }) => children.filter(({ key }) => keptSections.has(key)))
+    .flatMap(({ children }) =>
+      children.flatMap((item) => (item.key === 'ansible' ? item.children : item)),
+    )
+    .filter(({ key }) => keptSections.has(key))
     .flatMap((item) => paragraph(item.source, comments.listUnwritten(item)));
   const heading = rest.length === 0 ? [] : ['', '# The other comments of the typed inventory:'];
   return toFile(hostsFile, writer, [...head, ...body, ...commentFields(heading), ...rest]);
