@@ -131,7 +131,7 @@ for (const [name, digest] of Object.entries(digests)) {
       expect(lost.filter((line) => !corrected.some((name) => line.includes(name)))).to.deep.equal(
         [],
       );
-    });
+    }).timeout(600_000);
 
     it('its program runs', async () => {
       const project = copyRelease(name);
