@@ -27,6 +27,14 @@ interface Batch {
   ahead: number;
 }
 
+/** A submodule whose recorded commit cannot be read. */
+export interface AbsentSubmodule {
+  /** For a message about a path in it. It names the command that gets the commit. */
+  readonly reason: string;
+  /** True if it is there, and only lacks that commit. */
+  readonly isCheckedOut: boolean;
+}
+
 export interface Tree {
   readonly base: System;
   readonly root: string;
@@ -34,8 +42,8 @@ export interface Tree {
   readonly entries: Map<string, TreeEntry>;
   readonly folders: Map<string, Set<string>>;
   readonly blobs: Blobs;
-  /** The submodules that were needed and cannot be read, each with the reason. */
-  readonly failedModules: Map<string, { readonly reason: string; readonly isCheckedOut: boolean }>;
+  /** The submodules that were needed and cannot be read. */
+  readonly failedModules: Map<string, AbsentSubmodule>;
 }
 
 export function isLink({ mode }: Pick<TreeEntry, 'mode'>): boolean {

@@ -2,9 +2,9 @@
 import { fail, ok, type Result } from '../data/result.js';
 import type { System } from '../platform/system.js';
 import type { Blobs } from './blobs.js';
-import { addListing, listingArguments, type Tree } from './commit-files.js';
+import { addListing, listingArguments, type AbsentSubmodule, type Tree } from './commit-files.js';
 import type { Commit, GitFailure, Repository } from './repository.js';
-import { explainUnfetched, isExecutable, systemOf } from './tree-system.js';
+import { findAbsentSubmodule, isExecutable, systemOf } from './tree-system.js';
 
 export interface RevisionTree {
   /** Reads files as they are in the commit. */
@@ -13,8 +13,8 @@ export interface RevisionTree {
   readonly withUntracked: System;
   /** Set for a commit. Its answer is undefined for a path that is no file of it. */
   readonly isExecutable?: (path: string) => boolean | undefined;
-  /** Set for a commit. Says what to fetch if a path is in a submodule that is checked out, but lacks the recorded commit. */
-  readonly explainUnfetched?: (path: string) => string | undefined;
+  /** Set for a commit. Gives the submodule around a path if it cannot be read. `system` shows only its top folder. */
+  readonly findAbsentSubmodule?: (path: string) => AbsentSubmodule | undefined;
   /** Whether `system` shows an absolute path that is not in the commit, but is installed where Git ignores it. */
   readonly isInstalled?: (path: string) => boolean;
 }
@@ -52,6 +52,6 @@ export function openListing(
     system: systemOf(tree, false),
     withUntracked: systemOf(tree, true),
     isExecutable: (path) => isExecutable(tree, path),
-    explainUnfetched: (path) => explainUnfetched(tree, path),
+    findAbsentSubmodule: (path) => findAbsentSubmodule(tree, path),
   };
 }

@@ -11,6 +11,7 @@ import {
   isModule,
   openModule,
   readContent,
+  type AbsentSubmodule,
   type Tree,
   type TreeEntry,
 } from './commit-files.js';
@@ -20,7 +21,8 @@ type Location =
   | { readonly kind: 'file'; readonly path: string; readonly entry: TreeEntry }
   | { readonly kind: 'folder'; readonly path: string }
   | { readonly kind: 'outside'; readonly path: string }
-  | { readonly kind: 'module'; readonly path: string }
+  /** In the submodule at `path`, which cannot be read. `isTop` is true for its own folder. */
+  | { readonly kind: 'module'; readonly path: string; readonly isTop: boolean }
   | { readonly kind: 'cycle' }
   | { readonly kind: 'missing' };
 
@@ -67,7 +69,7 @@ function follow(tree: Tree, path: string): Location | string {
     if (entry !== undefined && isModule(entry))
       return openModule(tree, prefix, entry)
         ? follow(tree, path)
-        : { kind: 'module', path: prefix };
+        : { kind: 'module', path: prefix, isTop: end < 0 };
     if (end < 0) return entry === undefined ? { kind: 'missing' } : { kind: 'file', path, entry };
     if (entry !== undefined) return { kind: 'missing' };
   }
@@ -101,9 +103,8 @@ export function systemOf(tree: Tree, withUntracked: boolean): System {
     kindOf(path) {
       const location = locate(tree, path);
       if (location.kind === 'file' || location.kind === 'folder') return location.kind;
-      return location.kind === 'module'
-        ? 'folder'
-        : fallbackFor(location)?.kindOf(pathOf(location, path));
+      if (location.kind === 'module') return location.isTop ? 'folder' : undefined;
+      return fallbackFor(location)?.kindOf(pathOf(location, path));
     },
     realPath(path) {
       const location = locate(tree, path);
@@ -119,10 +120,9 @@ export function isExecutable(tree: Tree, path: string): boolean | undefined {
   return location.kind === 'file' ? location.entry.mode === '100755' : undefined;
 }
 
-export function explainUnfetched(tree: Tree, path: string): string | undefined {
+export function findAbsentSubmodule(tree: Tree, path: string): AbsentSubmodule | undefined {
   const location = locate(tree, path);
-  const failure = location.kind === 'module' ? tree.failedModules.get(location.path) : undefined;
-  return failure?.isCheckedOut === true ? failure.reason : undefined;
+  return location.kind === 'module' ? tree.failedModules.get(location.path) : undefined;
 }
 
 function read(tree: Tree, location: Location): FileRead {

@@ -14,6 +14,11 @@ export interface DiffOptions extends PairOptions, CompareSettings {
   readonly isUnfolded: boolean;
 }
 
+/** Markdown tends to end up in a comment, so it must show nothing of a private source. */
+export function isPublished({ format }: Pick<DiffOptions, 'format'>): boolean {
+  return format === 'markdown';
+}
+
 export interface DiffRequest {
   readonly command: CommandRequest;
   readonly options: DiffOptions;

@@ -11,10 +11,12 @@ import { displayName, runFolder } from '../../base/source/display-name.js';
 import {
   pairInventories,
   sortOperands,
+  type ChooseRepository,
   type InventoryPair,
   type PairOptions,
   type SortedOperands,
 } from '../../tools/diff/sides/pair-inventories.js';
+import { explainUnfetched } from '../../tools/diff/sides/absent-submodules.js';
 import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
 import { followFolders, isAbsent } from '../../tools/diff/sides/side-environments.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
@@ -23,11 +25,10 @@ import { findUnconvertedSources } from '../../ansible/environments/find-environm
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
-import type { Choice, DiffRequest } from './choice.js';
+import { isPublished, type Choice, type DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders } from './complete-pair.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
-import type { ChooseRepository } from '../../tools/diff/sides/revision-range.js';
-import { chooseRepository } from './choose-repository.js';
+import { chooseRepository, purposeOf } from './choose-repository.js';
 
 export async function chooseSides(machine: Machine, request: DiffRequest): Promise<Choice> {
   const { options } = request;
@@ -68,40 +69,42 @@ async function chooseOne(
 ): Promise<Choice> {
   const usual = await findUsualSides(machine, request, words);
   if ('kind' in usual) return usual;
-  // From a subfolder, Markdown reads no source outside the repository, even beside a tracked one.
-  const mayWithhold = machine.system.project !== undefined && request.options.format === 'markdown';
-  if (!usual.isRefused && !mayWithhold)
-    return { kind: 'one', origins: usual.origins, onDisk: usual.onDisk };
-  const chosen = takePrivate(machine, request, usual) ?? (await search(machine, request, usual));
-  if (chosen !== undefined) return chosen;
-  return isAbsent(usual.origins)
-    ? refuseAbsent(machine.system, request, usual)
-    : { kind: 'one', origins: usual.origins, onDisk: usual.onDisk };
+  const { origins, located, onDisk } = usual;
+  const environment = 'code' in located ? undefined : located;
+  const isNamed = environment?.origin !== 'found' && request.isGuessed !== true;
+  // What the sides lack is fetched from this machine only if somebody has named it.
+  const areRead = !isPublished(request.options) && (isNamed || !isAbsent(origins));
+  const completed = mayComplete(request, usual, isNamed)
+    ? withPrivateSources(machine, origins, environment, areRead)
+    : undefined;
+  if (completed !== undefined) return { kind: 'one', origins: completed, onDisk: environment };
+  if (!isAbsent(origins)) return { kind: 'one', origins, onDisk };
+  return (await search(machine, request, usual)) ?? refuseAbsent(machine.system, request, usual);
 }
 
-/** An inventory that nobody has named is not read either, but the playbooks are compared without it. */
-function takePrivate(
-  machine: Machine,
-  { options, isGuessed = false }: DiffRequest,
-  { origins, located, hasPaths }: UsualSides,
-): Choice | undefined {
-  if (hasPaths || 'code' in located) return undefined;
-  const isNamed = located.origin !== 'found' && !isGuessed;
+/**
+ * Whether private sources may be read for both sides, or get stand-ins. If the sides lack the inventory, that needs a
+ * reason: nothing could differ in `diff PATH`, or in a project without playbooks whose inventory nobody has named.
+ */
+function mayComplete(
+  { options }: DiffRequest,
+  { origins, hasPaths, areSidesNamed }: UsualSides,
+  isNamed: boolean,
+): boolean {
+  if (areSidesNamed) return false;
+  if (!isAbsent(origins)) return true;
+  if (hasPaths) return options.play.depth !== 'values';
   const { files } = origins.new.analysis;
-  if (!isNamed && !hasPlaybooks(files, files.system.realPath(runFolder(files.system))))
-    return undefined;
-  const isRead = isNamed && options.format !== 'markdown';
-  const completed = withPrivateSources(machine, origins, located, isRead);
-  return completed && { kind: 'one', origins: completed, onDisk: located };
+  return isNamed || hasPlaybooks(files, files.system.realPath(runFolder(files.system)));
 }
 
 /** Undefined if the user has named what is absent, or the project has nothing to compare. */
 async function search(
   machine: Machine,
   request: DiffRequest,
-  { origins, isDefault, located }: UsualSides,
+  { isDefault, located }: UsualSides,
 ): Promise<Choice | undefined> {
-  if (!isDefault || !isAbsent(origins)) return undefined;
+  if (!isDefault) return undefined;
   const { system } = machine;
   const { options } = request;
   const project = 'code' in located && !forbidsSearch(request) ? findProject(system) : undefined;
@@ -112,11 +115,13 @@ async function search(
   const recursive = { ...request, options: { ...options, recursive: true } };
   const listed = await findPairs(machine, recursive, sorted, request);
   if ('kind' in listed) return listed.kind === 'again' ? listed : undefined;
-  const pairs = listed.map((pair) => dropEmptyFolders(machine, pair));
+  const pairs = listed.map(dropEmptyFolders);
   const [only, other] = pairs;
   if (only === undefined || (forbidsSearch(request) && !pairs.every(isAbsent))) return undefined;
   if (other !== undefined)
     return { kind: 'several', pairs, mainSources: undefined, isImplied: true };
+  const unfetched = explainUnfetched(system, only);
+  if (unfetched !== undefined) return { kind: 'refusal', cause: unfetched };
   if (hasOtherSettings(machine, only) || isUnrecognized(only)) return undefined;
   if (!isAbsent(only)) notify(system, `using \`${only.file}\`, the only inventory here`);
   return { kind: 'one', origins: completePair(machine, only, options), onDisk: undefined };
@@ -129,10 +134,15 @@ async function findPairs(
   sorted: SortedOperands,
   asTyped = request,
 ): Promise<readonly InventoryPair[] | Choice> {
-  const { depth } = request.options.play;
   // A search starts in another repository only if the user names a path there.
-  const choose: ChooseRepository = (ofInventory, operands) =>
-    chooseRepository(machine, ofInventory, { operands, isNamed: true, depth });
+  const choose: ChooseRepository = (paths, operands) =>
+    chooseRepository(machine, {
+      ...purposeOf(request.options),
+      paths,
+      operands,
+      isNamed: true,
+      mayLackHistory: request.options.files.length > 0,
+    });
   const options = { ...request.options, chooseRepository: choose };
   const pairs = await pairInventories(machine, sorted, options, options.play.playbooks);
   if (pairs.ok) return pairs.value;

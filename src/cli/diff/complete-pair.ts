@@ -1,19 +1,19 @@
 /** Gives sources to an inventory that a search has come across, and that cannot be compared as the sides have it. */
-import { join, sep } from 'node:path';
+import { join } from 'node:path';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { patternOf } from '../../ansible/playbooks/model.js';
-import { overlay, type System } from '../../base/platform/system.js';
+import type { System } from '../../base/platform/system.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { locateProject } from '../../tools/diff/account/reaches-environment.js';
 import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
-import { withOtherFiles, withPrivateSources } from '../../tools/diff/sides/private-sources.js';
+import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
 import { isAbsent } from '../../tools/diff/sides/side-environments.js';
-import { isUnlisted, refuseUnfetched, type SideOrigin } from '../../tools/diff/sides/side.js';
+import type { SideOrigin } from '../../tools/diff/sides/side.js';
 import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { mapBoth } from '../../tools/diff/both.js';
 import { narrowEnvironment } from '../../tools/discover/member.js';
-import type { DiffOptions } from './choice.js';
+import { isPublished, type DiffOptions } from './choice.js';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 
 /** Private sources come from this machine, and those that neither side has are left for stand-ins. */
@@ -22,58 +22,42 @@ export function completePair(
   pair: InventoryPair,
   options: Pick<DiffOptions, 'format'>,
 ): InventoryPair {
-  return withMissingSources(takePrivateSources(machine, pair, options) ?? pair);
+  return withMissingSources(settlePrivateSources(machine, pair, options));
 }
 
-/** Undefined if the inventory has none. */
-export function takePrivateSources(
+/** Gives both sides the private sources of the inventory, or withholds them. */
+export function settlePrivateSources(
   machine: Machine,
   pair: InventoryPair,
-  { format }: Pick<DiffOptions, 'format'>,
-): InventoryPair | undefined {
+  options: Pick<DiffOptions, 'format'>,
+): InventoryPair {
   const environment = narrowEnvironment(pair.member);
   // A search in the revisions cannot tell that an ignored source is typed.
   const typed =
     environment.typed.length > 0
       ? environment.typed
       : listTypedSources(machine.analysis.files.system, environment.sources);
-  return withPrivateSources(machine, pair, { ...environment, typed }, format !== 'markdown');
+  return (
+    withPrivateSources(machine, pair, { ...environment, typed }, !isPublished(options)) ?? pair
+  );
 }
 
 /**
  * Folders that have only `group_vars` on both sides lack their hosts, so they count as missing sources. Compared as
  * they are, they would pass with no host at all.
  */
-export function dropEmptyFolders(machine: Machine, pair: InventoryPair): InventoryPair {
+export function dropEmptyFolders(pair: InventoryPair): InventoryPair {
   if (!hasOnlyEmptyFolders(pair)) return pair;
   const isFolder = (path: string): boolean =>
     [pair.old, pair.new].some(({ analysis }) => analysis.files.system.kindOf(path) === 'folder');
   return {
     ...pair,
-    ...mapBoth(pair, (origin, key) => ({
-      ...emptyUnlisted(machine, origin, pair.expected[key].sources),
-      environment: undefined,
-    })),
+    ...mapBoth(pair, (origin) => ({ ...origin, environment: undefined })),
     expected: mapBoth(pair.expected, (environment) => ({
       ...environment,
       sources: environment.sources.map((path) => (isFolder(path) ? join(path, noInventory) : path)),
     })),
   };
-}
-
-/** In a submodule that is not checked out, every path passes for a folder. Below a source, none must seem to exist. */
-function emptyUnlisted(
-  machine: Machine,
-  origin: SideOrigin,
-  sources: readonly string[],
-): SideOrigin {
-  const unlisted = sources.filter((path) => isUnlisted(origin, path));
-  if (unlisted.length === 0) return origin;
-  const isBelow = (path: string): boolean =>
-    unlisted.some((source) => path.startsWith(source + sep));
-  return withOtherFiles(machine, origin, (side) =>
-    overlay(side, { kindOf: (path) => (isBelow(path) ? undefined : side.kindOf(path)) }),
-  );
 }
 
 /** Whether its folders have no source. That is no lack if all plays are for `localhost`, which needs none. */
@@ -93,7 +77,6 @@ function hasSource(origin: SideOrigin): boolean {
   const { environment } = origin;
   const { files } = origin.analysis;
   if (environment === undefined) return false;
-  if (refuseUnfetched(origin).length > 0) return true;
   const { sources, config } = environment;
   const settings = files.withConfig(config).config();
   return listSourceFiles(files.system, sources, readIgnoredNames(settings)).length > 0;

@@ -5,19 +5,16 @@ import { pushAll } from '../../base/data/arrays.js';
 import { once } from '../../base/data/memo.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
-import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
 import { onBothSides } from '../../tools/diff/plays/changed-files.js';
 import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
 import type { Comparison, InventoryEntry, Remainder } from '../../tools/diff/comparison.js';
+import { explainUnfetched } from '../../tools/diff/sides/absent-submodules.js';
+import { failureText } from '../../tools/diff/sides/revision-range.js';
 import { isAbsent } from '../../tools/diff/sides/side-environments.js';
-import {
-  hasUnreadSources,
-  isPartlyUnread,
-  listRefusals,
-  loadSide,
-} from '../../tools/diff/sides/side.js';
+import { hasUnreadSources, listRefusals, loadSide } from '../../tools/diff/sides/side.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { canReadNamed, findSkipReason } from '../../tools/discover/skip-unread.js';
 import { accountForChange, type Claimant } from '../../tools/diff/account-for-change.js';
@@ -32,7 +29,7 @@ import type { DiffOptions, SeveralInventories } from './choice.js';
 import {
   dropEmptyFolders,
   lacksHosts,
-  takePrivateSources,
+  settlePrivateSources,
   withMissingSources,
 } from './complete-pair.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
@@ -68,7 +65,15 @@ export async function diffSeveral(
     ),
   );
   const claimants: Claimant[] = [];
+  const notes: string[] = [];
   for (const pair of pairs) {
+    const unfetched = explainUnfetched(system, pair);
+    if (unfetched !== undefined) {
+      inventories.push(enterUnfetched(pair, settings, unfetched, pair === main));
+      claimants.push(claimCauses(machine, pair));
+      notes.push(`inventory-script: ${escapeControls(failureText(unfetched))}\n`);
+      continue;
+    }
     const entry = await compareEntry(machine, chooseSources(machine, pair, settings), settings, {
       isMain: pair === main,
       maySkip,
@@ -86,7 +91,7 @@ export async function diffSeveral(
   return ok({
     inventories,
     rest: accountForChange(system, claimants, settings.play.depth, []),
-    stderr: messages.join(''),
+    stderr: [...notes, ...messages].join(''),
     ignoredPassword: explainIgnoredPassword(system, comparisons, settings),
   });
 }
@@ -99,6 +104,23 @@ interface ComparedEntry {
   readonly advisory: readonly SideOutcome[];
 }
 
+function enterUnfetched(
+  pair: InventoryPair,
+  settings: SeveralSettings,
+  { problem: reason }: GitFailure,
+  isMainInventory: boolean,
+): InventoryEntry<Comparison> {
+  return {
+    file: pair.file,
+    causes: pair.causes ?? [],
+    isReached: false,
+    isMain: isMainInventory,
+    outcome: mustBeRead(pair, settings)
+      ? { status: 'errors', reason, result: undefined }
+      : { status: 'not_compared', reason },
+  };
+}
+
 /** Folders without hosts count as missing only where that matters: if the change affects them, or stand-ins are accepted. */
 function chooseSources(
   machine: Machine,
@@ -107,25 +129,8 @@ function chooseSources(
 ): InventoryPair {
   const { system } = machine;
   const needsHosts = given.causes !== undefined || settings.standIns === 'accepted';
-  const pair = needsHosts && lacksHosts(system, given) ? dropEmptyFolders(machine, given) : given;
-  if (!needsPrivate(system, pair, settings)) return pair;
-  return takePrivateSources(machine, pair, settings) ?? pair;
-}
-
-/**
- * Whether the private sources of an inventory are read for both sides, or withheld from Markdown. Otherwise the sides
- * have what any revision has: the sources outside the repository that its `ansible.cfg` names, and no ignored ones.
- */
-function needsPrivate(system: System, pair: InventoryPair, settings: SeveralSettings): boolean {
-  const root = pair.new.repository?.root ?? '/';
-  const namesOutside = settings.files.some(
-    (word) => !isWithin(root, system.realPath(resolve(system.cwd, word))),
-  );
-  if (namesOutside || settings.isImplied || system.project !== undefined) return true;
-  const isRequired = mustBeRead(pair, settings);
-  if (isRequired && isAbsent(pair)) return true;
-  const mayHaveStandIns = isRequired || settings.standIns === 'accepted';
-  return mayHaveStandIns && isPartlyUnread(pair, withoutRunning(pair, settings).open);
+  const pair = needsHosts && lacksHosts(system, given) ? dropEmptyFolders(given) : given;
+  return settlePrivateSources(machine, pair, settings);
 }
 
 async function compareEntry(

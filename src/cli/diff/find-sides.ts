@@ -3,14 +3,8 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { findFormat, resolveSources } from '../../ansible/environments/source-format.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import {
-  findRepository,
-  openRepository,
-  type GitFailure,
-  type Repository,
-} from '../../base/git/repository.js';
+import { findRepository, type GitFailure, type Repository } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
-import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import { mapBoth, otherOf, type Both } from '../../tools/diff/both.js';
@@ -31,13 +25,14 @@ import {
   type Snapshot,
 } from '../../tools/diff/sides/snapshots.js';
 import { listNamed } from '../../ansible/environments/find-environment.js';
-import type { Depth } from '../../tools/diff/comparison.js';
-import { chooseRepository } from './choose-repository.js';
+import { chooseRepository, type Purpose } from './choose-repository.js';
 
-export interface SingleRequest extends SideRequest {
+interface SingleRequest extends SideRequest {
   /** What `get` would read on this machine, if `files` is empty. */
   readonly onDisk: Environment | undefined;
-  readonly depth: Depth;
+  readonly purpose: Purpose;
+  /** True if this machine has the inventory that `-i` or a setting names, so that it needs no repository. */
+  readonly mayLackHistory: boolean;
 }
 
 /** Where one side looks for its inventory. */
@@ -77,32 +72,25 @@ export async function findSides(
 async function findPlaces(
   machine: Machine,
   comparison: Comparison,
-  { files, onDisk, depth }: SingleRequest,
+  { files, onDisk, purpose, mayLackHistory }: SingleRequest,
 ): Promise<Result<Both<Place>, GitFailure>> {
   const { system } = machine;
   const operands = [comparison.old, comparison.new];
   const named = resolveSources(system, listNamed(system, files));
   const target = findTarget(system, operands, named, onDisk);
-  const opened =
-    target === undefined
-      ? await openRepository(system, system.cwd)
-      : await findRepository(system, target);
+  const opened = await chooseRepository(machine, {
+    ...purpose,
+    paths: target === undefined ? [] : [target],
+    operands,
+    isNamed: named.length > 0,
+    mayLackHistory,
+  });
   if (!opened.ok) return fail(missingFile(system, operands) ?? opened.error);
-  const lookup = opened.value;
-  const repository =
-    'repository' in lookup
-      ? await chooseRepository(machine, lookup.repository, {
-          operands,
-          depth,
-          isNamed: named.length > 0,
-        })
-      : lookup;
+  const repository = opened.value;
   const { root } = repository;
   const own = mapBoth(comparison, (operand) => operandPath(system, repository, operand));
   const shared =
-    'repository' in lookup
-      ? join(lookup.repository.root, lookup.path)
-      : (own.old ?? own.new ?? root);
+    target === undefined ? (own.old ?? own.new ?? root) : await followTarget(system, target);
   const commits = await commitsOf(repository, operands, comparison.fromMergeBase);
   if (!commits.ok) return fail(withPathHelp(system, commits.error));
   const outside = [own.old, own.new].find((path) => path !== undefined && !isWithin(root, path));
@@ -133,6 +121,14 @@ async function findPlaces(
       };
     }),
   );
+}
+
+/** The path by which the revisions know the target. */
+async function followTarget(system: System, target: string): Promise<string> {
+  const lookup = await findRepository(system, target);
+  return lookup.ok
+    ? join(lookup.value.repository.root, lookup.value.path)
+    : followFolders(system, target);
 }
 
 /**
@@ -184,9 +180,6 @@ function findAt(
   { snapshot, target, others, accepts }: Place,
   request: SideRequest,
 ): Result<Environment | undefined, GitFailure> {
-  const unfetched = snapshot.tree?.explainUnfetched?.(target);
-  if (unfetched !== undefined)
-    return fail({ problem: `cannot read \`${displayName(system, target)}\`: ${unfetched}` });
   const { files } = snapshot.analysis;
   const own = accepts && findOnSide(files, { ...request, files: [] });
   if (own?.ok === false) return own;

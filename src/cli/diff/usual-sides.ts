@@ -1,19 +1,12 @@
 /** Finds the sides of the inventory that the command line names, or that `get` would read, and says why there are none. */
-import { isAbsolute } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { ok, type Result } from '../../base/data/result.js';
-import { openRepository, type GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
-import { isWithin } from '../../base/source/relative-path.js';
-import { mapBoth } from '../../tools/diff/both.js';
-import type { Depth } from '../../tools/diff/comparison.js';
-import { withoutRunning } from '../../tools/diff/review-change.js';
-import { comparisonOf, type Comparison } from '../../tools/diff/sides/operands.js';
+import { explainUnfetched } from '../../tools/diff/sides/absent-submodules.js';
+import { comparisonOf } from '../../tools/diff/sides/operands.js';
 import type { PairOptions } from '../../tools/diff/sides/pair-inventories.js';
-import { followFolders, isAbsent, type Origins } from '../../tools/diff/sides/side-environments.js';
-import { isPartlyUnread } from '../../tools/diff/sides/side.js';
+import type { Origins } from '../../tools/diff/sides/side-environments.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import {
   findEnvironment,
@@ -22,7 +15,8 @@ import {
 } from '../../ansible/environments/find-environment.js';
 import { explainNotFound, noteLeftOutSources } from '../inventory/locate.js';
 import type { DiffRequest, Refusal } from './choice.js';
-import { findSides, type SingleRequest } from './find-sides.js';
+import { purposeOf } from './choose-repository.js';
+import { findSides } from './find-sides.js';
 
 export interface UsualSides {
   readonly origins: Origins;
@@ -32,10 +26,10 @@ export interface UsualSides {
   readonly onDisk: Environment | undefined;
   /** True if an operand has a path, as in `diff PATH` and `diff REV:PATH`. */
   readonly hasPaths: boolean;
+  /** True if an operand is a `REV:PATH`, or both are paths. The sides then have just what these name. */
+  readonly areSidesNamed: boolean;
   /** True if the user has named no inventory in any way. */
   readonly isDefault: boolean;
-  /** True if no side has the inventory, or a source is missing or would have to run. */
-  readonly isRefused: boolean;
 }
 
 export async function findUsualSides(
@@ -45,8 +39,7 @@ export async function findUsualSides(
 ): Promise<UsualSides | Refusal> {
   const { system } = machine;
   const comparison = comparisonOf(system, operands, options.git);
-  const { depth } = options.play;
-  const search = { scriptPath: command.scriptPath, hasPassword: options.hasPassword, files, depth };
+  const search = { scriptPath: command.scriptPath, hasPassword: options.hasPassword, files };
   const locate = (words: readonly string[]): Environment | Diagnostic => {
     const located = findEnvironment(system, { ...search, files: words });
     const request = { ...command, file: words[0], takesUnconverted: true };
@@ -63,44 +56,20 @@ export async function findUsualSides(
   if (onDisk?.origin === 'found') notifyOfOtherInventory(system, onDisk.sources[0] ?? '');
   for (const file of files.length === 1 ? files : paths)
     noteLeftOutSources(system, { ...command, file });
-  const hasPaths = paths.length > 0 || sides.some((side) => 'path' in side && side.path);
-  const opened = await findSides(machine, comparison, { ...search, onDisk });
-  const mayBeBeside = !hasPaths && (!opened.ok || isAboutProject(onDisk, depth));
-  const beside = mayBeBeside
-    ? await findSidesBeside(machine, comparison, search, located)
-    : undefined;
-  const result = beside ?? opened;
-  if (!result.ok) return { kind: 'refusal', cause: result.error };
-  const origins = result.value;
-  const isRefused =
-    isAbsent(origins) || isPartlyUnread(origins, withoutRunning(origins, options).open);
+  const areSidesNamed = paths.length === 2 || sides.some((side) => 'path' in side && side.path);
+  const hasPaths = paths.length > 0 || areSidesNamed;
+  const opened = await findSides(machine, comparison, {
+    ...search,
+    onDisk,
+    purpose: purposeOf(options),
+    mayLackHistory: !hasPaths && 'sources' in located && located.origin !== 'found',
+  });
+  if (!opened.ok) return { kind: 'refusal', cause: opened.error };
+  const origins = opened.value;
+  const unfetched = explainUnfetched(system, origins);
+  if (unfetched !== undefined) return { kind: 'refusal', cause: unfetched };
   const isDefault = !hasPaths && listNamed(system, files).length === 0;
-  return { origins, located, onDisk, hasPaths, isDefault, isRefused };
-}
-
-/** The revisions of the inventory's own repository say nothing about the tasks of a project that only names it. */
-function isAboutProject(onDisk: Environment | undefined, depth: Depth): boolean {
-  return onDisk?.origin === 'configured' && depth !== 'values';
-}
-
-/** The sides in the repository of the working directory, without the inventory, if that lies outside of it. */
-async function findSidesBeside(
-  machine: Machine,
-  comparison: Comparison,
-  search: Omit<SingleRequest, 'onDisk'>,
-  located: Environment | Diagnostic,
-): Promise<Result<Origins, GitFailure> | undefined> {
-  if ('code' in located || located.origin === 'found') return undefined;
-  const { system } = machine;
-  const repository = await openRepository(system, system.cwd);
-  const first = located.sources.find((source) => isAbsolute(source));
-  if (!repository.ok || first === undefined) return undefined;
-  const target = followFolders(system, first);
-  if (isWithin(repository.value.root, target)) return undefined;
-  const opened = await findSides(machine, comparison, { ...search, files: [], onDisk: undefined });
-  if (!opened.ok) return opened;
-  const sides = mapBoth(opened.value, (origin) => ({ ...origin, target, environment: undefined }));
-  return ok({ ...sides, missing: [] });
+  return { origins, located, onDisk, hasPaths, areSidesNamed, isDefault };
 }
 
 /** For an inventory that neither side has. */

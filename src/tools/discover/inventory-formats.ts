@@ -8,10 +8,10 @@ import { openAnalysis } from '../../ansible/analysis/analysis.js';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';
 import { defaultIgnoredNames, listSourceFiles } from '../../ansible/environments/source-folders.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
+import { readForeign } from '../../base/git/foreign-paths.js';
 import { openRepository } from '../../base/git/repository.js';
 import { readIgnored } from '../../base/git/unignored-tree.js';
 import type { System } from '../../base/platform/system.js';
-import { isWithin } from '../../base/source/relative-path.js';
 import { expandOperands } from './expand-operands.js';
 import { locateQuietly } from './locate-quietly.js';
 import type { Member } from './member.js';
@@ -21,7 +21,7 @@ export interface InventoryFormats {
   readonly hasTyped: boolean;
   /** True if a source is ordinary. */
   readonly needsAnsible: boolean;
-  /** True if a source exists, but Git ignores it or it lies outside the repository. */
+  /** True if a source exists, but Git ignores it or it lies outside the repository or in a clone within it. */
   readonly hasPrivate: boolean;
 }
 
@@ -52,8 +52,8 @@ async function hasPrivateMember(system: System, members: readonly Member[]): Pro
   const repository = await openRepository(system, system.cwd);
   if (!repository.ok) return false;
   const isIgnored = await readIgnored(system, repository.value);
-  const isPrivate = (path: string): boolean =>
-    !isWithin(repository.value.root, path) || isIgnored?.(path) === true;
+  const isForeign = await readForeign(system, repository.value);
+  const isPrivate = (path: string): boolean => isForeign(path) || isIgnored?.(path) === true;
   return members.some(({ environment }) =>
     listSourceFiles(system, environment.sources.filter(isAbsolute))
       .filter((path) => system.kindOf(path) !== undefined)

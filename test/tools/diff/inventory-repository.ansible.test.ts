@@ -46,14 +46,33 @@ for (const [name, textOf] of Object.entries(formats))
       }
     });
 
-    it('gives no plain all-clear for the project, as an ignored clone', async () => {
+    it('hides no edited task of the project, as an ignored clone', async () => {
       const { diff, write } = openProject('clone');
       write(task('leave'));
-      for (const flags of ['', '--markdown', '--json', '-r -i private', '-r -i private --json'])
+      for (const flags of ['', named, '-r', '-r -i private'])
         expect((await diff(`--tasks ${flags}`)).stdout, flags)
-          .to.include(notice)
-          .and.not.match(/^\**no differences\**\n/);
-      expect((await diff('--tasks -r')).stdout).to.include('enrol 2 → leave 2');
+          .to.include('enrol 2 → leave 2')
+          .and.not.include(notice);
+      const { exitCode, stderr } = await diff('first --tasks');
+      expect(exitCode).to.equal(2);
+      expect(stderr).to.include('unknown revision first');
+    });
+
+    it('has its own revisions for values, as an ignored clone, and says so', async () => {
+      const { diff } = openProject('clone');
+      for (const flags of ['', '--json', named, '-r -i private', '-r -i private --json'])
+        expect((await diff(`HEAD ${flags}`)).stdout, flags).to.include(notice);
+      expect((await diff('first')).stdout).to.include('1 → 2');
+    });
+
+    it('is refused for Markdown, as a clone with playbooks of its own', async () => {
+      const { diff } = openProject('clone', plays);
+      expect((await diff(`HEAD~1 --tasks ${named}`)).stdout).to.include('1 → 2');
+      const { exitCode, stdout, stderr } = await diff(`HEAD~1 --tasks ${named} --markdown`);
+      expect({ exitCode, stdout }).to.deep.equal({ exitCode: 2, stdout: '' });
+      expect(stderr).to.include('private is another Git repository');
+      const ofProject = await diff(`HEAD~1 --tasks ${named} --playbook site.yml`);
+      expect(ofProject.stdout).to.include('register 2 → enrol 2');
     });
 
     it('does not lend its revisions to a shallow clone of the project', async () => {

@@ -109,7 +109,8 @@ describe('a review', () => {
       const origins = await findSides(machine, comparisonOf(system, [], false), {
         ...request,
         onDisk: undefined,
-        depth: 'tasks',
+        purpose: { depth: 'tasks', playbooks: [], isPublished: false },
+        mayLackHistory: false,
       });
       if (!origins.ok) throw new Error('The sides were not found');
       const flags = readPlayFlags(system, { 'playbook-dir': undefined });

@@ -7,13 +7,7 @@ import { startOf } from '../../../base/source/source.js';
 import { awaitBoth, type Both } from '../both.js';
 import type { Doubt } from '../comparison.js';
 import type { Origins } from './side-environments.js';
-import {
-  loadSide,
-  refuseUnfetched,
-  type LoadedSide,
-  type LoadOptions,
-  type SideOrigin,
-} from './side.js';
+import { loadSide, type LoadedSide, type LoadOptions, type SideOrigin } from './side.js';
 
 export type SideOutcome = Omit<LoadedSide, 'side' | 'inventory'>;
 
@@ -25,8 +19,7 @@ export async function loadSides(
 ): Promise<Both<LoadedSide>> {
   const sides = await awaitBoth(origins, (origin) => loadSide(system, origin, options));
   const [old, current] = [origins.old.environment, origins.new.environment];
-  const isOptional =
-    old?.typed.length === 0 && old.origin !== 'named' && refuseUnfetched(origins.old).length === 0;
+  const isOptional = old?.typed.length === 0 && old.origin !== 'named';
   const successor = current?.typed[0];
   const error = sides.old.diagnostics.find(({ severity }) => severity === 'error');
   if (!isOptional || successor === undefined || error === undefined) return sides;

@@ -11,7 +11,12 @@ import { resolveSources } from '../../../ansible/environments/source-format.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
-import { findRepository, resolveRevision, type GitFailure } from '../../../base/git/repository.js';
+import {
+  findRepository,
+  resolveRevision,
+  type GitFailure,
+  type Repository,
+} from '../../../base/git/repository.js';
 import type { System } from '../../../base/platform/system.js';
 import { displayName, runFolder, type Viewpoint } from '../../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
@@ -26,7 +31,8 @@ import {
   type SearchFailure,
 } from './list-members.js';
 import { pairMembers } from './pair-members.js';
-import { resolveRange, type ChooseRepository, type RevisionRange } from './revision-range.js';
+import { comparisonOf, type DiffOperand } from './operands.js';
+import { resolveRangeIn, withPathHelp } from './revision-range.js';
 import {
   borrowEnvironment,
   dropMissingSources,
@@ -63,8 +69,13 @@ export interface PairOptions {
   /** Without a password, an encrypted `inventory.yaml` counts as ours. */
   readonly hasPassword: boolean;
   readonly assume?: Search['assume'];
-  readonly chooseRepository?: ChooseRepository;
 }
+
+/** Gives the repository whose revisions are compared, for the absolute paths of the inventories. */
+export type ChooseRepository = (
+  paths: readonly string[],
+  operands: readonly DiffOperand[],
+) => Promise<Result<Repository, GitFailure>>;
 
 export interface SortedOperands {
   readonly paths: readonly string[];
@@ -102,7 +113,7 @@ async function isPath(system: System, word: string, prefersRevisions: boolean): 
 export async function pairInventories(
   machine: Machine,
   { paths, revisions, areSides }: SortedOperands,
-  options: PairOptions,
+  options: PairOptions & { readonly chooseRepository: ChooseRepository },
   playbooks: readonly string[],
 ): Promise<Result<readonly InventoryPair[], SearchFailure>> {
   const { system } = machine;
@@ -110,7 +121,19 @@ export async function pairInventories(
   const [oldFolder = '', newFolder = ''] = paths;
   if (areSides) return await pairFolders(machine, { old: oldFolder, new: newFolder }, options);
   const words = files.length + paths.length === 0 ? [system.project ?? '.'] : [...files, ...paths];
-  const range = await resolveRangeBeside(system, words, { paths, revisions }, options);
+  const comparison = comparisonOf(system, revisions, true);
+  const chosen = await options.chooseRepository(
+    words.map((word) => resolve(system.cwd, word)),
+    [comparison.old, comparison.new],
+  );
+  if (!chosen.ok) return fail(withPathHelp(system, chosen.error, revisions));
+  // The repository was chosen for a lone path, and a value of `-i` may lie anywhere.
+  const range = await resolveRangeIn(
+    system,
+    chosen.value,
+    words.length > 1 ? paths : [],
+    revisions,
+  );
   if (!range.ok) return range;
   const { repository, changed } = range.value;
   const snapshots = await openSnapshots(machine, repository, range.value);
@@ -130,18 +153,6 @@ export async function pairInventories(
   const members = mapBoth(listed, (side) => side.members);
   const pairs = openPairs(snapshots.value, members, { old: system, new: system });
   return ok(addCauses(system, pairs, changed, playbooks));
-}
-
-/** An inventory that `-i` names may lie outside the repository of the working directory. */
-async function resolveRangeBeside(
-  system: System,
-  words: readonly string[],
-  { paths, revisions }: Pick<SortedOperands, 'paths' | 'revisions'>,
-  { chooseRepository }: PairOptions,
-): Promise<Result<RevisionRange, GitFailure>> {
-  const range = await resolveRange(system, words, revisions, chooseRepository);
-  const beside = range.ok ? range : await resolveRange(system, ['.', ...paths], revisions);
-  return beside.ok ? beside : range;
 }
 
 /** An inventory that neither side has gets no causes, but keeps the changed files that it would read. */

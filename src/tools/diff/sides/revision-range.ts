@@ -24,12 +24,6 @@ export interface RevisionRange {
   readonly changed: readonly string[];
 }
 
-/** May give a repository that encloses `ofInventory`, which is that of the first path. */
-export type ChooseRepository = (
-  ofInventory: Repository,
-  operands: readonly DiffOperand[],
-) => Promise<Repository>;
-
 /**
  * Resolves at most two `revisions` in the repository that contains all `paths`, which are relative
  * to the working directory. Without revisions, compares HEAD with the working tree.
@@ -38,15 +32,21 @@ export async function resolveRange(
   system: System,
   paths: readonly string[],
   revisions: readonly string[],
-  choose?: ChooseRepository,
 ): Promise<Result<RevisionRange, GitFailure>> {
   const lookup = await findRepository(system, resolve(system.cwd, paths[0] ?? '.'));
-  if (!lookup.ok)
-    return fail({ ...lookup.error, help: pathHelp(system, revisions[0]) ?? lookup.error.help });
+  if (!lookup.ok) return fail(withPathHelp(system, lookup.error, revisions));
+  return await resolveRangeIn(system, lookup.value.repository, paths, revisions);
+}
+
+/** Like `resolveRange`, in a repository that is chosen already. */
+export async function resolveRangeIn(
+  system: System,
+  repository: Repository,
+  paths: readonly string[],
+  revisions: readonly string[],
+): Promise<Result<RevisionRange, GitFailure>> {
   const comparison = comparisonOf(system, revisions, true);
   const operands = [comparison.old, comparison.new];
-  const ofInventory = lookup.value.repository;
-  const repository = choose ? await choose(ofInventory, operands) : ofInventory;
   const outside = paths.find(
     (path) => !isWithin(repository.root, system.realPath(resolve(system.cwd, path))),
   );
@@ -91,6 +91,15 @@ export async function commitsOf(
   if (!fromMergeBase || oldCommit === undefined || newCommit === undefined) return ok(commits);
   const base = await mergeBase(repository, oldCommit, newCommit);
   return base.ok ? ok([base.value, newCommit]) : base;
+}
+
+/** For a failure to find the repository: the first revision may have been meant as a path. */
+export function withPathHelp(
+  system: System,
+  failure: GitFailure,
+  revisions: readonly string[],
+): GitFailure {
+  return { ...failure, help: pathHelp(system, revisions[0]) ?? failure.help };
 }
 
 /** Suggests `-i` if an argument that should be a revision is an existing path. */

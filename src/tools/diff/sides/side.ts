@@ -144,8 +144,7 @@ function listUnread(inventory: OpenInventory, { sources }: Environment): readonl
 /** The errors that are certain before Ansible starts. A part of an environment is not compared. */
 export function listRefusals(origin: SideOrigin, options: OpenOptions): readonly Diagnostic[] {
   const { environment, analysis } = origin;
-  const unfetched = refuseUnfetched(origin);
-  if (unfetched.length > 0 || environment?.typed.length !== 0) return unfetched;
+  if (environment?.typed.length !== 0) return [];
   const withheld = listWithheld(origin).filter((path) => options.standIns?.[path] === undefined);
   if (withheld.length === 0)
     return findUnreadSources(analysis.files.system, environment.sources, options);
@@ -293,28 +292,4 @@ function withRevision(
     span: name(original.span),
     related: original.related.map((related) => ({ ...related, span: name(related.span) })),
   };
-}
-
-/** Whether a side has a folder that it cannot list, because it is in a submodule that is not checked out. */
-export function isUnlisted({ analysis: { files } }: SideOrigin, path: string): boolean {
-  return files.system.kindOf(path) === 'folder' && files.system.listFolder(path) === undefined;
-}
-
-/** A source in a submodule whose commit is not fetched, as in a shallow clone, would pass for a folder without hosts. */
-export function refuseUnfetched({
-  environment,
-  target,
-  tree,
-  analysis,
-}: SideOrigin): readonly Diagnostic[] {
-  return (environment?.sources ?? [target]).flatMap((path) => {
-    const reason = tree?.explainUnfetched?.(path);
-    if (reason === undefined) return [];
-    const span = fileStart(analysis.files.system, path);
-    return diagnostic(
-      'import/ansible-failed',
-      span,
-      `cannot read \`${span.source.name}\`: ${reason}`,
-    );
-  });
 }

@@ -3,10 +3,17 @@ import { createAnalysis, type Analysis } from '../../../ansible/analysis/analysi
 import { ok, type Result } from '../../../base/data/result.js';
 import type { Blobs } from '../../../base/git/blobs.js';
 import { openCommitView } from '../../../base/git/commit-view.js';
-import type { Commit, GitFailure, Repository } from '../../../base/git/repository.js';
+import { readForeign, type ForeignTest } from '../../../base/git/foreign-paths.js';
+import {
+  openRepository,
+  type Commit,
+  type GitFailure,
+  type Repository,
+} from '../../../base/git/repository.js';
 import { openRevision, type RevisionTree } from '../../../base/git/revision-tree.js';
 import { hideIgnored, readIgnored, type IgnoreTest } from '../../../base/git/unignored-tree.js';
 import type { System } from '../../../base/platform/system.js';
+import { isWithin } from '../../../base/source/relative-path.js';
 import type { SideName } from '../model.js';
 import { addInstalledRoles } from './installed-roles.js';
 import type { Both } from '../both.js';
@@ -18,6 +25,8 @@ export interface Snapshot extends Pick<SideName, 'kind' | 'name' | 'commit'> {
   readonly repository?: Repository;
   /** Set for those too. */
   readonly isIgnored?: IgnoreTest;
+  /** Set for those too. What belongs to the repository of the working directory is never foreign. */
+  readonly isForeign?: ForeignTest;
   /** Undefined to read all files on this machine. */
   readonly tree: RevisionTree | undefined;
   /** Whether a path is in a role or collection that is read from the disk, because Git ignores it. */
@@ -68,8 +77,9 @@ export async function openSnapshots(
   const { system } = machine;
   const disk = machine.analysis.files.system;
   const blobs: Blobs = new Map();
-  const [isIgnored, view] = await Promise.all([
+  const [isIgnored, isForeign, view] = await Promise.all([
     readIgnored(system, repository),
+    readForeignToBoth(system, repository),
     commits.old && commits.new ? undefined : openCommitView(disk, repository, blobs),
   ]);
   const workTree = view?.system ?? disk;
@@ -82,7 +92,7 @@ export async function openSnapshots(
   if (after?.ok === false) return after;
   const revisions = [before, after].flatMap((opened) => opened?.value ?? []);
   const untracked = await listUntrackedExtraFiles(machine.analysis.files, revisions);
-  const inGit = { repository, isIgnored: isIgnored ?? never };
+  const inGit = { repository, isIgnored: isIgnored ?? never, isForeign };
   const ofDisk = snapshotOfDisk(machine, 'working tree');
   const present = (revision: RevisionTree | undefined, commit: Commit | undefined): Snapshot => {
     const isExecutable =
@@ -106,4 +116,14 @@ export async function openSnapshots(
     new: present(after?.value, commits.new),
     isIgnored: isIgnored ?? never,
   });
+}
+
+/** If the revisions are those of a submodule, for example, the project around it is not foreign either. */
+async function readForeignToBoth(system: System, compared: Repository): Promise<ForeignTest> {
+  const isForeign = await readForeign(system, compared);
+  if (isWithin(compared.root, system.realPath(system.cwd))) return isForeign;
+  const project = await openRepository(system, system.cwd);
+  if (!project.ok) return isForeign;
+  const isForeignToProject = await readForeign(system, project.value);
+  return (path) => isForeign(path) && isForeignToProject(path);
 }

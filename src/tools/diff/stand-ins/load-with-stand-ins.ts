@@ -14,8 +14,9 @@ import { mapBoth, type Both } from '../both.js';
 import type { Doubt, UnreadSource } from '../comparison.js';
 import type { SideName } from '../model.js';
 import { openLoadedSides } from '../plays/open-sides.js';
+import { findAbsentSubmodule } from '../sides/absent-submodules.js';
 import { loadSides } from '../sides/load-sides.js';
-import { isUnlisted, type LoadedSide, type LoadOptions, type SideOrigin } from '../sides/side.js';
+import type { LoadedSide, LoadOptions, SideOrigin } from '../sides/side.js';
 import { planStandIns } from './plan-stand-ins.js';
 import {
   findReplaceable,
@@ -73,11 +74,11 @@ export async function loadWithStandIns(
   const paths = replaceable.sources.map(({ path }) => path);
   const replacedFiles = [...paths, ...listNamedBySources(origins, paths, inGit)];
   const sources = replaceable.sources.flatMap(({ path, cause }): UnreadSource | [] => {
-    if (basename(path) !== noInventory) return { file: displayName(system, path), cause };
-    const folder = dirname(path);
-    return isUnlisted(origins.old, folder)
-      ? { file: displayName(system, folder), cause: 'submodule' }
-      : [];
+    const isMadeUp = basename(path) === noInventory;
+    const file = displayName(system, isMadeUp ? dirname(path) : path);
+    if (cause === 'missing' && findAbsentSubmodule(origins, path) !== undefined)
+      return { file, cause: 'submodule' };
+    return isMadeUp ? [] : { file, cause };
   });
   const rename = (name: SideName): SideName =>
     basename(name.path) === noInventory ? { ...name, path: '', exists: false } : name;
