@@ -37,7 +37,7 @@ export const releaseParts = [
   {
     name: 'artefacts',
     files: /\.release\./,
-    summary: 'binaries, wheels, packages, VS Code, NetBox and the limits on size',
+    summary: 'binaries, wheels, packages, VS Code, NetBox, SOPS and the limits on size',
   },
   { name: 'system', files: /\.system\./, summary: 'the guides, and tests with other tools' },
   { name: 'diff-law', files: /^test\/tools\/diff\/law\./, summary: 'the law of `diff --tasks`' },

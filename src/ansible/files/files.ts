@@ -7,13 +7,14 @@ import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
+import { createGitCryptTest } from '../../base/git/unlocked-files.js';
 import {
   overlay,
   type FileRead,
   type System,
   type Unreadable,
 } from '../../base/platform/system.js';
-import { gitCryptMark } from '../../base/secrecy/vault-text.js';
+import { gitCryptMark, isVaultText } from '../../base/secrecy/vault-text.js';
 import { isGitCrypt } from '../../base/source/git-crypt.js';
 import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -49,6 +50,8 @@ export interface Files {
   read(path: string, maxBytes?: number): Result<Source, NotRead>;
   /** Parses a file as Ansible does. The error may quote the file. */
   parse(source: Source): Result<Node, Diagnostic>;
+  /** Whether git-crypt protects a file whose plain text the disk has. It is as secret as a vault that was decrypted. */
+  isUnlocked(path: string): boolean;
   /** The plain text of a file that is encrypted as a whole. */
   decrypt(source: Source, keyring: Decrypter): Promise<Result<Source, VaultFault>>;
   walk(roots: readonly string[], options?: WalkOptions): Walk;
@@ -110,6 +113,8 @@ function present(state: State): Files {
   const kept = new WeakMap<object, Map<string, unknown>>();
   const toSource = (path: string, text: string): Source =>
     texts.share({ path, name: displayName(system, path), text });
+  // The attributes of the working tree count for a revision too, so that both sides of `diff` hide the same.
+  const isOfGitCrypt = createGitCryptTest(revision?.machine ?? saved);
   const files: Files = {
     system,
     revision: revision?.tree,
@@ -126,6 +131,10 @@ function present(state: State): Files {
       return content.ok && content.value.text.length > maxBytes ? tooLarge : content;
     },
     parse: texts.parse,
+    isUnlocked(path) {
+      const read = isOfGitCrypt(path) ? files.read(path) : undefined;
+      return read?.ok === true && !isVaultText(read.value.text);
+    },
     async decrypt(source, keyring) {
       const earlier = decrypted.get(source);
       if (earlier !== undefined) return ok(earlier);

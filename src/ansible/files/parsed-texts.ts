@@ -3,19 +3,20 @@
  * the states of a project between edits, thereby share all that is derived from an unchanged file.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { Result } from '../../base/data/result.js';
+import { ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
+import { readSopsValues } from '../../formats/yaml/read/sops-values.js';
 
 export interface ParsedTexts {
   /** An earlier source that is equal to this one, or else this one. */
   readonly share: (source: Source) => Source;
   /** Parses a file in our own format. */
   readonly parseTyped: ParseText;
-  /** Parses a file as Ansible does. The error may quote the file. */
+  /** Parses a file as Ansible does, and one of SOPS as its plugins do. The error may quote the file. */
   readonly parse: (source: Source) => Result<Node, Diagnostic>;
 }
 
@@ -36,6 +37,9 @@ export function createParsedTexts(parseText: ParseText = parseDocument): ParsedT
   return {
     share,
     parseTyped: (source) => parseOnce(share(source)),
-    parse: oncePerObject((source: Source) => parseAnsibleYaml(source, parseText)),
+    parse: oncePerObject((source: Source) => {
+      const root = parseAnsibleYaml(source, parseText);
+      return root.ok ? ok(readSopsValues(root.value)) : root;
+    }),
   };
 }

@@ -1,5 +1,5 @@
 /** Names the rule by which Ansible prefers one layer of an ordinary inventory to another. */
-import type { Layer } from '../../inventory/resolve/layer.js';
+import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import { decidingIn, type Contribution, type Leaf } from './fold.js';
 
 export interface AnsibleRule {
@@ -43,8 +43,18 @@ export function findAnsibleRule(winner: Layer, loser: Layer): AnsibleRule {
   const isOfAll = low?.name === 'all' && high?.name !== 'all';
   if (!isOfAll && winner.kind.endsWith('_vars') && findFolder(winner) !== findFolder(loser))
     return { rule: 'folder', text: `a later ${winner.kind} folder wins` };
+  if (!isOfAll && winsByPlugin(winner, loser))
+    return { rule: 'later', text: 'the vars plugin that is enabled later wins' };
   if (high === undefined || low === undefined || high.name === low.name)
     return { rule: 'later', text: 'it is set again later' };
+  return compareGroups(high, low);
+}
+
+function winsByPlugin(winner: Layer, loser: Layer): boolean {
+  return winner.rank?.isOfLaterPlugin === true && loser.rank?.isOfLaterPlugin !== true;
+}
+
+function compareGroups(high: RankedGroup, low: RankedGroup): AnsibleRule {
   if (high.depth < low.depth) return bySetting;
   if (high.depth > low.depth)
     return { rule: 'depth', text: `${high.name} is deeper (${high.depth} > ${low.depth})` };

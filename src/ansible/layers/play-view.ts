@@ -242,7 +242,9 @@ function createArranger(
         order: undefined,
         combines: mergesMaps ? 'merge' : 'replace',
         isUnread: file.unread !== undefined,
-        ...(isReadByAnsible(inventory) && { rank: { group } }),
+        ...(isReadByAnsible(inventory) && {
+          rank: planned.isOfLaterPlugin === true ? { group, isOfLaterPlugin: true } : { group },
+        }),
       }
     );
   };

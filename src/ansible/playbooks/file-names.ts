@@ -27,6 +27,7 @@ const foldersByKey: ReadonlyMap<string, readonly string[]> = new Map([
     .map((key) => [key, content] as const),
   ...['include', 'include_tasks', 'import_tasks'].map((key) => [key, ['tasks']] as const),
   ['include_vars', ['vars']],
+  ['load_vars', ['vars']],
   ['vars_files', ['vars']],
   ['import_playbook', []],
   ['with_first_found', searchedFolders],
@@ -56,7 +57,7 @@ function listInYaml(code: string): readonly FileName[] {
     return /^\{\{ *item[\w.]* *\}\}$/.test(whole) && hasOnlyWrittenLoops ? item : mask(whole);
   });
   let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
-  const operand = /\b(?:include|import)_/.test(code) ? ['vars', 'tasks'] : undefined;
+  const operand = /\b(?:include_|import_|load_vars)/.test(code) ? ['vars', 'tasks'] : undefined;
   const lines = masked.split(/[\r\n]/);
   for (const line of lines) {
     const column = line.search(/[^\s-]/);

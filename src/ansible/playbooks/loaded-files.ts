@@ -87,7 +87,7 @@ function referenceMaker(
 }
 
 export function listIncludeTasks(project: Project, scope: TaskScope): readonly PlacedTask[] {
-  return listTasks(project, scope, (text) => text.includes('include_vars')).filter(
+  return listTasks(project, scope, (text) => /(?:include|load)_vars/.test(text)).filter(
     ({ action }) => action === 'include_vars',
   );
 }

@@ -13,9 +13,8 @@ import { startOf, type Source, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { shorten } from '../../base/text/shorten.js';
-import type { Result } from '../../base/data/result.js';
 import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
-import type { Decrypter, Files, NotRead } from '../files/files.js';
+import type { Decrypter, Files } from '../files/files.js';
 import { isVisible } from '../files/hidden-entries.js';
 import { classifyPath } from '../files/path-kind.js';
 
@@ -130,8 +129,7 @@ export function openProjectFiles(
   const parsed = new Map<string, ParsedFile>();
   /** The encrypted files that were asked for, and whether decrypting them has been tried. */
   const encrypted = new Map<string, boolean>();
-  const read = (path: string): Content => describeContent(all.read(path, maxLength));
-  const contentOf = (path: string): Content => memo(contents, path, read);
+  const contentOf = (path: string): Content => memo(contents, path, () => readContent(all, path));
   const { note, ...others } = gapKeeper(gaps);
   const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => {
     const name = displayName(system, path);
@@ -140,8 +138,9 @@ export function openProjectFiles(
   const parse = (path: string, source: Source): ParsedFile => {
     if (!places.admits(path)) return unread('outside', path, 'is outside the project');
     const result = all.parse(source);
-    if (result.ok) return { root: encrypted.has(path) ? asSensitive(result.value) : result.value };
-    return unread('invalid', path, describeError(result.error));
+    const isSecret = encrypted.has(path) || all.isUnlocked(path);
+    if (!result.ok) return unread('invalid', path, describeError(result.error));
+    return { root: isSecret ? asSensitive(result.value) : result.value };
   };
   return {
     ...places,
@@ -210,7 +209,8 @@ function describeError({ span, code }: Diagnostic): string {
   return `has an error in line ${positionAt(span.source, span.start).line} (${code})`;
 }
 
-function describeContent(read: Result<Source, NotRead>): Content {
+function readContent(all: Files, path: string): Content {
+  const read = all.read(path, maxLength);
   if (read.ok) return read.value;
   switch (read.error.failure) {
     case 'missing':

@@ -8,11 +8,15 @@ import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from './model.js';
 import { isTemplated } from './name-pattern.js';
+import { sopsLoader } from './sops-tasks.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 
 export interface Task {
   readonly node: MapNode;
-  /** Without `ansible.builtin.`. Empty for an action that has no conditions, and no effect on variables and files. */
+  /**
+   * Without `ansible.builtin.`. Empty for an action that has no conditions, and no effect on variables and files.
+   * `community.sops.load_vars` has the action `include_vars`.
+   */
   readonly action: string;
   /** The arguments, also those written as `key=value`. */
   readonly args: MapNode;
@@ -40,6 +44,7 @@ const actions: ReadonlySet<string> = new Set([
   'meta',
   'set_fact',
   'template',
+  sopsLoader,
 ]);
 
 /** The tasks of a list, in order. A block that has aliases counts once. */
@@ -170,8 +175,9 @@ function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
   const own = node.entries.find(({ key }) => actions.has(shortPluginName(key)));
   const { module, entries, freeForm } = readCall(node, own);
   const extra = mapsOf(nodeAt(node, 'args')).flatMap((map) => map.entries);
+  const action = module === sopsLoader ? 'include_vars' : module;
   return {
-    action: actions.has(module) ? module : '',
+    action: actions.has(action) ? action : '',
     args: { ...node, entries: [...entries, ...extra] },
     operand: freeForm && unquote(textOf(freeForm)?.trim() ?? ''),
   };

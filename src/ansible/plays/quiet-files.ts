@@ -8,7 +8,7 @@ import type { Interpreter } from './trace.js';
 const plainInclude = /\b(?:import|include)_tasks: +["']?([\w.-]+)["']?$/gm;
 
 const activeWord = new RegExp(
-  String.raw`\b(?:register|${[...actions.keys()].join('|')})\b["']?\s*[:=]|(?:action|module)["']?\s*:`,
+  String.raw`\b(?:register|load_vars|${[...actions.keys()].join('|')})\b["']?\s*[:=]|(?:action|module)["']?\s*:`,
 );
 
 /**

@@ -36,9 +36,12 @@ export interface Question extends Viewpoint {
 
 /** `include_vars`, and above it `set_fact` and `register`. */
 const ofTasks: readonly Rank<Question>[] = [
-  (question) => listLoaded(question.step.run.state.loaded.find(question.names), question),
+  (question) => listLoaded(findLoads(question, 'variables'), question),
   (question) => replacing(listWritten(question.step.run.state.facts, question)),
 ];
+
+const ofLoadedFacts: Rank<Question> = (question) =>
+  listLoaded(findLoads(question, 'facts'), question);
 
 /** Lowest first. */
 export const belowInventory: readonly Rank<Question>[] = [
@@ -48,6 +51,7 @@ export const belowInventory: readonly Rank<Question>[] = [
 
 export const aboveInventory: readonly Rank<Question>[] = [
   listAdded,
+  ofLoadedFacts,
   ({ step, names }) => replacing(listPlayVars(step.run, names)),
   ({ step, names }) => listPrompts(step.run, names),
   (question) => listVarsFiles(question, question.names),
@@ -64,6 +68,7 @@ export const aboveInventory: readonly Rank<Question>[] = [
 /** The ranks that `hostvars` has above the inventory. It has nothing of a play or a role. */
 export const aboveInHostvars: readonly Rank<Question>[] = [
   listAdded,
+  ofLoadedFacts,
   ...ofTasks,
   ({ step, names }) => listGivenVars(step.run, names),
 ];
@@ -221,6 +226,13 @@ const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({
 /** For a value, these count only if nothing sets the variable. */
 export function listUnread(question: Question): readonly PlayLayer[] {
   return listLoaded(question.step.run.state.unread, question);
+}
+
+/** The tasks that load a file with one of the names, either as variables or as facts. */
+function findLoads({ step, names }: Question, as: 'variables' | 'facts'): readonly Write<Stack>[] {
+  const { loaded, loadedAsFacts } = step.run.state;
+  if (loadedAsFacts.size === 0) return as === 'facts' ? [] : loaded.find(names);
+  return loaded.find(names).filter((write) => loadedAsFacts.has(write) === (as === 'facts'));
 }
 
 function listLoaded(writes: readonly Write<Stack>[], question: Question): readonly PlayLayer[] {

@@ -253,8 +253,10 @@ function readContent({ files, root, decrypt, reveals }: Access, path: string): F
   const text =
     (bytes.toString('utf8', 0, 3) === byteOrderMark ? byteOrderMark : '') + read.value.text;
   const file = { kind: 'file', name, text } as const;
-  if (!isVaultText(text)) return { text, inputs: [file] };
-  const plain = reveals === true ? decrypt?.(text) : undefined;
+  const isUnlocked = files.all.isUnlocked(path);
+  if (!isVaultText(text) && !isUnlocked) return { text, inputs: [file] };
+  const open = isUnlocked ? (): string => text : decrypt;
+  const plain = reveals === true ? open?.(text) : undefined;
   const inputs = [file, decisive(name, text), { kind: 'secret', name, text: '' } as const];
   return typeof plain === 'string'
     ? { text: plain, inputs }

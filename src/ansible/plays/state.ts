@@ -20,6 +20,7 @@ export function createState(): State {
     facts: createLog(),
     loaded: createLog(),
     unread: [],
+    loadedAsFacts: new Set(),
     added: createLog(),
     joins: [],
     runs: [],

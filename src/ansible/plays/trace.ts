@@ -253,6 +253,8 @@ export interface State {
   readonly facts: Log;
   /** `include_vars`. A file is parsed when a name in it is read. */
   readonly loaded: Log<Stack>;
+  /** Those of `loaded` that rank as facts of the host, and so below the variables of a play. */
+  readonly loadedAsFacts: Set<Write<Stack>>;
   /** The names in `include_vars` that may lead to any file, or to none. */
   readonly unread: Write<Stack>[];
   /** The variables of `add_host`. */

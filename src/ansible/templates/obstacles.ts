@@ -14,6 +14,11 @@ export const encrypted: Obstacle = {
   message: 'it needs a value that is encrypted with ansible-vault',
 };
 
+export const encryptedWithSops: Obstacle = {
+  kind: 'encrypted',
+  message: 'it needs a value that is encrypted with SOPS',
+};
+
 export const tooDeep: Obstacle = { kind: 'limit', message: 'the templates are nested too deeply' };
 
 const tooMuchWork: Obstacle = {

@@ -3,10 +3,11 @@
  * ends there. Otherwise the secret would decide what is cached and how much work is left, and so
  * show in the results of other templates.
  */
+import { isSopsText } from '../../formats/yaml/read/sops-values.js';
 import { stopAt } from '../../inventory/expr/expressions.js';
 import { unknownBecause, type Placeholders } from './convert-value.js';
 import type { Frame } from './frames.js';
-import { encrypted } from './obstacles.js';
+import { encrypted, encryptedWithSops } from './obstacles.js';
 import type { Obstacle } from './template-inventory.js';
 
 /** Returns the plain text of a `!vault` value, or why it cannot be read. */
@@ -40,7 +41,7 @@ export function createSecretReader(
       else current()[flag] = true;
     },
     decrypt: (ciphertext) => {
-      const text = decrypt(ciphertext);
+      const text = isSopsText(ciphertext) ? encryptedWithSops : decrypt(ciphertext);
       if (typeof text !== 'string') return unknownBecause(text);
       readSecret();
       current().hasOpaqueType = true;

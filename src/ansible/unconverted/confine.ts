@@ -15,6 +15,7 @@ import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { nowhere } from '../../base/source/source.js';
 import { listParentFolders, type PlaySettings } from '../vars-files/play-settings.js';
+import { sopsPluginName } from '../vars-files/sops-plugin.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import { hasShebang } from '../../base/text/shebang.js';
@@ -157,6 +158,8 @@ export function nameIdlePlugins(
     });
   const varsFiles = listFiles('vars');
   const varsNames = new Set([filesPlugin, ...varsFiles.map((file) => basename(file, '.py'))]);
+  // We read the files of this plugin ourselves.
+  if (play.sops?.runsEarly === false) varsNames.add(sopsPluginName);
   const enabled = listInventoryPlugins(config);
   const replacesParser = (file: string): boolean => parsers.has(basename(file, '.py'));
   return {

@@ -6,6 +6,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { asSensitive, holdsSensitive } from '../../base/secrecy/secrecy.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import { sopsKey } from '../../formats/yaml/read/sops-values.js';
 import { listFiles } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -14,7 +15,7 @@ import { nowhere } from '../ask/exact-json.js';
 import { foldValue, spelledKeys } from '../layers/fold.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay, type PlayLayers } from '../layers/play-view.js';
-import type { AnsibleAnswer } from './ask-ansible.js';
+import type { AnsibleAnswer, UnconvertedRequest } from './ask-ansible.js';
 import { certainlyAgrees } from './plain-agreement.js';
 import { isSameData, parseJson } from './host-layers.js';
 
@@ -27,24 +28,17 @@ const noPlayLayers: PlayLayers = { below: [], above: [] };
  * values count only where the change makes no difference.
  */
 export function createCrossCheck(
-  { reading }: AnsibleAnswer,
+  answer: AnsibleAnswer,
+  { runsSources }: Pick<UnconvertedRequest, 'runsSources'>,
   written: OpenInventory,
   edited?: OpenInventory,
 ): (host: string) => readonly Layer[] {
-  const finals = new Map(reading.hosts.filter(([, json]) => json !== null));
-  const predict = oncePerObject((inventory: OpenInventory) => {
-    const { value } = inventory.select(everything);
-    const hosts = value.hosts.filter(({ host }) => finals.has(host.name));
-    const view = viewAsPlay(
-      inventory,
-      { ...value, hosts },
-      { playLayers: () => noPlayLayers },
-    ).value;
-    return new Map(view.hosts.map((host) => [host.host.name, host]));
-  });
+  const finals = new Map(answer.reading.hosts);
+  const predict = oncePerObject((inventory: OpenInventory) => predictHosts(answer, inventory));
   const findLast = (name: string): readonly Layer[] => {
     const host = predict(written).get(name);
-    const surplus = host === undefined ? [] : findUnattributed(host, finals.get(name) ?? '{}');
+    const surplus =
+      host === undefined ? [] : findUnattributed(host, finals.get(name) ?? '{}', runsSources);
     const now = surplus.length === 0 ? undefined : edited && predict(edited).get(name);
     const entries = host && now ? dropOutdated(surplus, host, now) : surplus;
     const vars = { ...nowhere, kind: 'map', entries } as const;
@@ -53,6 +47,18 @@ export function createCrossCheck(
   };
   const layers = new Map<string, readonly Layer[]>();
   return (name) => memo(layers, name, findLast);
+}
+
+/** The hosts whose final values Ansible has given, by name, with the layers that should lead to them. */
+export function predictHosts(
+  { reading }: AnsibleAnswer,
+  inventory: OpenInventory,
+): ReadonlyMap<string, ResolvedHost> {
+  const names = new Set(reading.hosts.flatMap(([name, json]) => (json === null ? [] : name)));
+  const { value } = inventory.select(everything);
+  const hosts = value.hosts.filter(({ host }) => names.has(host.name));
+  const view = viewAsPlay(inventory, { ...value, hosts }, { playLayers: () => noPlayLayers }).value;
+  return new Map(view.hosts.map((host) => [host.host.name, host]));
 }
 
 function dropOutdated(
@@ -80,20 +86,38 @@ function isSameValue(left: Node | undefined, right: Node | undefined): boolean {
 }
 
 /** The entries that turn the values of `host` into those of Ansible's `json`. */
-function findUnattributed({ files }: ResolvedHost, json: string): readonly Entry[] {
+function findUnattributed(
+  { files }: ResolvedHost,
+  json: string,
+  runsSources: boolean,
+): readonly Entry[] {
   const layers = files?.listLayers() ?? [];
   if (certainlyAgrees(layers, json)) return [];
   const final = new Map(entriesOf(parseJson(json)).map(({ key, value }) => [key, value]));
   const mayBeSecret = listFiles(files).some(({ isEncrypted }) => isEncrypted);
+  const sopsNames = listSopsNames(listFiles(files));
   const entries: Entry[] = [];
   for (const key of new Set([...final.keys(), ...spelledKeys(layers, [])])) {
     const [actual, expected] = [final.get(key), foldValue(layers, key)];
     if (isSameValue(actual, expected)) continue;
+    // Unless the plugin of SOPS has run, Ansible has skipped its files, or taken them for plain ones.
+    if (sopsNames.has(key) && (!runsSources || key === sopsKey)) continue;
     const sets = ({ vars }: Layer): boolean => holdsSensitive(findEntry(vars, key)?.value ?? unset);
-    const value = actual && (mayBeSecret || layers.some(sets) ? asSensitive(actual) : actual);
+    const value =
+      actual &&
+      (mayBeSecret || sopsNames.has(key) || layers.some(sets) ? asSensitive(actual) : actual);
     entries.push({ ...nowhere, key, value: value ?? unset });
   }
   return entries;
+}
+
+/** The keys of the SOPS files among the layers. */
+function listSopsNames(layers: readonly Layer[]): ReadonlySet<string> {
+  return new Set(
+    layers.flatMap(({ vars }) =>
+      vars.isFromSops ? [sopsKey, ...vars.entries.map(({ key }) => key)] : [],
+    ),
+  );
 }
 
 const unset: Node = { ...nowhere, kind: 'unset' };

@@ -6,6 +6,7 @@
 import { once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import { sopsKey } from '../../formats/yaml/read/sops-values.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { fileStart } from '../ask/log-diagnostics.js';
 import type { Files } from '../files/files.js';
@@ -16,6 +17,7 @@ import type { AnsibleAnswer, UnconvertedRequest } from './ask-ansible.js';
 import { compareVarsFiles, reportUnsaved, type VarsFileChanges } from './changed-files.js';
 import { nameIdlePlugins } from './confine.js';
 import { createCrossCheck } from './cross-check.js';
+import { withDecryptedValues } from './decrypted-by-sops.js';
 import { createInlineLister } from './host-layers.js';
 import { askUnlessKept, type KeptAnswers } from './kept-answers.js';
 import { createSelector } from './members.js';
@@ -28,15 +30,17 @@ export async function loadUnconverted(
 ): Promise<Outcome<OpenInventory>> {
   const { value: answer, diagnostics } = await askUnlessKept(files.saved(), request, kept);
   const changes = compareVarsFiles(files, answer);
-  const written = openWritten(files, request, answer, changes);
-  const findLast =
-    changes.before.length + changes.after.length === 0
-      ? createCrossCheck(answer, written)
-      : createCrossCheck(
-          answer,
-          { ...written, files: answer.files, varsFiles: new Map(answer.varsFiles) },
-          written,
-        );
+  const isAsRead = changes.before.length + changes.after.length === 0;
+  const opened = openWritten(files, request, answer, changes);
+  const written = request.runsSources && isAsRead ? withDecryptedValues(answer, opened) : opened;
+  const findLast = isAsRead
+    ? createCrossCheck(answer, request, written)
+    : createCrossCheck(
+        answer,
+        request,
+        { ...written, files: answer.files, varsFiles: new Map(answer.varsFiles) },
+        written,
+      );
   const loadWhole = once(
     async () => (await loadUnconverted(files, { ...request, host: undefined }, kept)).value,
   );
@@ -94,7 +98,9 @@ function listNames(answer: AnsibleAnswer, { present, before, after }: VarsFileCh
   const { names: finals, assignments } = answer.reading;
   const listKeys = (varsFiles: Iterable<VarsFile>): string[] =>
     [...varsFiles].flatMap(({ vars }) => vars.entries.map(({ key }) => key));
-  const outdated = new Set(listKeys(before));
+  const ofSops = [...present.values()].filter(({ vars }) => vars.isFromSops);
+  // Ansible's own plugin takes the records of SOPS for a variable.
+  const outdated = new Set([...listKeys(before), ...(ofSops.length > 0 ? [sopsKey] : [])]);
   const isEdited = before.length + after.length > 0;
   // Templates can read the inline variables of the hosts that Ansible was not asked about.
   const needsAll = !isWhole(answer);
@@ -104,7 +110,7 @@ function listNames(answer: AnsibleAnswer, { present, before, after }: VarsFileCh
   const names = [
     ...finals.filter((name) => !outdated.has(name)),
     ...inline,
-    ...listKeys(isEdited ? present.values() : []),
+    ...listKeys(isEdited ? present.values() : ofSops),
   ];
   return [...new Set(names)].sort(byCodePoint);
 }

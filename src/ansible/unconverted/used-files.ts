@@ -57,7 +57,7 @@ export async function readUsedFiles(
     if (source === undefined) continue;
     inventoryFiles.push(source);
     const isEncrypted = isVaultText(source.text);
-    if (isEncrypted) positions.conceal(path);
+    if (isEncrypted || files.isUnlocked(path)) positions.conceal(path);
     if (plugin === 'yaml')
       positions.addYaml((await readFile({ kind: 'group_vars', owner: 'all', path })).vars);
     if (plugin !== 'ini') continue;

@@ -10,6 +10,7 @@ import {
 import type { System } from '../../base/platform/system.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { checkSettings } from './check-settings.js';
+import { readSopsPlugin, type SopsPlugin } from './sops-plugin.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 
 export interface PlaySettings {
@@ -20,6 +21,8 @@ export interface PlaySettings {
   readonly mergesMaps: boolean;
   /** False if `vars_plugins_enabled` lacks the plugin that reads the folders. */
   readonly readsVarsFiles: boolean;
+  /** Set if `vars_plugins_enabled` has the plugin that reads the files of SOPS. */
+  readonly sops?: SopsPlugin | undefined;
   /** True if the folders are only read together with the inventory, and so not those of playbooks. */
   readonly readsFilesEarly: boolean;
   /** `playbook_vars_root`. Unless it is `top`, the folders beside roles and task files count. */
@@ -68,6 +71,7 @@ export function readPlaySettings(
         : resolve(system.cwd, playbookDir),
     mergesMaps: mergesMaps(config),
     readsVarsFiles: listVarsPlugins(config).includes('host_group_vars'),
+    sops: readSopsPlugin(config, listVarsPlugins(config)),
     readsFilesEarly: readsFilesEarly(config),
     varsRoot: config.get(settings.PLAYBOOK_VARS_ROOT)?.value ?? 'top',
     renamesGroups: renamesGroups(config),

@@ -123,7 +123,8 @@ function measureDepths(
 
 /**
  * The variables that the inventory itself sets on `all`, on other groups or on the host, or else the
- * files of some folders. Ansible combines the files of a folder, then the folders, then the stages.
+ * files of some folders. Ansible combines the files that one vars plugin reads in a folder, then the plugins
+ * and folders, then the stages.
  */
 export type Stage = 'all' | 'groups' | 'host' | readonly (readonly VarsPath[])[];
 
@@ -143,23 +144,24 @@ export interface PlayFolders {
 }
 
 export function openPlayFolders(system: System, settings: PlaySettings): PlayFolders {
-  const parents = settings.readsVarsFiles ? listParentFolders(settings) : [];
-  const all = openVarsFolders(system, parents, settings.extensions);
+  const parents = settings.readsVarsFiles || settings.sops ? listParentFolders(settings) : [];
+  const all = openVarsFolders(system, parents, settings.extensions, settings.sops);
   const playFolder = settings.playbookFolder && system.realPath(settings.playbookFolder);
   const isIn = (targets: readonly (string | undefined)[], { path }: VarsFolder): boolean =>
     targets.includes(system.realPath(dirname(path)));
   const inventoryFolders = settings.inventoryFolders.map((folder) => system.realPath(folder));
   const inventory = all.filter((folder) => isIn(inventoryFolders, folder));
   const play = all.filter((folder) => !settings.readsFilesEarly && isIn([playFolder], folder));
-  const paths = new Map<VarsFolder, Map<string, readonly VarsPath[]>>();
+  const paths = new Map<object, Map<string, readonly VarsPath[]>>();
   const find = (folders: readonly VarsFolder[], kind: VarsKind, owners: readonly string[]): Stage =>
     folders
       .filter((folder) => folder.kind === kind)
-      .map((folder) => {
-        const byOwner = memo(paths, folder, () => new Map<string, readonly VarsPath[]>());
+      .flatMap((folder) => [...folder.plugins.entries()])
+      .map(([position, findFiles]) => {
+        const byOwner = memo(paths, findFiles, () => new Map<string, readonly VarsPath[]>());
         return owners.flatMap((owner) =>
           memo(byOwner, owner, () =>
-            folder.findFiles(owner).map((path) => ({ kind, owner, path })),
+            findFiles(owner).map((path) => ({ kind, owner, path, isOfLaterPlugin: position > 0 })),
           ),
         );
       });

@@ -19,6 +19,8 @@ import type { Decrypter, Files, NotRead } from '../files/files.js';
 /** A file, and the group or host that it is for. */
 export interface VarsPath extends Pick<VarsFile, 'kind' | 'owner'> {
   readonly path: string;
+  /** True if the later of two vars plugins reads it. */
+  readonly isOfLaterPlugin?: boolean;
 }
 
 const reasons: Partial<Record<NotRead['failure'], string>> = {
@@ -36,9 +38,10 @@ export function readVarsFile(files: Files, { kind, owner, path }: VarsPath): Var
   }
   if (file.isEncrypted) return asUnread(file, read.value, 'is encrypted', adviseToOpen(read.value));
   const vars = parseVars(files, read.value);
-  return vars.ok
-    ? { ...file, vars: vars.value, unread: undefined }
-    : asUnread(file, read.value, vars.error);
+  if (!vars.ok) return asUnread(file, read.value, vars.error);
+  return files.isUnlocked(path)
+    ? asDecrypted(file, vars.value)
+    : { ...file, vars: vars.value, unread: undefined };
 }
 
 export const passwordHelp = 'pass its password with `--vault-password-file FILE` or `--vault-id`';
@@ -60,7 +63,8 @@ export async function decryptVarsFile(
   keyring: Decrypter,
 ): Promise<VarsFile> {
   const { source } = file.vars;
-  if (!file.isEncrypted || isGitCryptText(source.text) || !keyring.isConfigured) return file;
+  if (file.unread === undefined || !file.isEncrypted) return file;
+  if (isGitCryptText(source.text) || !keyring.isConfigured) return file;
   const decrypted = await files.decrypt(source, keyring);
   if (!decrypted.ok)
     return asUnread(
@@ -70,9 +74,12 @@ export async function decryptVarsFile(
       decrypted.error.help,
     );
   const vars = parseVars(files, decrypted.value);
-  if (!vars.ok) return asUnread(file, source, vars.error);
-  const entries = vars.value.entries.map((entry) => withValue(entry, asSensitive(entry.value)));
-  return { ...file, vars: { ...vars.value, entries }, unread: undefined };
+  return vars.ok ? asDecrypted(file, vars.value) : asUnread(file, source, vars.error);
+}
+
+function asDecrypted(file: Omit<VarsFile, 'vars' | 'unread'>, vars: MapNode): VarsFile {
+  const entries = vars.entries.map((entry) => withValue(entry, asSensitive(entry.value)));
+  return { ...file, isEncrypted: true, vars: { ...vars, entries }, unread: undefined };
 }
 
 function asUnread(

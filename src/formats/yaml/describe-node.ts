@@ -6,6 +6,14 @@ import type { Node } from './node.js';
 
 const maxQuotedLength = 60;
 
+const sopsValues = {
+  string: 'a string that SOPS has encrypted',
+  int: 'an integer that SOPS has encrypted',
+  float: 'a number that SOPS has encrypted',
+  bool: 'a boolean that SOPS has encrypted',
+  other: 'a value that SOPS has encrypted',
+};
+
 /** Returns a phrase such as "the integer `420` (written `0644`)", "a list" or "no value". */
 export function describeNode(node: Node): string {
   if (isSensitive(node)) return 'a sensitive value';
@@ -21,7 +29,7 @@ export function describeNode(node: Node): string {
     case 'unknown':
       return 'a value that is not known yet';
     case 'vault':
-      return 'a `!vault` value';
+      return node.sopsType === undefined ? 'a `!vault` value' : sopsValues[node.sopsType];
     case 'string':
     case 'unsafe':
       return node.value === ''

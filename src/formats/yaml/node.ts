@@ -68,7 +68,11 @@ export interface NullNode extends NodeBase {
 export interface VaultNode extends NodeBase {
   readonly kind: 'vault';
   readonly value: string;
+  /** Set if SOPS has encrypted the value, and not Ansible Vault: the kind of node that it is once it is decrypted. */
+  readonly sopsType?: SopsType;
 }
+
+export type SopsType = 'string' | 'int' | 'float' | 'bool' | 'other';
 
 /** A string below `!unsafe`: Ansible must not read it as a template. */
 export interface UnsafeNode extends NodeBase {
@@ -128,6 +132,8 @@ export interface MapNode extends NodeBase {
   readonly entries: readonly Entry[];
   /** `!replace`: replaces the lower map whole. */
   readonly marker?: MarkerFor<'map'> | undefined;
+  /** Set on the root of a file that SOPS has encrypted. */
+  readonly isFromSops?: true;
 }
 
 /** One key of a map and its value. The entry's span covers only the key. */

@@ -57,7 +57,11 @@ export interface Layer {
   /** True for a file that cannot be read, and may therefore set any variable. */
   readonly isUnread?: boolean;
   /** Set in an ordinary inventory. `group` is undefined for the values of a host. */
-  readonly rank?: { readonly group: RankedGroup | undefined };
+  readonly rank?: {
+    readonly group: RankedGroup | undefined;
+    /** Set for a file that is read by the later of two vars plugins. */
+    readonly isOfLaterPlugin?: true;
+  };
   /** @deprecated Use `rank`. */
   readonly standing?: Layer['rank'];
 }

@@ -21,7 +21,7 @@ import {
   type DeclarationSite,
   type TypeMismatch,
 } from './find-mismatches.js';
-import { takesText } from './takes-text.js';
+import { takesDecrypted, takesText } from './takes-text.js';
 import { visibleSteps } from './visible-steps.js';
 import {
   enumTexts,
@@ -87,7 +87,7 @@ function judgeUnknown(node: Node, type: Type): boolean | undefined {
   const isAccepted =
     node.kind === 'unset' ||
     (node.kind === 'string' && holdsTemplate(node.value)) ||
-    (node.kind === 'vault' && takesText(type));
+    (node.kind === 'vault' && takesDecrypted(type, node.sopsType ?? 'string'));
   return isAccepted || undefined;
 }
 
@@ -246,7 +246,7 @@ function helpFor(
       ? quoteValue(sourceText, { lead, isCertain: node.kind !== 'null' })
       : undefined;
   }
-  if (node.kind === 'vault')
+  if (node.kind === 'vault' && node.sopsType === undefined)
     return 'Ansible decrypts a `!vault` value to a string: declare a type that accepts strings';
   if (node.kind !== 'string') return undefined;
   const plain = literalOf(node.value);

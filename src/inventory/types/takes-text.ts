@@ -1,4 +1,5 @@
 /** Determines which types accept strings. */
+import type { SopsType } from '../../formats/yaml/node.js';
 import { ancestry } from './constraints.js';
 import { isAny, type Literal, type Type } from './type.js';
 
@@ -28,4 +29,17 @@ export function takesText(type: Type): boolean {
 
 function isText(value: Literal): boolean {
   return value.kind === 'string';
+}
+
+/** Whether a type accepts some value of the kind that an encrypted value has once it is decrypted. */
+export function takesDecrypted(type: Type, kind: SopsType): boolean {
+  if (kind === 'string') return takesText(type);
+  if (kind === 'other' || type.kind === 'unknown-type' || isAny(type)) return true;
+  if (type.kind === 'named') return takesDecrypted(type.type, kind);
+  if (type.kind === 'refined') return takesDecrypted(type.base, kind);
+  if (type.kind === 'union') return type.members.some((member) => takesDecrypted(member, kind));
+  if (type.kind === 'enum') return !type.values.every(isText);
+  if (type.kind !== 'built-in') return false;
+  if (kind === 'int') return ancestry(type.name).includes('number');
+  return type.name === (kind === 'bool' ? 'boolean' : 'number');
 }

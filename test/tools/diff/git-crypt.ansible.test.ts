@@ -1,4 +1,4 @@
-/** A file of git-crypt is a vault without its password, in a locked working tree and in an unlocked one. */
+/** A file of git-crypt is a vault. After an unlock, all commands but `diff` read it, and hide its values. */
 import { expect } from 'chai';
 import { overlay } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
@@ -61,6 +61,33 @@ describe('with git-crypt,', () => {
     repository.commit({});
     texts.push(await answer(repository, 'diff --tasks --git HEAD~1..HEAD', 1));
     for (const text of texts) for (const path of paths) expect(text).to.include(path);
+  });
+
+  for (const [line, expected] of [
+    ['explain web1', 'of_host = "<redacted>"'],
+    ['explain of_role', 'of_role = "<redacted>"'],
+    ['explain of_play', 'of_play = "<redacted>"'],
+    ['tasks web1', 'hello ⟦of_group⟧'],
+    ['render web1 /etc/app', 'is a secret'],
+    ['report -i hosts.ini -o -', 'of_group'],
+  ] as const)
+    it(`${line} hides the values of an unlocked working tree`, async () => {
+      expect(await answer(createProject(), line, 0)).to.include(expected);
+    });
+
+  it('--reveal prints the values of an unlocked working tree', async () => {
+    const system = server.systemIn(createProject().root);
+    const reveal = async (...args: readonly string[]): Promise<string> =>
+      (await runCommandLine(system, [...args, '-i', 'hosts.ini', '--reveal'])).stdout;
+    expect(await reveal('get', 'web1', 'of_host')).to.equal('plum-2\n');
+    expect(await reveal('render', 'web1', '/etc/app')).to.equal('plum-5\n');
+  });
+
+  it('diff finds no change in a file that was committed before it was protected', async () => {
+    const repository = testRepository({ ...secrets, 'hosts.ini': 'web1\n' });
+    repository.commit({ '.gitattributes': 'secret.* filter=git-crypt-prod\n' });
+    expect(await answer(repository, 'diff', 0)).to.include('no differences');
+    expect(await answer(repository, 'explain web1', 0)).to.include('of_group = "<redacted>"');
   });
 
   it('the commands read a locked clone', async () => {

@@ -261,6 +261,6 @@ export const fileRows: readonly LintRow[] = [
       'host_vars/web1.sops.yaml': value,
       ...typo,
     },
-    [typoFound, ':0 hint import/needs-running: community.sops.sops'],
+    [typoFound],
   ],
 ];

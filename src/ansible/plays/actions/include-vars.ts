@@ -6,6 +6,7 @@ import { textOf } from '../../playbooks/fields.js';
 import type { Found } from '../../playbooks/locate-files.js';
 import { mapAt, undecidedAt } from '../../playbooks/nodes.js';
 import { resolveOne } from '../../playbooks/resolve-name.js';
+import { loadsFacts } from '../../playbooks/sops-tasks.js';
 import { nameOfFile } from '../../playbooks/tasks.js';
 import { unknownValue } from '../../playbooks/value.js';
 import type { Variables } from '../../playbooks/variables.js';
@@ -54,6 +55,8 @@ export function includeVars(step: TaskStep): void {
         return change && doubts ? { change, doubts: isKnown ? doubts : withDoubt(doubts) } : [];
       });
     const write = toWrite(step, listEffects, stacks);
+    if (part === 'loaded' && loadsFacts(step.task, interpreter.controller?.version))
+      state.loadedAsFacts.add(write);
     if (part === 'unread') state.unread.push(write);
     else
       state.loaded.append(write, (name) =>

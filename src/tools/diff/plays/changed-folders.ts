@@ -51,13 +51,18 @@ type Owner = Omit<OwnerFiles, 'paths'> & { readonly files: readonly string[] };
 function listOwners(side: PlaySide, isShared: boolean): ReadonlyMap<string, Owner> {
   const { inventory, root, identify } = side;
   const { system } = inventory.files;
-  const { inventoryFolders, extensions, readsVarsFiles } = inventory.readSettings(undefined);
+  const { inventoryFolders, extensions, readsVarsFiles, sops } = inventory.readSettings(undefined);
   const parents = [
     ...(isShared ? [] : outlineProject(inventory.files, root).varsParents),
     ...inventoryFolders.map((folder) => system.realPath(folder)),
   ];
   const owners = new Map<string, Owner>();
-  for (const folder of openVarsFolders(system, readsVarsFiles ? parents : [], extensions))
+  for (const folder of openVarsFolders(
+    system,
+    readsVarsFiles || sops ? parents : [],
+    extensions,
+    sops,
+  ))
     for (const owner of new Set(folder.entries.map((entry) => folder.findOwner(entry))))
       owners.set(identify(join(folder.path, owner)), {
         kind: folder.kind,

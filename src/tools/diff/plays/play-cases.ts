@@ -99,6 +99,7 @@ const foldersOf = oncePerObject(({ inventory }: PlaySide) =>
       inventory.files.system,
       listParentFolders(settings),
       settings.extensions,
+      settings.sops,
     );
   }),
 );

@@ -26,12 +26,12 @@ export interface Owner {
 export function listOwners(sides: Both<PlaySide>): readonly Owner[] {
   const files = (['new', 'old'] as const).flatMap((key) => {
     const { inventory, plays } = sides[key];
-    const { inventoryFolders, extensions } = inventory.readSettings(undefined);
+    const { inventoryFolders, extensions, sops } = inventory.readSettings(undefined);
     const parents = [
       ...inventoryFolders,
       ...plays().project.plays.map(({ folder }) => folder.path),
     ];
-    return openVarsFolders(inventory.files.system, [...new Set(parents)], extensions).flatMap(
+    return openVarsFolders(inventory.files.system, [...new Set(parents)], extensions, sops).flatMap(
       (folder) =>
         [...new Set(folder.entries.map((entry) => folder.findOwner(entry)))].flatMap((name) =>
           folder.findFiles(name).map((path) => ({ key, kind: folder.kind, name, path })),

@@ -225,6 +225,14 @@ function ofDefinition(name: string, definition: Definition, lookUp: LookUp): rea
   }));
 }
 
+const ofEncrypted = {
+  string: { type: 'text', isTrue: true },
+  int: { type: 'number' },
+  float: { type: 'number' },
+  bool: { type: 'boolean' },
+  other: { type: 'unknown' },
+} as const satisfies Record<string, Possible>;
+
 export function ofValue(node: Node | undefined, lookUp: LookUp): readonly Possible[] {
   if (node === undefined || isSensitive(node)) return unknown;
   const at = (key?: string): readonly Possible[] => {
@@ -241,7 +249,7 @@ export function ofValue(node: Node | undefined, lookUp: LookUp): readonly Possib
     case 'unsafe':
       return [ofText(node.value)];
     case 'vault':
-      return [{ type: 'text', isTrue: true }];
+      return [ofEncrypted[node.sopsType ?? 'string']];
     case 'int':
     case 'float':
       return [{ type: 'number', isTrue: Boolean(node.value) }];

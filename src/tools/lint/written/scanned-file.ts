@@ -100,10 +100,11 @@ function withoutItems(source: Source, content: LintedFile['content']): LintedFil
  * The rules look for repeated keys, a priority and ignore comments. Most files have none of these, and
  * get no items: scanning would parse them a second time. Our own parser complains of a repeated key.
  */
-function scanVarsFile({ texts }: Files, source: Source): LintedFile | undefined {
+function scanVarsFile(files: Files, source: Source): LintedFile | undefined {
+  if (files.isUnlocked(source.path)) return undefined;
   const hasNothing =
     !/inventory-script:|ansible_group_priority/.test(source.text) &&
-    texts.parseTyped(source).diagnostics.length === 0;
+    files.texts.parseTyped(source).diagnostics.length === 0;
   return hasNothing ? withoutItems(source, 'vars') : scanFile(source, 'vars');
 }
 

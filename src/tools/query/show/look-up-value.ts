@@ -121,6 +121,11 @@ function checkPrintable(
       message: `\`${path}\` has no value yet ${unknownText(unknown)}`,
       help: 'apply the upstream first',
     });
+  if (holdsSopsValue(value))
+    return fail({
+      message: `\`${path}\` is set, but SOPS has encrypted ${value.kind === 'vault' ? 'it' : 'a part of it'}`,
+      help: '`explain` with the same host and path names the file, which `sops decrypt` opens',
+    });
   // A play sees the plain text of a `!vault` value, which is secret. Without a play, it is only ciphertext.
   const isHidden =
     typeof mode === 'boolean'
@@ -195,6 +200,12 @@ export function variablesOf(host: ResolvedHost, inventory: Inventory): ReadonlyM
 function childrenOf(node: Node): ReadonlyMap<string, Node> {
   if (node.kind === 'list') return new Map(node.items.map((item, index) => [String(index), item]));
   return new Map(node.kind === 'map' ? node.entries.map(({ key, value }) => [key, value]) : []);
+}
+
+function holdsSopsValue(node: Node): boolean {
+  return node.kind === 'vault'
+    ? node.sopsType !== undefined
+    : [...childrenOf(node).values()].some(holdsSopsValue);
 }
 
 function findUnknown(node: Node): UnknownNode | undefined {

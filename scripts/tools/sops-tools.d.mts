@@ -1,0 +1,4 @@
+export function findSopsTools(): Promise<{
+  readonly programs: string;
+  readonly collections: string;
+}>;
