@@ -7,6 +7,7 @@ import type { KeyedValue } from './plain-secrets.js';
 import { redactRanges } from './redact-text.js';
 import { asSensitive, isRedacted, redacted } from './secrecy.js';
 import {
+  findSecretFallbacks,
   holderBelow,
   isSecretAt,
   takesLabel,
@@ -62,7 +63,11 @@ function hideScalar(node: Value, place: Place): Value {
   // An alias has the position of its anchor.
   if (isLabelled || isSecretAt(place, node) || isWrittenSecret(node, secretsBesideAliases))
     return asSensitive(node);
-  return typeof node.value === 'string' ? hideInString(node) : node;
+  if (typeof node.value !== 'string') return node;
+  const fallbacks = findSecretFallbacks(place, node.value);
+  return hideInString(
+    fallbacks.length === 0 ? node : { ...node, value: redactRanges(node.value, fallbacks) },
+  );
 }
 
 const hideInString = /* @__PURE__ */ oncePerObject((node: Value): Value => {

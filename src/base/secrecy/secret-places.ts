@@ -1,9 +1,11 @@
 /** Decides from the keys around a value whether it is a secret. Parsed values and text both ask here. */
+import type { OffsetRange } from '../source/ranges.js';
 import { takesValue } from './inline-secrets.js';
 import { canBeSecret, mayBePlainSecret } from './plain-secrets.js';
 import type { InspectedValue } from './secrecy.js';
 import { isSecretFile, secretFileLabel } from './secret-files.js';
 import { classifyName, isDescription, isPrompt } from './secret-names.js';
+import { findTemplateFallbacks } from './template-fallbacks.js';
 
 /** Where a value stands. */
 export interface Place {
@@ -23,6 +25,13 @@ export function isSecretAt({ name, holder }: Place, scalar: InspectedValue): boo
   return (
     mayBePlainSecret(name, scalar) ||
     (holder !== undefined && !isDescription(name) && canBeSecret(scalar))
+  );
+}
+
+/** The strings that a template in this place can give, and that would be secrets if they stood there themselves. */
+export function findSecretFallbacks(place: Place, template: string): readonly OffsetRange[] {
+  return findTemplateFallbacks(template).filter(({ start, end }) =>
+    isSecretAt(place, { kind: 'unsafe', value: template.slice(start, end) }),
   );
 }
 

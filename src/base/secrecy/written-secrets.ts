@@ -9,7 +9,7 @@ import type { SecretRange } from './redact-text.js';
 import { classifyName, secretHint } from './secret-names.js';
 import { findEncodedSecrets, findShapedSecrets } from './shaped-secrets.js';
 import { findUrlPasswords } from './url-passwords.js';
-import { isSecretAt } from './secret-places.js';
+import { findSecretFallbacks, isSecretAt } from './secret-places.js';
 
 /** A name with its `:` or `=`, and the anchor and tag of the value. */
 const assignment =
@@ -127,9 +127,25 @@ function findAssigned(text: string, commands: CommandReader): readonly AssignedS
     const isLiteral = isLiteralText(value, isQuoted) && (isQuoted || !aliases.has(value));
     if (isLiteral && isSecretAt({ name: key }, { kind, value }))
       secrets.push({ key, ...range, isBelowKey: text.slice(match.index, start).includes('\n') });
+    else
+      for (const fallback of findSecretFallbacks({ name: key }, restOfTemplate(text, range)))
+        secrets.push({
+          key,
+          start: start + fallback.start,
+          end: start + fallback.end,
+          isBelowKey: false,
+        });
     pattern.lastIndex = Math.max(end, pattern.lastIndex);
   }
   return secrets;
+}
+
+/** A value without quotes seems to end at a comma or a brace, although its template goes on. */
+function restOfTemplate(text: string, { start, end }: OffsetRange): string {
+  const value = text.slice(start, end);
+  const rest =
+    value.lastIndexOf('{{') > value.lastIndexOf('}}') ? text.slice(end, end + maxKeyColumn) : '';
+  return value + (/^.*?\}\}/.exec(rest)?.[0] ?? '');
 }
 
 function findWithoutSign(text: string): readonly WrittenSecret[] {

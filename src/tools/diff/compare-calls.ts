@@ -4,17 +4,20 @@
  */
 import type { Call } from '../../ansible/analysis/catalog/model.js';
 import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { inputsOf } from '../../inventory/expr/template-files.js';
 import { withoutCovered } from './account/covered-files.js';
 import { listAssumptions } from './account/assumptions.js';
 import { listRetaggedFiles } from './account/retagged-tasks.js';
 import { mapBoth, type Both } from './both.js';
-import { doubtUncompared, type Comparison, type Doubt } from './comparison.js';
+import { doubtUncompared, type Comparison, type Doubt, type LineHiding } from './comparison.js';
 import type { Evidence } from './evidence.js';
-import type { Diff, UncomparedFile } from './model.js';
+import type { Diff, SideKey, UncomparedFile } from './model.js';
 import type { ChangedFile } from './plays/changed-files.js';
 import type { PlaySide } from './plays/play-side.js';
 import { listSecretsOfCall } from './publish/publish-arguments.js';
 import { listExposedSides, openPublicity } from './publish/publicity.js';
+import { findReplacedInLines, type EditedText } from './publish/replaced-lines.js';
 import { createPathPrinter } from './publish/rendered-secrets.js';
 import { findLabelledNames } from './secrets/find-labelled.js';
 import { listTemplates } from './secrets/list-templates.js';
@@ -22,13 +25,14 @@ import { nameGuests } from './stand-ins/name-guests.js';
 import {
   createFileTest,
   describeWrites,
+  listContents,
   listDoubtfulWrites,
   listExposedByFiles,
   listSecretsOfFiles,
   pairChangedWrites,
 } from './tasks/changed-writes.js';
 import { compareCatalogs } from './tasks/compare-catalogs.js';
-import { inputsOfArguments } from './tasks/describe-calls.js';
+import { inputsOfArguments, pairArguments } from './tasks/describe-calls.js';
 import { describeRenames } from './tasks/describe-renames.js';
 import { openDetails } from './tasks/details.js';
 import { listWrites, type CatalogDiff } from './tasks/differences.js';
@@ -77,6 +81,7 @@ export interface CallFindings extends Pick<
 > {
   /** Set with `--tasks`. */
   readonly evidence: Evidence | undefined;
+  readonly hiding?: LineHiding;
 }
 
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
@@ -96,10 +101,7 @@ function findReaders(
   const ofOthers = compared.differences.filter(({ host }) => !touched.has(host));
   const writes = ofOthers.flatMap(listWrites).filter(hasComputedPath);
   const inPaths = secrets && [...secrets, ...listSecretsOfFiles(writes)];
-  const showPath = createPathPrinter(
-    openPublicity(sides, { diff, secrets: inPaths }, [], []),
-    false,
-  );
+  const showPath = createPathPrinter(openPublicity(sides, { diff, secrets: inPaths }, []), false);
   const readers = [...listReaders(sides, ofOthers, showPath), ...listLeftOut(sides, compared)];
   return {
     files: [],
@@ -129,7 +131,8 @@ function findFilesAndTasks(
     ...pairChangedWrites(sides, compared),
     ...(hasTasks ? [] : differences.flatMap((difference) => listDoubtfulWrites(sides, difference))),
   ];
-  const { secrets, ...ofCalls } = openPresentation(sides, { request, edits, compared }, pairs);
+  const change = { request, edits, compared };
+  const { secrets, replacedTexts, noted, ...ofCalls } = openPresentation(sides, change, pairs);
   const { publicity, details } = ofCalls;
   const showPath = createPathPrinter(publicity, hasTasks);
   const files = describeWrites(sides, pairs, { ...publicity, digests, showPath }, details);
@@ -154,8 +157,9 @@ function findFilesAndTasks(
     loadFailures: hasTasks ? listLoadFailures(sides, edits, differences) : [],
     taskNotices: skipped ? [...listTaskNotices(compared), ...skipped.notices] : [],
     readers: [],
-    doubts: listDoubts(sides, { request, edits, compared }, others, tasks),
+    doubts: listDoubts(sides, change, others, tasks),
     secrets,
+    hiding: { replacedTexts, hiddenSides: [...noted], describeWith: describeAgain(sides, change) },
     evidence:
       skipped &&
       gatherEvidence(sides, {
@@ -169,12 +173,25 @@ function findFilesAndTasks(
   };
 }
 
+/** The texts that other inventories of a review hide are known only after all of them are compared. */
+function describeAgain(
+  sides: Both<PlaySide>,
+  { request, edits, compared }: { request: CallRequest; edits: Edits; compared: CatalogDiff },
+): LineHiding['describeWith'] {
+  return (texts) => {
+    const diff = { ...request.diff, replacedTexts: [...request.diff.replacedTexts, ...texts] };
+    const { files, tasks } = findFilesAndTasks(sides, { ...request, diff }, edits, compared);
+    return { files, tasks };
+  };
+}
+
 /** Collects the secrets in all that will be printed, since what is a secret in one entry is hidden in all. */
 function openPresentation(
   sides: Both<PlaySide>,
   { request, edits, compared }: { request: CallRequest; edits: Edits; compared: CatalogDiff },
   pairs: ReturnType<typeof pairChangedWrites>,
-): Presentation & Pick<Comparison, 'secrets'> {
+): Presentation &
+  Pick<Comparison, 'secrets' | 'replacedTexts'> & { readonly noted: ReadonlySet<SideKey> } {
   const { differences } = compared;
   const hasTasks = request.extent === 'tasks';
   const isInFiles = createFileTest(sides, pairs);
@@ -191,12 +208,40 @@ function openPresentation(
       : []),
     ...listPrintedSecrets(pairs, hasTasks ? differences : [], isInFiles),
   ];
-  const publicity = openPublicity(sides, { diff: request.diff, secrets }, request.all, [
+  const edited = listEditedTexts(pairs, [
+    ...(hasTasks ? differences.map(({ calls }) => calls) : []),
+    ...ofPlays,
+  ]);
+  const replacedTexts = [...request.diff.replacedTexts, ...findReplacedInLines(edited)];
+  const exposed = [
     ...listExposedByFiles(pairs),
     ...ofPlays.flatMap((calls) => listExposedSides(mapBoth(calls, inputsOfArguments))),
-  ]);
+  ];
+  const noted = new Set<SideKey>();
+  const diff = { ...request.diff, replacedTexts };
+  const publicity = openPublicity(sides, { diff, secrets }, request.all, { exposed, noted });
   const details = addedRoles && openDetails(compared, edits.origins, addedRoles, publicity);
-  return { secrets, publicity, isInFiles, playVariables, details };
+  return { secrets, replacedTexts, noted, publicity, isInFiles, playVariables, details };
+}
+
+/** The files and arguments that differ, each once. Empty unless one of them reads a secret, which is the usual case. */
+function listEditedTexts(
+  pairs: ReturnType<typeof pairChangedWrites>,
+  calls: readonly Both<Call | undefined>[],
+): readonly EditedText[] {
+  const contents = listContents(pairs).map((pair) => mapBoth(pair, (segments) => segments ?? []));
+  const distinct = [...groupedBy(calls, ({ old }) => old ?? null).values()].flatMap((same) =>
+    Array.from(groupedBy(same, (pair) => pair.new ?? null).values(), ([first]) => first),
+  );
+  const inputs = [
+    ...contents.map((pair) => mapBoth(pair, inputsOf)),
+    ...distinct.map((pair) => mapBoth(pair, (call) => (call ? inputsOfArguments(call) : []))),
+  ];
+  if (inputs.every((pair) => listExposedSides(pair).length === 0)) return [];
+  return [
+    ...contents.map((pair) => ({ label: '', contents: pair })),
+    ...distinct.flatMap(pairArguments),
+  ];
 }
 
 function listDoubts(

@@ -8,7 +8,7 @@ import type { Host } from '../../inventory/model/inventory.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { compareAddedHosts } from './inventory/added-hosts.js';
 import { compareExports, type ExportUse } from './inventory/exports.js';
-import { exposedSides } from './inventory/exposed-sides.js';
+import { findExposure, noExposure } from './inventory/exposed-sides.js';
 import { compareChildOrder, compareGroupVariables } from './inventory/group-settings.js';
 import { compareGroups, compareOptions } from './inventory/groups.js';
 import { splitReorders } from './inventory/key-order.js';
@@ -71,13 +71,13 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const split = splitReorders(addDerivedValues(changes, { old, new: current, pairs }));
   changes = [...split.changes, ...ofAdded.changes];
   const differences = [...variables.differences, ...ofAdded.differences];
-  const exposed = changes.length === 0 ? [] : exposedSides(old, current, differences);
+  const exposure = changes.length === 0 ? noExposure : findExposure(old, current, differences);
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
     changes: withRecordPlaces(changes, old, current),
     sides: { old, new: current },
     reordered: split.reordered,
-    exposedSides: exposed,
+    ...exposure,
     isUnconverted,
     hosts: {
       touched: touched.size,

@@ -38,6 +38,8 @@ export interface Comparison extends Diff, Remainder {
   readonly readers: readonly TaskChange[];
   /** The variables that templates use as secrets. Undefined if they were not looked for, which only programs may see. */
   readonly secrets: readonly SecretPath[] | undefined;
+  /** Set if files or tasks were compared. */
+  readonly hiding?: LineHiding | undefined;
 }
 
 /** A reason why the differences may not be all. `verdict.ts` weighs each kind, and `output/unknowns.ts` gives it a place. */
@@ -166,4 +168,14 @@ export interface InventoryEntry<Result> {
         readonly result?: Result | undefined;
       }
     | { readonly status: 'compared'; readonly result: Result };
+}
+
+/** What was hidden in the lines of files and tasks, which are worded during the comparison. */
+export interface LineHiding {
+  /** Those of the variables, and those that only the lines show. */
+  readonly replacedTexts: Diff['replacedTexts'];
+  /** The sides on which a line, or a part of one, was hidden because it may be a secret. */
+  readonly hiddenSides: Diff['exposedSides'];
+  /** Words the lines again, without the texts that other inventories hide. */
+  readonly describeWith: (texts: Diff['replacedTexts']) => Pick<Comparison, 'files' | 'tasks'>;
 }

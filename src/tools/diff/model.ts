@@ -17,6 +17,7 @@ import type { Evaluator } from '../../ansible/templates/evaluator.js';
 import type { TemplateScope } from '../../ansible/templates/scopes.js';
 import type { Obstacle } from '../../ansible/templates/template-inventory.js';
 import type { Data } from '../../inventory/model/component-data.js';
+import type { ReplacedText } from './replaced-text.js';
 
 /** One of the two inventories. */
 export interface Side {
@@ -309,8 +310,10 @@ export interface Diff {
   readonly reordered: readonly Change[];
   /** True for an ordinary inventory, which has groups in place of tags. */
   readonly isUnconverted: boolean;
-  /** The sides that lack a secret of the other side, and so may have its plain text. */
+  /** The sides that lack encrypted text of the other side, and so may have its plain text anywhere. */
   readonly exposedSides: readonly SideKey[];
+  /** What a reference to a secret replaces, or is replaced by. */
+  readonly replacedTexts: readonly ReplacedText[];
   /** The number of affected hosts on the newer side, and the number of hosts on each side. */
   readonly hosts: { readonly touched: number; readonly old: number; readonly new: number };
 }

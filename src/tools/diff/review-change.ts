@@ -154,9 +154,19 @@ function listHosts(
   inventory: OpenInventory | undefined,
 ): { readonly comparison: Comparison; readonly hosts: readonly string[] } {
   const hosts = inventory?.listHosts() ?? [];
-  return inventory?.unknownHosts === undefined
-    ? { comparison, hosts }
-    : { comparison: foldStandIns(comparison, inventory.unknownHosts, hosts), hosts: [anyHost] };
+  const unknownHosts = inventory?.unknownHosts;
+  if (unknownHosts === undefined) return { comparison, hosts };
+  const fold = (entries: Partial<Comparison>): Comparison =>
+    foldStandIns({ ...comparison, ...entries }, unknownHosts, hosts);
+  const { hiding } = comparison;
+  const folded: Comparison['hiding'] = hiding && {
+    ...hiding,
+    describeWith(texts) {
+      const { files, tasks } = fold(hiding.describeWith(texts));
+      return { files, tasks };
+    },
+  };
+  return { comparison: fold({ hiding: folded }), hosts: [anyHost] };
 }
 
 /** The warnings of the sides as doubts. With `--tasks`, an encrypted file is an assumption. */
@@ -227,6 +237,7 @@ async function compareProjects(
   const comparison: Comparison = {
     ...diff,
     ...onHosts,
+    replacedTexts: (onHosts.hiding ?? diff).replacedTexts,
     names,
     depth: options.depth,
     comparesPlays,

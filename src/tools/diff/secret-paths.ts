@@ -3,7 +3,7 @@ import type { Path } from '../../ansible/templates/convert-value.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { InspectedValue } from '../../base/secrecy/secrecy.js';
 import { isSwitch } from '../../base/secrecy/secret-names.js';
-import { holderBelow, isSecretAt } from '../../base/secrecy/secret-places.js';
+import { findSecretFallbacks, holderBelow, isSecretAt } from '../../base/secrecy/secret-places.js';
 import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
 import type { Change } from './model.js';
 
@@ -29,7 +29,11 @@ export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
       if (keys.length > path.length || !overlap(keys, path)) return false;
       const inner = path.slice(keys.length).findLast((key) => typeof key === 'string');
       const place = { name: inner ?? label, holder: holderBelow({ name: label }) };
-      return !isSwitch(String(scalar.value)) && isSecretAt(place, scalar);
+      const text = String(scalar.value);
+      return (
+        !isSwitch(text) &&
+        (isSecretAt(place, scalar) || findSecretFallbacks(place, text).length > 0)
+      );
     }) === true;
 }
 

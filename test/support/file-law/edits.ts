@@ -87,6 +87,8 @@ export const edits: Readonly<Record<string, Edit>> = {
     replaceIn(project, /\.j2$/, /(?<=password = ).*/, buildSecret(project.draft)),
   'a password in a variable': (project) =>
     (varsOfAll(project).db_password = buildSecret(project.draft)),
+  'a password in a fallback': (project) =>
+    (varsOfAll(project).db_password = `{{ vault_db | default('${buildSecret(project.draft)}') }}`),
   'a copied file': (project) =>
     replaceIn(project, /\.txt$/, secretPattern, buildSecret(project.draft)),
   'an encrypted file': (project) =>

@@ -1,7 +1,7 @@
 /**
- * Finds the sides of a diff that may contain the plain text of a secret. Nothing is decrypted, so
- * this is any side that lacks a secret of the other one. A secret that only moved, or only got a new
- * value, is on both sides.
+ * Finds what a diff may have of the plain text of a secret. Nothing is decrypted, so a side that lacks
+ * encrypted text of the other one may have it anywhere. A secret that only moved, or only got a new value,
+ * is on both sides. A mere reference to a secret exposes only the value in whose place it stands.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Config, Inventory } from '../../../inventory/model/inventory.js';
@@ -11,8 +11,10 @@ import { locate } from '../sides/service-files.js';
 import { serviceFiles } from '../../../inventory/model/service-files.js';
 import { isRedacted, isSensitive } from '../../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
-import { memo } from '../../../base/data/memo.js';
-import type { Side, SideKey } from '../model.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { mapBoth, otherOf } from '../both.js';
+import type { Diff, Side, SideKey } from '../model.js';
+import { findReplacedValues } from './replaced-values.js';
 import type { Difference } from './node-differences.js';
 import { listAllFiles } from '../../../inventory/resolve/host-files.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
@@ -34,28 +36,50 @@ type Position = Pick<Candidate, 'variable' | 'path'>;
 /** Names of secrets that are kept elsewhere, as in `{{ vault_password }}` or `{{ secrets.token }}`. */
 const externalSecret = /vault|secret/i;
 
+export type Exposure = Pick<Diff, 'exposedSides' | 'replacedTexts'>;
+
+export const noExposure: Exposure = { exposedSides: [], replacedTexts: [] };
+
 /** `differences` are those of host variables: a host can get a secret that both sides define. */
-export function exposedSides(
+export function findExposure(
   old: Side,
   current: Side,
   differences: readonly Difference[],
-): readonly SideKey[] {
-  const [before, after] = [candidatesOf(old), candidatesOf(current)];
-  const isSecret = secretTest([...before, ...after]);
-  const [oldSecrets, newSecrets] = [before.filter(isSecret), after.filter(isSecret)];
-  if (oldSecrets.length + newSecrets.length === 0) return [];
-  const countIn = (node: Node): number => {
-    const candidates: Candidate[] = [];
-    collect(node, { variable: '', path: '' }, candidates);
-    return candidates.filter(isSecret).length;
-  };
-  const gains = differences.map((difference) =>
-    difference.old && difference.new ? countIn(difference.new) - countIn(difference.old) : 0,
+): Exposure {
+  const sides = { old, new: current };
+  const candidates = mapBoth(sides, candidatesOf);
+  const isSecret = secretTest([...candidates.old, ...candidates.new]);
+  const secrets = mapBoth(candidates, (ofSide) => ofSide.filter(isSecret));
+  if (secrets.old.length + secrets.new.length === 0) return noExposure;
+  // The template of a service or an export has no value that could be paired with the reference.
+  const unpaired = mapBoth(secrets, (ofSide) =>
+    ofSide.filter(
+      ({ word, variable, path }) =>
+        word === undefined || variable === '' || path.startsWith('compose\n'),
+    ),
   );
-  return [
-    ...(hasOwn(newSecrets, oldSecrets) || gains.some((gain) => gain > 0) ? ['old' as const] : []),
-    ...(hasOwn(oldSecrets, newSecrets) || gains.some((gain) => gain < 0) ? ['new' as const] : []),
-  ];
+  const secretsIn = oncePerObject((node: Node): readonly Candidate[] => {
+    const inNode: Candidate[] = [];
+    collect(node, { variable: '', path: '' }, inNode);
+    return inNode.filter(isSecret);
+  });
+  const countEncrypted = (node: Node): number =>
+    secretsIn(node).filter(({ word }) => word === undefined).length;
+  const countReferences = (node: Node): number => secretsIn(node).length - countEncrypted(node);
+  const lacksEncrypted = (key: SideKey): boolean =>
+    differences.some(
+      ({ [key]: own, [otherOf(key)]: other }) =>
+        own && other && countEncrypted(own) < countEncrypted(other),
+    );
+  return {
+    exposedSides: (['old', 'new'] as const).filter(
+      (key) => hasOwn(unpaired[otherOf(key)], unpaired[key]) || lacksEncrypted(key),
+    ),
+    replacedTexts: findReplacedValues(
+      { layers: mapBoth(sides, listLayers), countReferences },
+      differences,
+    ),
+  };
 }
 
 /** Whether a secret remains after pairing those at the same path, and then the identical ones. */
@@ -90,28 +114,22 @@ function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) =>
   return ({ word }) => names.has(word);
 }
 
-function candidatesOf({
-  resolved: { inventory, hosts },
-  exports,
-  templates,
-  otherVars = [],
-}: Side): readonly Candidate[] {
+function candidatesOf(side: Side): readonly Candidate[] {
+  const {
+    resolved: { inventory, hosts },
+    exports,
+    templates,
+  } = side;
   const candidates: Candidate[] = [];
   const addSecret = (path: string): void => {
     candidates.push({ variable: '', path, identity: path });
   };
-  for (const [layer, entries] of listWritten(inventory, hosts))
+  for (const [layer, entries] of listLayers(side))
     for (const { key, value } of entries)
       collect(value, { variable: key, path: `${layer}\n${key}` }, candidates);
-  for (const { kind, owner, vars, isEncrypted, unread } of listAllFiles(hosts)) {
-    const layer = `${kind} ${owner}`;
-    // Any edit of a file that stays encrypted may have added or removed a secret.
-    if (isEncrypted && unread !== undefined) addSecret(`${layer}\n${vars.source.text}`);
-    for (const { key, value } of vars.entries)
-      collect(value, { variable: key, path: `${layer}\n${key}` }, candidates);
-  }
-  for (const { key, value } of otherVars.flatMap(({ entries }) => entries))
-    collect(value, { variable: key, path: `play\n${key}` }, candidates);
+  // Any edit of a file that stays encrypted may have added or removed a secret.
+  for (const { kind, owner, vars, isEncrypted, unread } of listAllFiles(hosts))
+    if (isEncrypted && unread !== undefined) addSecret(`${kind} ${owner}\n${vars.source.text}`);
   for (const { name, expression } of inventory.ansible.compose)
     collectWords(expression.value, { variable: name, path: `compose\n${name}` }, candidates);
   for (const { name, value, sensitive } of exports) {
@@ -136,6 +154,18 @@ function readTemplate(config: Config, templates: Side['templates']): string {
 }
 
 type NamedLayer = readonly [name: string, entries: readonly Entry[]];
+
+/** The layers of the inventory, of its variables files, and of the plays. */
+const listLayers = /* @__PURE__ */ oncePerObject(
+  ({ resolved: { inventory, hosts }, otherVars = [] }: Side): readonly NamedLayer[] => [
+    ...listWritten(inventory, hosts),
+    ...listAllFiles(hosts).map(({ kind, owner, vars }): NamedLayer => [
+      `${kind} ${owner}`,
+      vars.entries,
+    ]),
+    ...otherVars.map(({ entries }): NamedLayer => ['play', entries]),
+  ],
+);
 
 /** All variables and transport settings as they are written, even if no host receives them. */
 function listWritten(

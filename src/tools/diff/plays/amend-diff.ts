@@ -4,7 +4,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { joinDerived } from '../derived/collect.js';
 import { findReaders, followReaders } from '../derived/reach.js';
-import { exposedSides } from '../inventory/exposed-sides.js';
+import { findExposure } from '../inventory/exposed-sides.js';
 import { keyOfCompared } from '../inventory/compared-values.js';
 import { splitReorders } from '../inventory/key-order.js';
 import type { Change, DerivedValue, Diff, Side } from '../model.js';
@@ -47,9 +47,10 @@ function addChanges(
   const { seen, inFiles, hostsInPlays } = additions;
   // A file that cannot be read may have taken a secret from the other side.
   const unread = [...seen, ...inFiles].filter(({ subject }) => subject === 'file');
+  const exposure = findExposure(sides.old, sides.new, differences);
   const exposed = new Set([
     ...diff.exposedSides,
-    ...exposedSides(sides.old, sides.new, differences),
+    ...exposure.exposedSides,
     ...unread.flatMap((change) => [
       ...(change.new ? ['old' as const] : []),
       ...(change.old ? ['new' as const] : []),
@@ -71,6 +72,7 @@ function addChanges(
     changes,
     reordered: [...diff.reordered, ...reordered],
     exposedSides: [...exposed],
+    replacedTexts: [...diff.replacedTexts, ...exposure.replacedTexts],
   };
 }
 

@@ -2,9 +2,11 @@
  * Hides everything on one side of a diff that could be the plain text of a secret, or be computed from it: strings and
  * numbers of values, inline templates, conditions, and names of keyed groups. An ordinary edit, which replaces one
  * literal value of a variable with another, stays visible. An example is `port: 80` becoming `port: 81`.
+ * On both sides, it also hides each value with a copy of a text that a reference to a secret replaces.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../../../inventory/model/safe-name.js';
+import { textsIn } from '../../../base/secrecy/redact-text.js';
 import { redacted } from '../../../base/secrecy/secrecy.js';
 import {
   displayChange,
@@ -15,9 +17,10 @@ import {
 import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
 import { otherOf } from '../both.js';
 import type { Diff, Side, SideKey, DerivedValue } from '../model.js';
+import { createCopyHiders, type HideCopies, type ReplacedText } from '../replaced-text.js';
 
 /** Formats the values of a diff. `hiddenSides` are those of its exposed sides that had something to hide. */
-export function hidePlainText({ changes, sides, exposedSides: exposed }: Diff): {
+export function hidePlainText({ changes, sides, exposedSides: exposed, replacedTexts }: Diff): {
   readonly changes: readonly DisplayedChange[];
   readonly hiddenSides: readonly SideKey[];
 } {
@@ -28,7 +31,49 @@ export function hidePlainText({ changes, sides, exposedSides: exposed }: Diff): 
     if (shown.some((change, index) => change !== hidden[index])) hiddenSides.push(key);
     shown = hidden;
   }
-  return { changes: shown, hiddenSides };
+  const hiders = createCopyHiders(replacedTexts);
+  for (const key of replacedTexts.length === 0 ? [] : (['old', 'new'] as const)) {
+    const hidden = shown.map((change) => hideCopiesIn(change, key, hiders[key]));
+    const isReplacedSide = replacedTexts.some(({ side }) => side === key);
+    if (isReplacedSide && shown.some((change, index) => change !== hidden[index]))
+      hiddenSides.push(key);
+    shown = hidden;
+  }
+  return { changes: shown, hiddenSides: [...new Set(hiddenSides)] };
+}
+
+/** A change with nothing to hide is returned as the same object. */
+function hideCopiesIn(change: DisplayedChange, key: SideKey, hide: HideCopies): DisplayedChange {
+  const hasCopy = (text: string): boolean => hide(text) !== text;
+  const { subject, name, [key]: aspect } = change;
+  const value = aspect?.value;
+  const texts = value?.nodes ? textsIn(value.nodes.compared) : [value?.text ?? value?.json ?? ''];
+  let shown = change;
+  if (aspect !== undefined && value?.holdsPlainText === true && texts.some(hasCopy))
+    shown = hideResults({ ...shown, [key]: { ...aspect, value: redactedDisplay } }, key);
+  // A group of `keyed_groups` may be named after the value.
+  if (subject === 'group' && hasCopy(name)) shown = { ...shown, name: redacted };
+  const results = (change.derived ?? []).flatMap(({ results }) =>
+    results.map((result) => result[key]),
+  );
+  return results.some((result) => 'node' in result && textsIn(result.node).some(hasCopy))
+    ? hideResults(shown, key)
+    : shown;
+}
+
+/** The strings that the wider rule hides in the changes of one inventory, to be hidden in the others too. */
+export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {
+  if (diff.exposedSides.length === 0) return [];
+  const hidden = hidePlainText(diff).changes;
+  return diff.changes.flatMap((change, index) =>
+    diff.exposedSides.flatMap((side) => {
+      const value = change[side]?.value;
+      if (value?.kind !== 'node' || hidden[index]?.[side]?.value?.isSecret !== true) return [];
+      return textsIn(value.node)
+        .filter((text) => !holdsTemplate(text) && !losesNoSecret(text, successorOf('')))
+        .map((text): ReplacedText => ({ text, side, isSuspected: true }));
+    }),
+  );
 }
 
 /** A change with nothing to hide is returned as the same object. */

@@ -24,16 +24,21 @@ export function successorOf(text: string): Successor {
   return { words, changedWords: words, labels: new Set(words.size === 0 ? [''] : []) };
 }
 
-/**
- * Whether each word of a text is a number, a boolean, or a word of its successor. A word does not count if a hidden
- * value takes its place, as in `pin 1234` and `pin {{ vault_pin }}`.
- */
-export function losesNoSecret(text: string, { words, changedWords, labels }: Successor): boolean {
-  return splitWords(text).every((word, index, all) => {
+/** Whether each word of a text is a number, a boolean, or a word of its successor. */
+export function losesNoSecret(text: string, successor: Successor): boolean {
+  return listLostWords(text, successor).length === 0;
+}
+
+/** The words that may be a secret. Even a number may be one if a hidden value takes its place, as in `pin 1234` and `pin {{ vault_pin }}`. */
+export function listLostWords(
+  text: string,
+  { words, changedWords, labels }: Successor,
+): readonly string[] {
+  return splitWords(text).filter((word, index, all) => {
     const label = all[index - 1] ?? '';
-    if (changedWords.has(word) || /^(?:true|false|yes|no|on|off)$/i.test(word)) return true;
-    if (secretHint.test(label) || /licen[cs]e|pin$|code$|serial/i.test(label)) return false;
-    return quantity.test(word) || (!labels.has(label) && (words.has(word) || isPlainNumber(word)));
+    if (changedWords.has(word) || /^(?:true|false|yes|no|on|off)$/i.test(word)) return false;
+    if (secretHint.test(label) || /licen[cs]e|pin$|code$|serial/i.test(label)) return true;
+    return !quantity.test(word) && (labels.has(label) || !(words.has(word) || isPlainNumber(word)));
   });
 }
 

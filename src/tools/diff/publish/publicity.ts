@@ -1,6 +1,7 @@
 /** What the files and tasks of a diff may show, given what the change has edited. */
 import { once, memo, oncePerObject } from '../../../base/data/memo.js';
-import { listInputs, type Inputs } from '../../../inventory/expr/template-files.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import type { Inputs } from '../../../inventory/expr/template-files.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
@@ -11,12 +12,18 @@ import { createNewValueTest } from './new-values.js';
 import { createSecretTest, type SecretPath } from '../secret-paths.js';
 import { createWithheldTest } from './withheld-inputs.js';
 import type { Publicity } from './publish-lines.js';
+import { listOwnSecrets } from './replaced-lines.js';
+import { createCopyHiders } from '../replaced-text.js';
 
+/** `exposed` counts only if the change edits encrypted text. `noted` gets the sides of the lines that are hidden as possible secrets. */
 export function openPublicity(
   sides: Both<PlaySide>,
   { diff, secrets }: { readonly diff: Diff; readonly secrets: readonly SecretPath[] | undefined },
   files: readonly ChangedFile[],
-  exposed: readonly SideKey[],
+  {
+    exposed = [],
+    noted = new Set(),
+  }: { readonly exposed?: readonly SideKey[]; readonly noted?: Set<SideKey> } = {},
 ): Publicity {
   const texts = mapBoth(sides, ({ inventory }, key) =>
     once(() =>
@@ -41,13 +48,19 @@ export function openPublicity(
   );
   const isSecret = createSecretTest(secrets ?? []);
   const newValueTest = once(() => createNewValueTest(diff.changes));
-  const hidden = diff.exposedSides.length === 0 ? undefined : hidePlainText(diff);
+  const hidden =
+    diff.exposedSides.length === 0 ? undefined : hidePlainText({ ...diff, replacedTexts: [] });
+  const editsEncrypted =
+    hidden !== undefined || listEncrypted(texts.old()) !== listEncrypted(texts.new());
   const isWithheld = hidden && createWithheldTest(diff.changes, hidden.changes);
   return {
     isSecret: oncePerObject(
       (input) => isSecretInput(input, isSecret) || isWithheld?.(input) === true,
     ),
-    hiddenSides: new Set([...(hidden?.hiddenSides ?? []), ...exposed]),
+    hiddenSides: new Set([...(hidden?.hiddenSides ?? []), ...(editsEncrypted ? exposed : [])]),
+    editsEncrypted,
+    hideCopies: createCopyHiders(diff.replacedTexts),
+    noteHidden: (key) => noted.add(key),
     isEdited: (text, key) => count[key](text) > count[otherOf(key)](text),
     // A host that joins a group gets new variables too, but no changed file has their values.
     isNewValue: (input) => newValueTest()(input) && count.new(input.text) > 0,
@@ -55,6 +68,19 @@ export function openPublicity(
     isName: (text) => names().has(text),
     namesBranches: sides.new.inventory.unknownHosts !== undefined,
   };
+}
+
+/** The encrypted parts of some files, whatever their order and indentation: those of Ansible Vault, git-crypt, SOPS and eyaml. */
+function listEncrypted(texts: readonly string[]): string {
+  const parts = texts.flatMap((text) =>
+    isVaultText(text)
+      ? text
+      : (text.match(/\$ANSIBLE_VAULT;.*(?:\s+[\da-f]{2,}\b)*|ENC\[\w+,[^\]\n]*\]/g) ?? []),
+  );
+  return parts
+    .map((part) => part.replaceAll(/\s/g, ''))
+    .sort()
+    .join('\n');
 }
 
 /** How often a text has another one, other than inside a word. */
@@ -72,18 +98,7 @@ function countWords(whole: string, text: string): number {
 /** A longer file is not searched for the strings that a change has touched. */
 const maxSearched = 1024 * 1024;
 
-/** A side that lacks a secret of the other one may have its plain text. The places of secrets in lists do not count. */
+/** A side that lacks a secret of the other one may have its plain text. */
 export function listExposedSides(inputs: Both<Inputs>): readonly SideKey[] {
-  const secrets = mapBoth(
-    inputs,
-    (ofSide) =>
-      new Set(
-        listInputs(ofSide).flatMap(({ kind, name }) =>
-          kind === 'secret' && name !== '' ? name.replaceAll(/\[\d+\]/g, '') : [],
-        ),
-      ),
-  );
-  return (['old', 'new'] as const).filter((key) =>
-    [...secrets[otherOf(key)]].some((name) => !secrets[key].has(name)),
-  );
+  return (['old', 'new'] as const).filter((key) => listOwnSecrets(inputs, otherOf(key)).size > 0);
 }

@@ -16,8 +16,12 @@ const stringOrName = /'[^']*'|"[^"]*"|\w+/g;
 const maxShort = 90;
 
 /** A side that may have the plain text of a secret shows no strings. */
-export function publishCondition(code: string, key: SideKey, { hiddenSides }: Publicity): string {
-  const shown = showCondition(code);
+export function publishCondition(
+  code: string,
+  key: SideKey,
+  { hiddenSides, hideCopies }: Publicity,
+): string {
+  const shown = hideCopies[key](showCondition(code));
   return hiddenSides.has(key) ? showCode(shown, true) : shown;
 }
 

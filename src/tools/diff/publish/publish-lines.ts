@@ -25,10 +25,17 @@ import {
 import { createBranchFinder } from './find-branch.js';
 import { isCutFrom, losesNoSecret, splitWords, type Successor } from './lost-words.js';
 import { obstacleOf } from '../../../ansible/templates/obstacles.js';
+import type { HideCopies } from '../replaced-text.js';
 
 export interface Publicity {
   /** The sides that may have the plain text of a secret of the other one. */
   readonly hiddenSides: ReadonlySet<SideKey>;
+  /** True if the change adds, removes or edits encrypted text, whose plain text may be anywhere on a side. */
+  readonly editsEncrypted: boolean;
+  /** Hides the copies of what a reference to a secret replaces. */
+  readonly hideCopies: Both<HideCopies>;
+  /** Records that a line of this side was hidden because it may be a secret, so that the review can say so. */
+  readonly noteHidden: (key: SideKey) => void;
   /** Whether the changed files have a text more often on this side than on the other. */
   readonly isEdited: (text: string, key: SideKey) => boolean;
   /** Whether the review prints it as the value of a new variable. */
@@ -123,7 +130,7 @@ function createLinePrinter(
   sides: Both<FileSide>,
   changed: readonly ChangedLine[],
   shows: Both<ValueTest>,
-  { hiddenSides }: Publicity,
+  { hiddenSides, hideCopies, noteHidden }: Publicity,
 ): (line: ChangedLine) => ShownLine {
   const successors = mapBoth(sides, ({ lines }, key) =>
     once(() => {
@@ -133,13 +140,15 @@ function createLinePrinter(
   );
   return ({ key, index }) => {
     const fileLine = sides[key].lines[index] ?? { text: '', pieces: [] };
-    const { text, hidden } = hideValues(fileLine, shows[key]);
+    const { text: withCopies, hidden } = hideValues(fileLine, shows[key]);
+    const text = hideCopies[key](withCopies);
     const mayBeSecret =
       hiddenSides.has(key) &&
       /\w/.test(fileLine.text) &&
       !sides[otherOf(key)].outlines().has(outlineOf(fileLine)) &&
       !onlyLacksValue(fileLine, sides[otherOf(key)]) &&
-      !losesNoSecret(text.replaceAll(redacted, ''), successors[otherOf(key)]());
+      !losesNoSecret(withCopies.replaceAll(redacted, ''), successors[otherOf(key)]());
+    if (mayBeSecret || text !== withCopies) noteHidden(key);
     if (mayBeSecret) return { key, text: redacted, hidden };
     const hidesRest = fileLine.pieces.some(({ secrets }) => secrets.some(({ isRest }) => isRest));
     return { key, text: hidesRest ? text + restNote : text, hidden };
@@ -251,6 +260,9 @@ function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): V
     if (successor === undefined || other.read().texts.has(text)) return false;
     return !isHidden || !isCutFrom(successor, text);
   };
+  const isSecret = (input: Input): boolean =>
+    publicity.isSecret(input) ||
+    (isWritten(input) && publicity.hideCopies[key](input.text) !== input.text);
   const isTouched = (input: Input): boolean =>
     isReplaced(input) ||
     (!isHidden && publicity.isEdited(input.text, key)) ||
@@ -268,7 +280,7 @@ function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): V
     const { value, text } = segment;
     const inputs = listInputs(segment.inputs);
     if (readsSecret(segment) || inputs.some(({ kind }) => kind === 'file')) return false;
-    if (inputs.some(publicity.isSecret)) return false;
+    if (inputs.some(isSecret)) return false;
     if (
       typeof value === 'boolean' ||
       publicity.isName(text) ||
@@ -294,9 +306,7 @@ function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): V
     return (
       leavesOf(value)
         ?.get(scalar?.toLowerCase() ?? '')
-        ?.every(
-          (input) => input.kind !== 'file' && mayBeShown(input) && !publicity.isSecret(input),
-        ) === true
+        ?.every((input) => input.kind !== 'file' && mayBeShown(input) && !isSecret(input)) === true
     );
   };
   return (value, { secrets, text }) =>

@@ -18,7 +18,7 @@ import { judge, judgeRemainder, judgeSeveral, weigh, type Verdict } from '../ver
 import { displayChange, type DisplayedChange } from './display.js';
 import { listChanges } from './for-programs.js';
 import { showChanges } from './for-people.js';
-import { hidePlainText } from './hide-plain-text.js';
+import { hidePlainText, listSuspectedTexts } from './hide-plain-text.js';
 import { withPlace } from './places.js';
 
 export type ChangesFor<Reader extends Audience> = {
@@ -55,7 +55,9 @@ export function publish<Reader extends Audience>(
     names,
     hosts,
     isUnconverted,
-    hiddenSides,
+    hiddenSides: (['old', 'new'] as const).filter(
+      (key) => hiddenSides.includes(key) || comparison.hiding?.hiddenSides.includes(key),
+    ),
     changes: publishers[audience](changes, comparison.notices.map(displayChange), shared),
     files: files.map(withPlace),
     tasks: tasks.map(withPlace),
@@ -73,23 +75,35 @@ function listOutsideHosts({ sides, files, tasks }: Comparison): readonly string[
   return [...hosts].filter((host) => !isStandInName(host));
 }
 
-/** The inventories share one output, so a variable that is a secret in one of them is hidden in all. */
+/** The inventories share one output, so a variable or a text that is hidden in one of them is hidden in all. */
 export function publishSeveral<Reader extends Audience>(
   entries: readonly InventoryEntry<Comparison>[],
   rest: Remainder,
   audience: Reader,
 ): SeveralReviews<ChangesFor<Reader>> {
-  const shared = share(
-    entries.flatMap(({ outcome }) => ('result' in outcome ? (outcome.result ?? []) : [])),
-    audience,
+  const comparisons = entries.flatMap(({ outcome }) =>
+    'result' in outcome ? (outcome.result ?? []) : [],
   );
+  const shared = share(comparisons, audience);
+  const hiddenTexts = new Map(
+    comparisons.map((comparison) => [
+      comparison,
+      [...comparison.replacedTexts, ...listSuspectedTexts(comparison)],
+    ]),
+  );
+  const publishEntry = (comparison: Comparison): Review<ChangesFor<Reader>> => {
+    const ofOthers = [...hiddenTexts].flatMap(([other, texts]) =>
+      other === comparison ? [] : texts,
+    );
+    return publish(withHidden(comparison, ofOthers), audience, shared);
+  };
   const publishOutcome = (
     outcome: InventoryEntry<Comparison>['outcome'],
   ): InventoryEntry<Review<ChangesFor<Reader>>>['outcome'] => {
     if (outcome.status === 'unaffected') return outcome;
     return outcome.status === 'compared'
-      ? { ...outcome, result: publish(outcome.result, audience, shared) }
-      : { ...outcome, result: outcome.result && publish(outcome.result, audience, shared) };
+      ? { ...outcome, result: publishEntry(outcome.result) }
+      : { ...outcome, result: outcome.result && publishEntry(outcome.result) };
   };
   return {
     inventories: entries.map(({ outcome, ...entry }) => ({
@@ -99,6 +113,17 @@ export function publishSeveral<Reader extends Audience>(
     rest: publishRemainder(rest, judgeRemainder(rest), false),
     exitCode: judgeSeveral(entries, rest),
   };
+}
+
+/** The comparison without the copies of more texts. */
+function withHidden(comparison: Comparison, texts: Comparison['replacedTexts']): Comparison {
+  const hidden = new Set(
+    [...comparison.replacedTexts, ...listSuspectedTexts(comparison)].map(({ text }) => text),
+  );
+  const added = texts.filter(({ text }) => !hidden.has(text));
+  if (added.length === 0) return comparison;
+  const replacedTexts = [...comparison.replacedTexts, ...added];
+  return { ...comparison, ...comparison.hiding?.describeWith(added), replacedTexts };
 }
 
 /** For changes that belong to no comparison of inventories, such as those of a state. */

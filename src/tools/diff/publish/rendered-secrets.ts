@@ -14,15 +14,20 @@ import { unquoted } from '../../../base/yaml-tokens/scalars.js';
 import { splitLines } from '../file-lines.js';
 import { unnamedLabel, type SecretPath, type SecretTest } from '../secret-paths.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
+import { namesFetchedSecret } from '../../../base/secrecy/fetched-secrets.js';
 
 /** The variables whose values stand where a file has a secret, also after a label that is computed. */
 export function listRenderedSecrets(
   segments: readonly Segment[],
   isCommand = false,
 ): readonly SecretPath[] {
-  const hidden = splitLines(segments, isCommand).flatMap(({ pieces }) =>
-    pieces.filter(({ secrets }) => secrets.length > 0),
-  );
+  const hidden = splitLines(segments, isCommand).flatMap(({ text: line, pieces }) => {
+    let end = 0;
+    return pieces.filter(({ text, secrets }) => {
+      end += text.length;
+      return secrets.length > 0 && !namesFetchedSecret(line, { start: end - text.length, end });
+    });
+  });
   return [...groupedBy(hidden, ({ segment }) => segment)].flatMap(([leaf, pieces]) => {
     if (leaf.kind !== 'value') return [];
     const texts = new Set(

@@ -47,10 +47,12 @@ export function traceBack({ target, source }: Flow, { keys, label }: SecretPath)
 export interface TemplatedFile extends Source {
   /** Set for a file in `templates/`, which is text even if it is named like YAML. */
   readonly isInTemplates?: boolean;
+  /** Set if a task writes it to a file whose name calls it a secret. */
+  readonly isSecret?: boolean;
 }
 
-function isTemplate({ path, isInTemplates }: TemplatedFile): boolean {
-  return isInTemplates === true || path.endsWith('.j2');
+function isTemplate({ path, isInTemplates, isSecret }: TemplatedFile): boolean {
+  return isInTemplates === true || isSecret === true || path.endsWith('.j2');
 }
 
 /** Splits a YAML file into its variables, tasks or plays, so that only those with a name need to be read. */
@@ -70,7 +72,7 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
   const whole = { key: secretFileLabel, start: 0, end: lines.length };
   const written = [
     ...findWrittenSecrets(lines),
-    ...(isTemplate(file) && isSecretFile(path) ? [whole] : []),
+    ...(isTemplate(file) && (file.isSecret === true || isSecretFile(path)) ? [whole] : []),
   ]
     .flatMap((secret) => (secret.key === secretFileLabel ? listLastOutputs(lines, secret) : secret))
     .sort((left, right) => left.start - right.start);

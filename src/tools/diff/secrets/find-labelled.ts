@@ -13,6 +13,7 @@ import type { Change } from '../model.js';
 import { readFlows, splitFile, traceBack, type Flow } from './file-flows.js';
 import { holdsPlainText } from '../inventory/compared-values.js';
 import { variablePathOf, type SecretPath } from '../secret-paths.js';
+import { listSecretTemplates } from './secret-templates.js';
 import { listTags } from './template-outputs.js';
 
 /** `listTemplates` is called only if the changes show a string or number. */
@@ -30,7 +31,12 @@ export function findLabelledNames(
 ): readonly SecretPath[] {
   const names = new Set(shown);
   if (names.size === 0) return [];
-  const sources = listTemplates().flatMap(splitFile);
+  const files = listTemplates();
+  const secretTemplates = listSecretTemplates(files);
+  const sources = files
+    .filter(({ text }) => text.includes('{{'))
+    .map((file) => (secretTemplates.has(basename(file.path)) ? { ...file, isSecret: true } : file))
+    .flatMap(splitFile);
   const { search } = wordSearcher(sources.map(({ text }) => text));
   const byFileName = once(() => groupedBy(sources, ({ path }) => basename(path)));
   const secrets: SecretPath[] = [];

@@ -3,11 +3,12 @@ import { openTemplates } from '../../../inventory/expr/expressions.js';
 import { scanJinja, type JinjaToken, type ValueKeys } from '../../../inventory/expr/scan-jinja.js';
 import { once } from '../../../base/data/memo.js';
 import type { OffsetRange } from '../../../base/source/ranges.js';
+import { namesFetchedSecret } from '../../../base/secrecy/fetched-secrets.js';
 
 export interface TemplateOutputs {
   /** The text without statements and comments, and with a plain word for each `{{ … }}`. */
   readonly filled: string;
-  /** The variables that may be written in a range of `filled`. */
+  /** The variables that may be written in a range of `filled`, except those that only name a secret. */
   readonly listWritten: (range: OffsetRange) => readonly ValueKeys[];
   /** Whether the last word of a range has nothing but outputs, as in `Bearer {{ key }}`. */
   readonly endsWithOutputs: (range: OffsetRange) => boolean;
@@ -40,9 +41,10 @@ export function readOutputs(text: string): TemplateOutputs {
     endsWithOutputs: ({ start, end }) =>
       /(?<![^\s"'])(?:Output\d+Z)+[\s"']*$/.test(filled.slice(start, end)),
     listWritten: ({ start, end }) =>
-      [...filled.slice(start, end).matchAll(/Output(\d+)Z/g)].flatMap(
-        ([, index]) => outputs[Number(index)]?.() ?? [],
-      ),
+      [...filled.slice(start, end).matchAll(/Output(\d+)Z/g)].flatMap((match) => {
+        const place = { start: start + match.index, end: start + match.index + match[0].length };
+        return namesFetchedSecret(filled, place) ? [] : (outputs[Number(match[1])]?.() ?? []);
+      }),
   };
 }
 

@@ -124,7 +124,7 @@ function hostOf(sides: Both<PlaySide>, { host }: Difference, write: FileWrite): 
 }
 
 /** The distinct pairs of contents. */
-function listContents(
+export function listContents(
   pairs: readonly WritePair[],
 ): readonly Both<readonly Segment[] | undefined>[] {
   const distinct = [

@@ -4,7 +4,11 @@ import { missesFact, listOpenInputs } from '../../../ansible/analysis/catalog/co
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listUnrendered } from '../../../ansible/analysis/catalog/unknown.js';
 import { certainlyDiffer, type Digests } from '../../../ansible/analysis/host-files/digests.js';
-import { knownText, type Argument } from '../../../ansible/analysis/host-files/model.js';
+import {
+  knownText,
+  type Argument,
+  type Segment,
+} from '../../../ansible/analysis/host-files/model.js';
 import { showCondition, showCode } from '../../render/show-content.js';
 import { mapBoth, type Both } from '../both.js';
 import { listExposedSides } from '../publish/publicity.js';
@@ -38,6 +42,8 @@ import { compareConditions } from './edited-conditions.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './refusals.js';
 import { describeRenamedSource } from './renamed-sources.js';
+import type { EditedText } from '../publish/replaced-lines.js';
+import { isCommandKey } from '../../tasks/show-arguments.js';
 
 export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
 
@@ -308,8 +314,9 @@ function describeContents(
   });
 }
 
-/** The publicity for calls without a counterpart. A removed task may have the plain text of a secret that an added one reads. */
+/** The publicity for calls without a counterpart. If the change encrypts something, a removed task may have the plain text of a secret that an added one reads. */
 export function forLoneCalls(all: readonly Difference[], publicity: Publicity): Publicity {
+  if (!publicity.editsEncrypted) return publicity;
   const inputs = mapBoth({ old: all, new: all }, (differences, key) =>
     [...new Set(differences.flatMap(({ calls }) => calls[key] ?? []))].map(inputsOfArguments),
   );
@@ -317,6 +324,23 @@ export function forLoneCalls(all: readonly Difference[], publicity: Publicity): 
     ...publicity,
     hiddenSides: new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]),
   };
+}
+
+/** The arguments and keywords of two calls, each with its counterpart. A side may lack its call. */
+export function pairArguments(calls: Both<Call | undefined>): readonly EditedText[] {
+  const parts = mapBoth(
+    calls,
+    (call) => new Map([...(call?.args ?? []), ...(call?.keywords ?? [])]),
+  );
+  const join = (argument: Argument | undefined): readonly Segment[] =>
+    (argument ? listLeaves(argument) : []).flatMap((leaf) => [
+      ...leaf,
+      { kind: 'text', text: '\n' } as const,
+    ]);
+  return [...new Set([...parts.old.keys(), ...parts.new.keys()])].map((name) => ({
+    label: isCommandKey(name) ? '' : name,
+    contents: mapBoth(parts, (byName) => join(byName.get(name))),
+  }));
 }
 
 export function inputsOfArguments({ args, keywords }: Call): Inputs {

@@ -1,0 +1,40 @@
+/**
+ * The plain text that a reference to a secret replaces, or is replaced by. From `pin 1234` to
+ * `pin {{ vault_pin }}`, that is `1234`. A review hides each copy of it, and nothing else for that edit.
+ */
+import { textRedactor } from '../../base/secrecy/redact-text.js';
+import { redacted } from '../../base/secrecy/secrecy.js';
+import { otherOf, type Both } from './both.js';
+
+type SideKey = keyof Both<unknown>;
+
+export interface ReplacedText {
+  /** It must not be printed. */
+  readonly text: string;
+  /** The side on which it stood in place of the secret. */
+  readonly side: SideKey;
+  /** True if it is only hidden on that side, because it is no more than suspected. */
+  readonly isSuspected?: true;
+}
+
+/** Replaces the copies in a text. Returns the same text if it has none. */
+export type HideCopies = (text: string) => string;
+
+/** Returns the function for each side. A short text, such as `12`, counts only as a whole word. */
+export function createCopyHiders(texts: readonly ReplacedText[]): Both<HideCopies> {
+  const forSide = (key: SideKey): HideCopies => {
+    const hidden = new Set(
+      texts
+        .filter(({ side, isSuspected }) => isSuspected !== true || side !== otherOf(key))
+        .map(({ text }) => text),
+    );
+    if (hidden.size === 0) return (text) => text;
+    const redact = textRedactor(hidden);
+    const hideShort = (word: string): string => (hidden.has(word) ? redacted : word);
+    return (text) =>
+      hidden.has(text)
+        ? redacted
+        : redact(text).replaceAll(/(?<![\w.])\w{1,3}(?![\w.])/g, hideShort);
+  };
+  return { old: forSide('old'), new: forSide('new') };
+}
