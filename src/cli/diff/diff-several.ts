@@ -11,7 +11,7 @@ import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
 import { onBothSides } from '../../tools/diff/plays/changed-files.js';
 import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
 import type { Comparison, InventoryEntry, Remainder } from '../../tools/diff/comparison.js';
-import { explainUnfetched } from '../../tools/diff/sides/absent-submodules.js';
+import { explainUnfetched, findAbsentSubmodule } from '../../tools/diff/sides/absent-submodules.js';
 import { failureText } from '../../tools/diff/sides/revision-range.js';
 import { isAbsent } from '../../tools/diff/sides/side-environments.js';
 import { hasUnreadSources, listRefusals, loadSide } from '../../tools/diff/sides/side.js';
@@ -149,7 +149,9 @@ async function compareEntry(
       : undefined;
   if (compared?.ok === false) return compared;
   const { compared: result, sides } = compared?.value ?? untouched;
-  if (result !== undefined || (compared === undefined && !isAbsent(pair))) {
+  const isUnaffected =
+    compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair));
+  if (result !== undefined || isUnaffected) {
     const claimant = result ?? claimCauses(machine, pair);
     const outcome = result
       ? ({ status: 'compared', result: result.comparison } as const)
@@ -158,6 +160,17 @@ async function compareEntry(
   }
   const obstacle = await explainRefusal(pair, sides, settings, context.maySkip);
   return ok(await enterUnread(machine, pair, settings, { entry, sides, ...obstacle }));
+}
+
+/** The revisions record the commit of a submodule, so its sources are known to be the same even if it is not checked out. */
+function isInUntouchedSubmodule({ system }: Machine, pair: InventoryPair): boolean {
+  const { sources } = pair.expected.new;
+  return (
+    pair.isUntouched === true &&
+    sources.every((source) => findAbsentSubmodule(pair, source) !== undefined) &&
+    !pair.changed.some((path) => sources.some((source) => isWithin(path, source))) &&
+    !reachesEnvironment(system, withMissingSources(pair), pair.changed)
+  );
 }
 
 interface UnreadEntry extends Obstacle {

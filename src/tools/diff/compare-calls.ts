@@ -212,7 +212,10 @@ function openPresentation(
     ...(hasTasks ? differences.map(({ calls }) => calls) : []),
     ...ofPlays,
   ]);
-  const replacedTexts = [...request.diff.replacedTexts, ...findReplacedInLines(edited)];
+  const replacedTexts = [
+    ...request.diff.replacedTexts,
+    ...findReplacedInLines([...edited, ...joinRoleInputs(compared, ofPlays)]),
+  ];
   const exposed = [
     ...listExposedByFiles(pairs),
     ...ofPlays.flatMap((calls) => listExposedSides(mapBoth(calls, inputsOfArguments))),
@@ -224,15 +227,38 @@ function openPresentation(
   return { secrets, replacedTexts, noted, publicity, isInFiles, playVariables, details };
 }
 
+/** A role that is not installed may take the same value as a parameter or as a variable of its play, so all these count as one text. */
+function joinRoleInputs(
+  { differences }: CatalogDiff,
+  ofPlays: readonly Both<Call>[],
+): readonly EditedText[] {
+  if (ofPlays.length === 0) return [];
+  const roles = listDistinct(
+    differences
+      .map(({ calls }) => calls)
+      .filter((calls) => (calls.new ?? calls.old)?.gap?.kind === 'missing-role'),
+  );
+  const parts = [...roles, ...listDistinct(ofPlays)].flatMap(pairArguments);
+  const contents = mapBoth({ old: parts, new: parts }, (ofSide, key) =>
+    ofSide.flatMap((part) => part.contents[key]),
+  );
+  return [{ label: '', contents }];
+}
+
+/** Many hosts have the same pair of calls. */
+function listDistinct(calls: readonly Both<Call | undefined>[]): readonly Both<Call | undefined>[] {
+  return [...groupedBy(calls, ({ old }) => old ?? null).values()].flatMap((same) =>
+    Array.from(groupedBy(same, (pair) => pair.new ?? null).values(), ([first]) => first),
+  );
+}
+
 /** The files and arguments that differ, each once. Empty unless one of them reads a secret, which is the usual case. */
 function listEditedTexts(
   pairs: ReturnType<typeof pairChangedWrites>,
   calls: readonly Both<Call | undefined>[],
 ): readonly EditedText[] {
   const contents = listContents(pairs).map((pair) => mapBoth(pair, (segments) => segments ?? []));
-  const distinct = [...groupedBy(calls, ({ old }) => old ?? null).values()].flatMap((same) =>
-    Array.from(groupedBy(same, (pair) => pair.new ?? null).values(), ([first]) => first),
-  );
+  const distinct = listDistinct(calls);
   const inputs = [
     ...contents.map((pair) => mapBoth(pair, inputsOf)),
     ...distinct.map((pair) => mapBoth(pair, (call) => (call ? inputsOfArguments(call) : []))),

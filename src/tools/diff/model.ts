@@ -17,7 +17,6 @@ import type { Evaluator } from '../../ansible/templates/evaluator.js';
 import type { TemplateScope } from '../../ansible/templates/scopes.js';
 import type { Obstacle } from '../../ansible/templates/template-inventory.js';
 import type { Data } from '../../inventory/model/component-data.js';
-import type { ReplacedText } from './replaced-text.js';
 
 /** One of the two inventories. */
 export interface Side {
@@ -221,6 +220,19 @@ export type TemplateResult =
   | { readonly kind: 'too-large' }
   | { readonly kind: 'omit' }
   | { readonly kind: 'secret' };
+
+/**
+ * The plain text that a reference to a secret replaces, or is replaced by. From `pin 1234` to
+ * `pin {{ vault_pin }}`, that is `1234`. A review hides each copy of it, and nothing else for that edit.
+ */
+export interface ReplacedText {
+  /** It must not be printed. */
+  readonly text: string;
+  /** The side on which it stood in place of the secret. */
+  readonly side: SideKey;
+  /** True if it is only hidden on that side, because it is no more than suspected. */
+  readonly isSuspected?: true;
+}
 
 /** A value of a host as it is written. */
 export interface WrittenValue {

@@ -1,21 +1,8 @@
-/**
- * The plain text that a reference to a secret replaces, or is replaced by. From `pin 1234` to
- * `pin {{ vault_pin }}`, that is `1234`. A review hides each copy of it, and nothing else for that edit.
- */
+/** Hides the copies of the plain text that a reference to a secret replaces, or is replaced by. */
 import { textRedactor } from '../../base/secrecy/redact-text.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import { otherOf, type Both } from './both.js';
-
-type SideKey = keyof Both<unknown>;
-
-export interface ReplacedText {
-  /** It must not be printed. */
-  readonly text: string;
-  /** The side on which it stood in place of the secret. */
-  readonly side: SideKey;
-  /** True if it is only hidden on that side, because it is no more than suspected. */
-  readonly isSuspected?: true;
-}
+import type { ReplacedText, SideKey } from './model.js';
 
 /** Replaces the copies in a text. Returns the same text if it has none. */
 export type HideCopies = (text: string) => string;

@@ -111,5 +111,10 @@ describe('an inventory in a submodule that is not checked out', () => {
           .and.include('to find out: git submodule update --init')
           .and.not.match(/⟦|there is none yet/);
       }
+      // A search does not find the link, whose target is missing.
+      if (source === 'hosts') return;
+      commit({ 'README.md': 'A note.\n' });
+      const { exitCode, stdout } = await diff('-r');
+      expect(exitCode, stdout).to.equal(0);
     });
 });

@@ -5,8 +5,7 @@ import { reachableFrom } from '../../../base/data/reachable.js';
 import { textsIn } from '../../../base/secrecy/redact-text.js';
 import type { Entry, Node } from '../../../formats/yaml/node.js';
 import { otherOf, type Both } from '../both.js';
-import type { SideKey } from '../model.js';
-import type { ReplacedText } from '../replaced-text.js';
+import type { ReplacedText, SideKey } from '../model.js';
 import type { Difference } from './node-differences.js';
 
 export interface WrittenVariables {

@@ -3,8 +3,7 @@ import type { Input, Segment } from '../../../ansible/analysis/host-files/model.
 import { listInputs, type Inputs } from '../../../inventory/expr/template-files.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { compareLines, splitLines, type FileLine } from '../file-lines.js';
-import type { SideKey } from '../model.js';
-import type { ReplacedText } from '../replaced-text.js';
+import type { ReplacedText, SideKey } from '../model.js';
 import { listLostWords, splitWords } from './lost-words.js';
 
 /** A file, or an argument of a task, on both sides. A side that lacks it has no segments. */

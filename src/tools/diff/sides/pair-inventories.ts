@@ -54,6 +54,8 @@ export interface InventoryPair extends Origins {
    * comparing folders, whose changed files are unknown.
    */
   readonly causes: readonly AffectingFile[] | undefined;
+  /** True if no changed file is known to affect it, even if it had the sources that it lacks. */
+  readonly isUntouched?: boolean;
   /** The absolute paths that Git shows as changed, without the own files of other inventories. */
   readonly changed: readonly string[];
 }
@@ -193,6 +195,7 @@ function addCauses(
     return {
       ...pair,
       causes,
+      isUntouched: causingFiles.size === 0,
       changed: changed.filter((path) => mayMatter(displayName(system, path))),
     };
   });
