@@ -33,10 +33,7 @@ export function findReplacedValues(
       )
         return [];
       const kept = new Set(textsIn(reference));
-      const keptNames = new Set([...kept].flatMap(listNames));
-      return textsIn(plain)
-        .filter((text) => !kept.has(text))
-        .map((text) => ({ text, kept, keptNames }));
+      return { kept: [...kept], texts: textsIn(plain).filter((text) => !kept.has(text)) };
     });
     if (lost.length === 0) return [];
     const definitions = groupedBy(
@@ -45,30 +42,31 @@ export function findReplacedValues(
     );
     const readTexts = (name: string): readonly string[] =>
       definitions.get(name)?.flatMap(({ value }) => textsIn(value)) ?? [];
-    const texts = lost.flatMap(({ text, kept, keptNames }) => {
-      const starts = listNames(text).filter((name) => !keptNames.has(name));
-      const read = [...reachableFrom(starts, (name) => readTexts(name).flatMap(listNames))].flatMap(
-        readTexts,
+    const replaced = lost.flatMap(({ texts, kept }) => {
+      const keptNames = new Set(kept.flatMap(listNames));
+      const starts = texts.flatMap(listNames).filter((name) => !keptNames.has(name));
+      const names = reachableFrom(starts, (name) => readTexts(name).flatMap(listNames));
+      const keptWords = new Set(kept.flatMap(listWords));
+      return [...texts, ...[...names].flatMap(readTexts)].flatMap((text) =>
+        listSecretParts(text, keptWords),
       );
-      const keptWords = new Set([...kept].flatMap(listWords));
-      return [text, ...read].flatMap((each) => listSecretParts(each, keptWords));
     });
-    return [...new Set(texts)].map((text) => ({ text, side }));
+    return [...new Set(replaced)].map((text) => ({ text, side }));
   });
 }
+
+const anyTag = /\{[{%][^]{0,2000}?[}%]\}/g;
 
 /** The names that a template may read. */
 function listNames(text: string): readonly string[] {
   if (!holdsTemplate(text)) return [];
-  return (text.match(/\{[{%][^]*?[}%]\}/g) ?? []).flatMap(
-    (code) => code.match(/[a-z_]\w*/gi) ?? [],
-  );
+  return (text.match(anyTag) ?? []).flatMap((code) => code.match(/[a-z_]\w*/gi) ?? []);
 }
 
 /** The literal words of a text: those outside its code, and those in the strings of its code. */
 function listWords(text: string): readonly string[] {
   const literal = text.replaceAll(
-    /\{[{%][^]*?[}%]\}/g,
+    anyTag,
     (code) => ` ${(code.match(/'[^']*'|"[^"]*"/g) ?? []).join(' ')} `,
   );
   return literal.split(/[\s=:,;@/"'()[\]{}<>]+/).filter((word) => /[\p{L}\d]/u.test(word));

@@ -75,7 +75,7 @@ function listEncrypted(texts: readonly string[]): string {
   const parts = texts.flatMap((text) =>
     isVaultText(text)
       ? text
-      : (text.match(/\$ANSIBLE_VAULT;.*(?:\s+[\da-f]{2,}\b)*|ENC\[\w+,[^\]\n]*\]/g) ?? []),
+      : (text.match(/\$ANSIBLE_VAULT;.*(?:\s+[\da-f]{2,}\b)*|ENC\[\w+,[^[\]\n]*\]/g) ?? []),
   );
   return parts
     .map((part) => part.replaceAll(/\s/g, ''))
