@@ -77,7 +77,7 @@ function targetLine(
 export function mayBeSilenced(name: string): boolean {
   const code = findCode(name);
   if (code === undefined || code === 'upstream/no-state') return false;
-  return code.startsWith('import/') ? isAnyLintCode(code) : codes[code].severity !== 'error';
+  return /^(?:import|eject)\//.test(code) ? isAnyLintCode(code) : codes[code].severity !== 'error';
 }
 
 /**
