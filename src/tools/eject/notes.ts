@@ -32,6 +32,7 @@ export interface EjectNote {
 /** Each row has a kind, the names that it is about, and its sentence. A row without names is left out. */
 type Row = readonly [EjectNote['kind'], readonly string[], (names: string) => string];
 
+/** `otherSources` are the paths that Ansible merges with the typed inventory, and that are not converted. */
 export function listNotes(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
@@ -47,6 +48,7 @@ export function listNotes(
     .map(([kind, names, describe]) => ({ kind, text: describe(someNames(names)) }));
 }
 
+/** The features of a typed inventory that stop working, or whose results are frozen. */
 function listLosses({ loaded }: OpenInventory, { inventory }: ResolvedInventory): readonly Row[] {
   const { allHosts = [], upstreams, exports, services, secretSources, ansible } = inventory;
   const names = (items: Iterable<{ readonly name: string }>): string[] =>
@@ -90,6 +92,7 @@ function listLosses({ loaded }: OpenInventory, { inventory }: ResolvedInventory)
   ];
 }
 
+/** Where the result gives the present hosts the same values, but treats `localhost` or a new host differently. */
 function listChanges(
   { inventory }: ResolvedInventory,
   { placement, typed }: EjectPlan,
@@ -148,6 +151,7 @@ function listChanges(
   ];
 }
 
+/** The variables files and sources beside the inventory that the result does not have in full. */
 function listOtherFiles(
   { files }: OpenInventory,
   { copied }: EjectPlan,

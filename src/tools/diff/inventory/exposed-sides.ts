@@ -68,8 +68,8 @@ export function findExposure(
   const countReferences = (node: Node): number => secretsIn(node).length - countEncrypted(node);
   const lacksEncrypted = (key: SideKey): boolean =>
     differences.some(
-      ({ [key]: own, [otherOf(key)]: other }) =>
-        own && other && countEncrypted(own) < countEncrypted(other),
+      ({ [key]: value, [otherOf(key)]: counterpart }) =>
+        value && counterpart && countEncrypted(value) < countEncrypted(counterpart),
     );
   return {
     exposedSides: (['old', 'new'] as const).filter(

@@ -92,8 +92,9 @@ export function publishSeveral<Reader extends Audience>(
     ]),
   );
   const publishEntry = (comparison: Comparison): Review<ChangesFor<Reader>> => {
+    const hidden = new Set(hiddenTexts.get(comparison)?.map(({ text }) => text));
     const ofOthers = [...hiddenTexts].flatMap(([other, texts]) =>
-      other === comparison ? [] : texts,
+      other === comparison ? [] : texts.filter(({ text }) => !hidden.has(text)),
     );
     return publish(withHidden(comparison, ofOthers), audience, shared);
   };
@@ -116,11 +117,7 @@ export function publishSeveral<Reader extends Audience>(
 }
 
 /** The comparison without the copies of more texts. */
-function withHidden(comparison: Comparison, texts: Comparison['replacedTexts']): Comparison {
-  const hidden = new Set(
-    [...comparison.replacedTexts, ...listSuspectedTexts(comparison)].map(({ text }) => text),
-  );
-  const added = texts.filter(({ text }) => !hidden.has(text));
+function withHidden(comparison: Comparison, added: Comparison['replacedTexts']): Comparison {
   if (added.length === 0) return comparison;
   const replacedTexts = [...comparison.replacedTexts, ...added];
   return { ...comparison, ...comparison.hiding?.describeWith(added), replacedTexts };
