@@ -58,6 +58,8 @@ def load():
 
     if os.path.basename(script) == "ansible-playbook":
         load_plugins()
+    # Each fork would try to remove this folder when it ends, and of two at once, one would complain.
+    shutil.rmtree(constants.DEFAULT_LOCAL_TMP)
     sys.stdout.flush()
     settings = repr([value for name, value in vars(constants).items() if name.isupper()])
     return not any(map(read, files)) and os.getcwd() not in settings
