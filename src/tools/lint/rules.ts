@@ -19,6 +19,8 @@ import { findMixedScripts } from './mixed-scripts.js';
 import { findNamedJumpHosts } from './named-jump-hosts.js';
 import { findNotExecutable } from './not-executable.js';
 import { listNullFields } from './null-fields.js';
+import { findBrokenFiles } from './plays/broken-files.js';
+import { findDecimalModes } from './plays/decimal-modes.js';
 import { findDisabledTargets } from './plays/disabled-targets.js';
 import { findHostlessReads } from './plays/hostless-reads.js';
 import { findRemoteLocalTasks } from './plays/local-tasks.js';
@@ -33,6 +35,7 @@ import { findOverriddenByPlay } from './plays/overridden-by-play.js';
 import { findOverwrittenResults } from './plays/overwritten-results.js';
 import { findPatternRanges } from './plays/pattern-ranges.js';
 import { findRefusedFiles } from './plays/refused-files.js';
+import { findUnknownWords } from './plays/unknown-words.js';
 import { findUnlistedHosts } from './plays/unlisted-hosts.js';
 import { findUnloadedVars } from './plays/unloaded-vars.js';
 import { findUnmatchedNames } from './plays/unmatched-names.js';
@@ -40,11 +43,15 @@ import { findUnreadPlayFiles } from './plays/unread-parts.js';
 import { findUnreadVariables } from './plays/unread-variables.js';
 import { findLosingValues } from './precedence/lint-values.js';
 import { findMisplacedPriorities, findOutrankedPriorities } from './precedence/priorities.js';
+import { findRetiredWords } from './retired/retired-words.js';
 import { findSameAddresses } from './same-address.js';
 import { findUnusedSecretSources } from './secret-sources.js';
 import { findSharedValues } from './shared-values.js';
 import { findSimilarKeys } from './similar-keys.js';
 import { findBrokenJinja } from './syntax/broken-jinja.js';
+import { findListsAsText } from './syntax/lists-as-text.js';
+import { findUnknownFilters } from './syntax/unknown-filters.js';
+import { findWrongFactKeys } from './syntax/wrong-fact-keys.js';
 import { findSelfReferences } from './templates/self-references.js';
 import { findUndefinedVariables } from './templates/undefined-variables.js';
 import { findUnknownNames } from './unknown-names.js';
@@ -52,6 +59,7 @@ import { findUnreadReferences } from './unread-references.js';
 import { findUnsetVariables } from './unset-variables.js';
 import { findUnusedServices, findUnusedTags } from './unused-tags.js';
 import { findUnusedTypes } from './unused-types.js';
+import { findDottedNames } from './written/dotted-names.js';
 import { findDoubtfulSettings } from './written/doubtful-settings.js';
 import { findDuplicateHosts } from './written/duplicate-hosts.js';
 import { findDuplicateKeys } from './written/duplicate-keys.js';
@@ -127,6 +135,14 @@ export const lintRules: readonly LintRule[] = [
   rule(['files'], findRefusedFiles),
   rule(['files'], findBrokenConditions),
   rule(['files'], findBrokenJinja),
+  rule(['files'], findBrokenFiles),
+  rule(['files'], findUnknownWords),
+  rule(['files'], findUnknownFilters),
+  rule(['files'], findDecimalModes),
+  rule(['files'], findDottedNames),
+  rule(['files'], findListsAsText),
+  rule(['files'], findWrongFactKeys),
+  rule(['files'], findRetiredWords),
   rule(['files'], findMissingHandlers),
   rule(['files'], findNeverSet),
   rule(['files'], findOverwrittenResults),

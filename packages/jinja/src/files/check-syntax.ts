@@ -1,5 +1,5 @@
 /**
- * Checks whether Jinja can parse a text, and lists the template files that it names. Valid Jinja that this
+ * Checks whether Jinja can parse a text, keeps its statements, and lists the template files that it names. Valid Jinja that this
  * package lacks is no error, and neither is an unknown filter.
  */
 import { JinjaError } from '../error.js';
@@ -18,6 +18,10 @@ export type TemplateForm = 'file' | 'value' | 'expression';
 export interface SyntaxCheck {
   readonly error?: Pick<JinjaError, 'message' | 'isUnknownStatement'> & { readonly offset: number };
   readonly named: readonly NamedTemplate[];
+  /** Empty if the text cannot be parsed. An expression is one statement that prints it. */
+  readonly statements: readonly Statement[];
+  /** The length of the `#jinja2:` header, which the positions in the statements do not count. */
+  readonly headerLength: number;
 }
 
 /** A file that a text includes, imports, extends or looks up. */
@@ -27,6 +31,8 @@ interface NamedTemplate {
   readonly options: TemplateOptions;
 }
 
+const unparsed: SyntaxCheck = { named: [], statements: [], headerLength: 0 };
+
 export function checkSyntax(
   text: string,
   form: TemplateForm,
@@ -35,17 +41,20 @@ export function checkSyntax(
   try {
     if (form === 'expression') {
       const tokens = cursor(tokenize(text, 0, 'literal').tokens);
-      return { named: listLookups(completeNode(tokens, parseTuple(tokens))) };
+      const value = completeNode(tokens, parseTuple(tokens));
+      return { ...unparsed, named: listLookups(value), statements: [{ type: 'output', value }] };
     }
     const given = applyOptions(form === 'file' ? fileLayout : variableLayout, options);
-    const { statements, layout } = parseFile(text, given);
-    if (!/template["']|include|import|extends/.test(text)) return { named: [] };
-    return { named: listNamed(statements, new Map(Object.entries(layout.delimiters ?? {}))) };
+    const { statements, layout, text: body } = parseFile(text, given);
+    const named = /template["']|include|import|extends/.test(text)
+      ? listNamed(statements, new Map(Object.entries(layout.delimiters ?? {})))
+      : [];
+    return { named, statements, headerLength: text.length - body.length };
   } catch (error) {
     if (!(error instanceof JinjaError)) throw error;
-    if (error.kind !== 'syntax') return { named: [] };
+    if (error.kind !== 'syntax') return unparsed;
     const { message, isUnknownStatement, span } = error;
-    return { error: { message, isUnknownStatement, offset: span?.start ?? 0 }, named: [] };
+    return { ...unparsed, error: { message, isUnknownStatement, offset: span?.start ?? 0 } };
   }
 }
 

@@ -47,6 +47,8 @@ export {
   type Segment,
 } from './segments.js';
 export { checkSyntax, type SyntaxCheck, type TemplateForm } from './check-syntax.js';
+export { walkExpressions, walkStatements } from './walk.js';
+export type { Node as JinjaNode, Statement as JinjaStatement };
 export { isTemplateOption, type TemplateOptions } from './options.js';
 export type { Captured, Use };
 

@@ -1013,6 +1013,239 @@ lint/broken-jinja:
     inventory.yaml: |
       hosts: [{name: web1, vars: {domain: example.org, site: "shop.{{ domain }}"}}]
 
+lint/broken-file:
+  cause: >-
+    A file of tasks, handlers or variables is not valid YAML, or is not UTF-8 text. Every run that loads it fails. It is reported
+    also if no known play or host loads it.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        roles: [app]
+    roles/app/tasks/main.yml: |
+      - debug: {msg: hello
+  fix: >-
+    Correct the syntax.
+  corrected:
+    roles/app/tasks/main.yml: |
+      - debug: {msg: hello}
+
+lint/unknown-module:
+  cause: >-
+    A task names a module that does not exist. `ansible.builtin` has no module of that name, or a short name is one slip from a
+    builtin module, and neither the project nor a collection that it searches has it.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - lineinflie: {path: /etc/motd, line: hello}
+  fix: >-
+    Correct the name. If a collection has the module, write its full name.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - lineinfile: {path: /etc/motd, line: hello}
+
+lint/unknown-argument:
+  cause: >-
+    A builtin module gets an argument that it does not have, so the task fails. The argument may be misspelled, or a newer
+    ansible-core has removed it, like `warn` of `command`. `copy` and `template` may fail only once the content of the file changes.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - file: {path: /srv/app, state: directory, onwer: app}
+  fix: >-
+    Correct the name of the argument, or remove it.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - file: {path: /srv/app, state: directory, owner: app}
+
+lint/unknown-choice:
+  cause: >-
+    An argument of a builtin module has a value that is not among its choices, so the task fails.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - service: {name: nginx, state: restart}
+  fix: >-
+    Write one of the choices that the finding lists.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - service: {name: nginx, state: restarted}
+
+lint/unknown-filter:
+  cause: >-
+    An expression uses a filter or test that does not exist, so it fails. The name is one slip from a builtin one, or it is a test
+    that is written as a filter, as in `result | failed`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ port | defualt(80) }}"}
+  fix: >-
+    Correct the name. Write a test with `is`, as in `result is failed`.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ port | default(80) }}"}
+
+lint/decimal-mode:
+  cause: >-
+    The `mode` of a file is a number without a leading zero. Ansible reads it as decimal, so `644` gives the mode 1204.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - file: {path: /etc/motd, state: touch, mode: 644}
+  fix: >-
+    Write the mode in quotes.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - file: {path: /etc/motd, state: touch, mode: "0644"}
+
+lint/dotted-name:
+  cause: >-
+    The name of a variable has a dot, as if it were a key of another variable. Ansible makes a separate variable of it, and the key
+    keeps its value.
+  example:
+    inventory.yaml: |
+      vars: {shop: {port: 80}}
+      hosts: [{name: web1}]
+    host_vars/web1.yml: |
+      shop.port: 8443
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {var: shop.port}
+  fix: >-
+    Give the key a variable of its own, and read that in the map. If you set the map again instead, repeat its other keys, since
+    Ansible replaces a map as a whole.
+  corrected:
+    inventory.yaml: |
+      vars: {shop_port: 80, shop: {port: "{{ shop_port }}"}}
+      hosts: [{name: web1}]
+    host_vars/web1.yml: |
+      shop_port: 8443
+
+lint/list-as-text:
+  cause: >-
+    A template builds a list between literal brackets, and something reads the result as a list. From ansible-core 2.19 on, the
+    result stays text, so a loop fails or runs over its characters.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ ports | join(',') }}"}
+            vars:
+              ports: "[{% for n in [1, 2] %}{{ 8080 + n }},{% endfor %}]"
+  fix: >-
+    Build the list with an expression, or parse the text with `from_yaml` where it is read.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ ports | from_yaml | join(',') }}"}
+            vars:
+              ports: "[{% for n in [1, 2] %}{{ 8080 + n }},{% endfor %}]"
+
+lint/wrong-fact-key:
+  cause: >-
+    `ansible_facts` never has this key. Its keys lack the prefix `ansible_`, except `ansible_local`. A dot in a key does not lead
+    into a map, and connection variables are no facts. The expression fails, or always takes its `default`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ ansible_facts['ansible_hostname'] }}"}
+  fix: >-
+    Write the key or the variable that the finding names.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ ansible_facts['hostname'] }}"}
+
+lint/dead-setting:
+  cause: >-
+    Ansible ignores a line of `ansible.cfg`. The setting has another name, or its section is called `[default]`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    ansible.cfg: |
+      [defaults]
+      inventory = inventory.yaml
+      result_format = yaml
+  fix: >-
+    Write the name that the finding gives.
+  corrected:
+    ansible.cfg: |
+      [defaults]
+      inventory = inventory.yaml
+      callback_result_format = yaml
+
+lint/injected-fact:
+  cause: >-
+    A fact is read as a variable, such as `ansible_hostname`. From ansible-core 2.24 on, facts are no variables by default. One hint
+    stands for all such places. If `inject_facts_as_vars` is off, they already fail, and are warnings.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ ansible_hostname }}"}
+  fix: >-
+    Read the fact from `ansible_facts`, or set `inject_facts_as_vars = true` in `ansible.cfg`.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ ansible_facts['hostname'] }}"}
+
+lint/deprecated:
+  cause: >-
+    The project uses something that a newer Ansible drops: `stdout_callback = yaml`, the setting `ansible_managed`, the variable
+    `play_hosts`, or `{{ }}` in a condition. One hint stands for all places of a kind.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ play_hosts }}"}
+  fix: >-
+    Write what the finding suggests, before you upgrade Ansible.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: "{{ ansible_play_batch }}"}
+
 lint/literal-jinja:
   cause: >-
     A field that is plain text has Jinja that names a variable. The values of exports and the fields of services, such as

@@ -1,0 +1,5 @@
+import type { Foldable } from '../../../base/diagnostics/folding.js';
+
+export function findListsAsText(): readonly Foldable[] {
+  return [];
+}
