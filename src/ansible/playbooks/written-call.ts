@@ -9,6 +9,8 @@ import { listWords, splitArguments, withText } from './split-arguments.js';
 export interface WrittenCall {
   /** Without `ansible.builtin.`. After `action`, it may be a template. Empty if the task names none. */
   readonly module: string;
+  /** The same as it is written, with its collection. */
+  readonly writtenModule: string;
   /** Without those of the keyword `args`. */
   readonly entries: readonly Entry[];
   /** What has no key, such as a command. */
@@ -33,11 +35,13 @@ export function takesCommand(module: string): boolean {
 /** `own` is the entry that names the module. Without it, `action` or `local_action` does. */
 export function readCall(task: MapNode, own: Entry | undefined): WrittenCall {
   const given = own?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
-  if (given === undefined) return { module: '', entries: [], freeForm: undefined };
+  if (given === undefined)
+    return { module: '', writtenModule: '', entries: [], freeForm: undefined };
   const line = own ? given : (nodeAt(given, 'module') ?? given);
   const text = textOf(line) ?? '';
   const end = own ? 0 : (listWords(text)[0]?.end ?? 0);
-  const module = shortPluginName(own?.key ?? text.slice(0, end).trim());
+  const writtenModule = own?.key ?? text.slice(0, end).trim();
+  const module = shortPluginName(writtenModule);
   const { entries, rest } = splitArguments(
     line,
     own ? text : text.slice(end).trimStart(),
@@ -47,6 +51,7 @@ export function readCall(task: MapNode, own: Entry | undefined): WrittenCall {
   const freeForm = rest.trim() === '' ? undefined : withText(line, rest);
   return {
     module,
+    writtenModule,
     entries: [...entries, ...(own ? inMap : inMap.flatMap(entriesOfAction))],
     freeForm: line.kind === 'vault' ? line : freeForm,
   };

@@ -91,8 +91,8 @@ export function listTaskTexts(project: Project): TaskTexts {
   return { texts, variables };
 }
 
-/** `owner` is a play, a block or a task. */
-function listInOwner(owner: MapNode, usage: Usage): readonly JinjaText[] {
+/** The texts in the keywords and arguments of a play, a block or a task. */
+export function listInOwner(owner: MapNode, usage: Usage): readonly JinjaText[] {
   return owner.entries.flatMap(({ key, value }) => {
     if (skippedKeys.has(key)) return [];
     if (conditionKeys.has(key)) return listInConditions(value, usage);
@@ -112,7 +112,7 @@ function findShown(args: Node): Node | undefined {
   return name === undefined ? undefined : { ...args, value: name };
 }
 
-function listInConditions(conditions: Node | undefined, usage: Usage): readonly JinjaText[] {
+export function listInConditions(conditions: Node | undefined, usage: Usage): readonly JinjaText[] {
   return itemsOf(conditions).flatMap((span) => {
     if (span.kind !== 'string' || span.value.trim() === '' || isSensitive(span)) return [];
     // Before 2.19, Ansible renders a condition with `{{ }}` first, so it need not be an expression yet.

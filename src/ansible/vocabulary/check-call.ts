@@ -1,0 +1,121 @@
+/**
+ * Checks the module of one call, and the arguments and choices of a builtin module. Where another version or another
+ * collection may provide the module, only near misses and removed words are wrong.
+ */
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { findMisspelled, nearest } from '../../base/text/suggest.js';
+import type { PlaybookFolder } from '../playbooks/model.js';
+import { hasModule, mayBeAdded } from './added-names.js';
+import { checkName, type Vocabulary } from './check-name.js';
+import { newest, oldest, type Words } from './core-words.js';
+import type { WrongArgument, WrongChoice, WrongWord } from './model.js';
+import { removedWords } from './removed-words.js';
+
+/** A value that is known. A number is given as its text. */
+export type Literal = string | boolean;
+
+export interface CheckedCall {
+  /** As it is written, such as `ansible.builtin.copy`. */
+  readonly module: string;
+  /** The known values of each argument: none if only a run knows it, and several for a list. A value without a key is `_raw_params`. */
+  readonly args: ReadonlyMap<string, readonly Literal[]>;
+  /** The collections that Ansible searches for a short name. They are asked for only if a word looks wrong. */
+  readonly listSearched: () => readonly string[];
+  /** The folder from which these are found. */
+  readonly folder: PlaybookFolder;
+}
+
+export function checkCall(vocabulary: Vocabulary, call: CheckedCall): readonly WrongWord[] {
+  const { project, core } = vocabulary;
+  const wrongName = checkName(vocabulary, 'module', call.module);
+  const module = shortPluginName(call.module);
+  const words = wrongName ? [] : checkArguments(core, module, call.args);
+  if (wrongName === undefined && words.length === 0) return [];
+  const answers = call.module.includes('.')
+    ? []
+    : call.listSearched().map((name) => hasModule(project, call.folder, name, module));
+  if (answers.includes(true)) return [];
+  const mayBeInCollection = answers.includes(undefined);
+  if (wrongName) return mayBeInCollection ? [] : [wrongName];
+  if (!call.module.startsWith('ansible.builtin.') && mayBeAdded(project, 'module', module))
+    return [];
+  if (core.age === 'tabled' && !mayBeInCollection) return words;
+  return words.filter((wrong) =>
+    wrong.history === 'removed' ? core.age !== 'older' : isNearMiss(wrong),
+  );
+}
+
+function checkArguments(
+  core: Words,
+  module: string,
+  args: CheckedCall['args'],
+): readonly (WrongArgument | WrongChoice)[] {
+  const spec = core.arguments(module);
+  if (spec === undefined) return [];
+  return [...args].flatMap(([argument, values]): readonly (WrongArgument | WrongChoice)[] => {
+    if (!spec.has(argument)) {
+      // Ansible's own arguments start with `_`.
+      if (argument.startsWith('_')) return [];
+      const has = (words: Words): boolean => words.arguments(module)?.has(argument) === true;
+      const slip = explain(argument, `${module} ${argument}`, [...spec.keys()], has);
+      return [{ ...slip, kind: 'argument', module }];
+    }
+    const choices = spec.get(argument);
+    if (choices === undefined) return [];
+    return values
+      .filter((value) => !isChoice(value, choices))
+      .map((value) => {
+        const word = spellChoice(value);
+        const has = (words: Words): boolean =>
+          isChoice(value, words.arguments(module)?.get(argument) ?? []);
+        const slip = explain(word, `${module} ${argument}=${word}`, choices, has);
+        return { ...slip, kind: 'choice', module, argument, choices };
+      });
+  });
+}
+
+/** `row` is the word's key in `removedWords`, and `has` says whether a version has the word. */
+function explain(
+  word: string,
+  row: string,
+  candidates: readonly string[],
+  has: (words: Words) => boolean,
+): Pick<WrongWord, 'word' | 'intended' | 'history'> {
+  const replacement = removedWords.get(row);
+  if (replacement !== undefined || has(oldest))
+    return { word, intended: replacement === '' ? undefined : replacement, history: 'removed' };
+  if (has(newest)) return { word, intended: undefined, history: 'later' };
+  const longer = candidates.filter((candidate) => isStartOf(word, candidate));
+  const intended = longer.length === 1 ? longer[0] : nearest(word, candidates);
+  return { word, intended, history: undefined };
+}
+
+/** As `restart` is of `restarted`. */
+function isStartOf(word: string, candidate: string): boolean {
+  return word.length >= 4 && candidate.startsWith(word) && candidate.length - word.length <= 3;
+}
+
+function isNearMiss({ word, intended }: WrongWord): boolean {
+  return (
+    intended !== undefined &&
+    (isStartOf(word, intended) || findMisspelled(word, [intended]) !== undefined)
+  );
+}
+
+const spellingsOf = {
+  yes: ['yes', 'True', 'true', 'on', '1'],
+  no: ['no', 'False', 'false', 'off', '0'],
+};
+
+/** Ansible makes `True` of a boolean, and then takes that for the choice `yes`. */
+function spellChoice(value: Literal): string {
+  if (value === true || value === 'True') return 'yes';
+  return value === false || value === 'False' ? 'no' : value;
+}
+
+/** An argument that takes a list also takes its items with commas between them. */
+function isChoice(value: Literal, choices: readonly string[]): boolean {
+  const word = spellChoice(value);
+  if (word !== value) return spellingsOf[word as 'yes' | 'no'].some((one) => choices.includes(one));
+  return choices.includes(word) || word.split(',').every((item) => choices.includes(item));
+}

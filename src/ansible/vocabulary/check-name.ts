@@ -1,0 +1,67 @@
+/**
+ * Checks the name of a module, filter or test. A name in `ansible.builtin` must exist. A short name may come from
+ * anywhere, so it is wrong only if it is one slip from a builtin one, or is builtin in another role or version.
+ */
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { nearest } from '../../base/text/suggest.js';
+import { areTwins } from '../../base/text/twins.js';
+import type { Project } from '../playbooks/model.js';
+import { mayBeAdded } from './added-names.js';
+import { isRedirected, newest, oldest, type CoreWords } from './core-words.js';
+import type { NameKind, WrongName } from './model.js';
+
+/** The words that a project can use. */
+export interface Vocabulary {
+  readonly project: Project;
+  readonly core: CoreWords;
+}
+
+const builtin = 'ansible.builtin';
+
+/** Among shorter names, too many are one slip apart. */
+const minLength = 4;
+
+const otherKinds = { filter: 'test', test: 'filter', module: undefined } as const;
+
+export function checkName(
+  { project, core }: Vocabulary,
+  kind: NameKind,
+  word: string,
+): WrongName | undefined {
+  const names = core.names(kind);
+  const name = shortPluginName(word);
+  if (names.has(name)) return undefined;
+  if (name === word && word.includes('.')) return checkCollection(core, kind, word);
+  const isShort = !word.startsWith(`${builtin}.`);
+  const otherKind = otherKinds[kind];
+  const isOfOtherKind = otherKind !== undefined && core.names(otherKind).has(name);
+  const history = findHistory(kind, name);
+  const twin = [...names].find((candidate) => areTwins(name, candidate));
+  const isLikelySlip = isOfOtherKind || history !== undefined || twin !== undefined;
+  if (isShort ? !isLikelySlip || name.length < minLength : !isLikelySlip && core.age !== 'tabled')
+    return undefined;
+  if (isRedirected(kind, name) || (isShort && mayBeAdded(project, kind, name))) return undefined;
+  // `ansible.builtin.builtin.copy` has the right name at its end.
+  const last = name.slice(name.lastIndexOf('.') + 1);
+  const near = twin ?? (names.has(last) ? last : nearest(name, names));
+  const intended =
+    isOfOtherKind || history !== undefined || near === undefined
+      ? undefined
+      : word.slice(0, -name.length) + near;
+  return { kind, word, intended, history, isOfOtherKind, isShort };
+}
+
+/** Of a name that the installed version lacks. */
+function findHistory(kind: NameKind, name: string): WrongName['history'] {
+  if (oldest.names(kind).has(name)) return 'removed';
+  return newest.names(kind).has(name) ? 'later' : undefined;
+}
+
+/** Finds a slip in the words `ansible.builtin`. The names of other collections are not checked. */
+function checkCollection(core: CoreWords, kind: NameKind, word: string): WrongName | undefined {
+  const end = word.lastIndexOf('.');
+  const name = word.slice(end + 1);
+  if (!areTwins(word.slice(0, end), builtin) || !core.names(kind).has(name)) return undefined;
+  const intended = `${builtin}.${name}`;
+  return { kind, word, intended, history: undefined, isOfOtherKind: false, isShort: false };
+}
