@@ -4,6 +4,7 @@
  */
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { findMisspelled, nearest } from '../../base/text/suggest.js';
+import { isTaskKeyword } from '../playbooks/keywords.js';
 import type { PlaybookFolder } from '../playbooks/model.js';
 import { hasModule, mayBeAdded } from './added-names.js';
 import { checkName, type Vocabulary } from './check-name.js';
@@ -57,7 +58,9 @@ function checkArguments(
       // Ansible's own arguments start with `_`.
       if (argument.startsWith('_')) return [];
       const has = (words: Words): boolean => words.arguments(module)?.has(argument) === true;
-      const slip = explain(argument, `${module} ${argument}`, [...spec.keys()], has);
+      // A keyword such as `when` is indented too far, and not misspelled.
+      const candidates = isTaskKeyword(argument) ? [] : [...spec.keys()];
+      const slip = explain(argument, `${module} ${argument}`, candidates, has);
       return [{ ...slip, kind: 'argument', module }];
     }
     const choices = spec.get(argument);

@@ -1,5 +1,6 @@
 /** Says what is wrong with a word, and what to write. */
 import { didYouMean } from '../../base/text/suggest.js';
+import { isTaskKeyword } from '../playbooks/keywords.js';
 import { quoteKey } from '../playbooks/refusals/check-fields.js';
 import type { WrongChoice, WrongName, WrongWord } from './model.js';
 
@@ -34,6 +35,8 @@ function nameArgument({ module, argument }: WrongChoice): string {
 export function adviseOnWord(wrong: WrongWord): string {
   const { intended, history } = wrong;
   if (history === 'later') return 'it needs a newer ansible-core than the installed one';
+  if (wrong.kind === 'argument' && history === undefined && isTaskKeyword(wrong.word))
+    return `if you mean the keyword of a task, indent it like \`${wrong.module}\``;
   if (intended !== undefined)
     return history === 'removed' ? `write \`${intended}\`` : didYouMean(intended);
   switch (wrong.kind) {
