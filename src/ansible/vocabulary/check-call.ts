@@ -18,8 +18,12 @@ export type Literal = string | boolean;
 export interface CheckedCall {
   /** As it is written, such as `ansible.builtin.copy`. */
   readonly module: string;
-  /** The known values of each argument: none if only a run knows it, and several for a list. A value without a key is `_raw_params`. */
-  readonly args: ReadonlyMap<string, readonly Literal[]>;
+  readonly args: {
+    /** A value without a key has the key `_raw_params`. */
+    readonly keys: readonly string[];
+    /** The known values of an argument: none if only a run knows it, and several for a list. */
+    readonly listValues: (key: string) => readonly Literal[];
+  };
   /** The collections that Ansible searches for a short name. They are asked for only if a word looks wrong. */
   readonly listSearched: () => readonly string[];
   /** The folder from which these are found. */
@@ -53,7 +57,7 @@ function checkArguments(
 ): readonly (WrongArgument | WrongChoice)[] {
   const spec = core.arguments(module);
   if (spec === undefined) return [];
-  return [...args].flatMap(([argument, values]): readonly (WrongArgument | WrongChoice)[] => {
+  return args.keys.flatMap((argument): readonly (WrongArgument | WrongChoice)[] => {
     if (!spec.has(argument)) {
       // Ansible's own arguments start with `_`.
       if (argument.startsWith('_')) return [];
@@ -65,7 +69,7 @@ function checkArguments(
     }
     const choices = spec.get(argument);
     if (choices === undefined) return [];
-    return values
+    return args.listValues(argument)
       .filter((value) => !isChoice(value, choices))
       .map((value) => {
         const word = spellChoice(value);

@@ -2,12 +2,13 @@
  * Checks the name of a module, filter or test. A name in `ansible.builtin` must exist. A short name may come from
  * anywhere, so it is wrong only if it is one slip from a builtin one, or is builtin in another role or version.
  */
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nearest } from '../../base/text/suggest.js';
 import { areTwins } from '../../base/text/twins.js';
 import type { Project } from '../playbooks/model.js';
 import { mayBeAdded } from './added-names.js';
-import { isRedirected, newest, oldest, type CoreWords } from './core-words.js';
+import { findCoreWords, isRedirected, newest, oldest, type CoreWords } from './core-words.js';
 import type { NameKind, WrongName } from './model.js';
 
 /** The words that a project can use. */
@@ -23,11 +24,35 @@ const minLength = 4;
 
 const otherKinds = { filter: 'test', test: 'filter', module: undefined } as const;
 
+/** `version` is that of ansible-core, and empty if it is not known. */
+export function openVocabulary(project: Project, version: string | undefined): Vocabulary {
+  return { project, core: findCoreWords(version) };
+}
+
 export function checkName(
-  { project, core }: Vocabulary,
+  vocabulary: Vocabulary,
   kind: NameKind,
   word: string,
 ): WrongName | undefined {
+  const wrong = checkBuiltin(vocabulary, kind, word);
+  const isAdded = wrong?.isShort && mayBeAdded(vocabulary.project, kind, shortPluginName(word));
+  return isAdded ? undefined : wrong;
+}
+
+const verdictsOf = oncePerObject(
+  (_vocabulary: Vocabulary) => new Map<string, WrongName | undefined>(),
+);
+
+/** The same without a look at the plugins of the project, which is costly. */
+export function checkBuiltin(
+  vocabulary: Vocabulary,
+  kind: NameKind,
+  word: string,
+): WrongName | undefined {
+  return memo(verdictsOf(vocabulary), `${kind} ${word}`, () => judge(vocabulary.core, kind, word));
+}
+
+function judge(core: CoreWords, kind: NameKind, word: string): WrongName | undefined {
   const names = core.names(kind);
   const name = shortPluginName(word);
   if (names.has(name)) return undefined;
@@ -40,7 +65,7 @@ export function checkName(
   const isLikelySlip = isOfOtherKind || history !== undefined || twin !== undefined;
   if (isShort ? !isLikelySlip || name.length < minLength : !isLikelySlip && core.age !== 'tabled')
     return undefined;
-  if (isRedirected(kind, name) || (isShort && mayBeAdded(project, kind, name))) return undefined;
+  if (isRedirected(kind, name)) return undefined;
   // `ansible.builtin.builtin.copy` has the right name at its end.
   const last = name.slice(name.lastIndexOf('.') + 1);
   const near = twin ?? (names.has(last) ? last : nearest(name, names));

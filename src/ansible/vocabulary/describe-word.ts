@@ -4,8 +4,8 @@ import { isTaskKeyword } from '../playbooks/keywords.js';
 import { quoteKey } from '../playbooks/refusals/check-fields.js';
 import type { WrongChoice, WrongName, WrongWord } from './model.js';
 
-/** Such as "`file` has no argument `onwer`". It quotes a value only if that looks like a choice. */
-export function stateWrongWord(wrong: WrongWord): string {
+/** Such as "`file` has no argument `onwer`". Even with `showsValue`, it quotes only a value that looks like a choice. */
+export function stateWrongWord(wrong: WrongWord, { showsValue }: { readonly showsValue: boolean }): string {
   const { word, history } = wrong;
   const lacks = { removed: 'no longer has the', later: 'does not yet have the', none: 'has no' }[
     history ?? 'none'
@@ -16,7 +16,7 @@ export function stateWrongWord(wrong: WrongWord): string {
         ? `\`${wrong.module}\` ${lacks} argument \`${word}\``
         : `\`${wrong.module}\` has no such argument`;
     case 'choice':
-      return /^[\w.-]{1,24}$/.test(word)
+      return showsValue && /^[\w.-]{1,24}$/.test(word)
         ? `${nameArgument(wrong)} ${lacks} choice \`${word}\``
         : `${nameArgument(wrong)} has no such choice`;
     case 'module':

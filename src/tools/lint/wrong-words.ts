@@ -18,7 +18,7 @@ export function reportWrongWord(wrong: WrongWord, span: Span): Diagnostic {
   const { word, intended } = wrong;
   const [code, effect] = outcomes[wrong.kind];
   const isLate = wrong.kind === 'argument' && /^(?:copy|template)$/.test(wrong.module);
-  const message = `${stateWrongWord(wrong)}, so ${effect}${isLate ? ' whenever it has to write the file' : ''}`;
+  const message = `${stateWrongWord(wrong, { showsValue: true })}, so ${effect}${isLate ? ' whenever it has to write the file' : ''}`;
   const text = adviseOnWord(wrong);
   const help = intended ? { ...suggestName(word, intended, { style: asWord }), text } : text;
   return diagnostic(code, span, message, { help });

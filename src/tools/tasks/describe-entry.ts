@@ -1,5 +1,7 @@
 /** Turns one entry of a host's catalog into an item of `tasks`: plain data without secrets, and the reason for a skip. */
 import { resolve } from 'node:path';
+import { describeFault } from '../../ansible/analysis/catalog/faults/describe-fault.js';
+import { alwaysFails, type Fault } from '../../ansible/analysis/catalog/faults/model.js';
 import type { Call, Entry, PlayEntries, Skipped } from '../../ansible/analysis/catalog/model.js';
 import { isOn } from '../../ansible/analysis/host-files/arguments.js';
 import { inBrackets } from '../../ansible/analysis/host-files/model.js';
@@ -48,7 +50,7 @@ export interface Display {
 export function statusOf(entry: Entry): TaskStatus {
   if (entry.kind !== 'call') return entry.kind;
   if (entry.conditions.length > 0) return 'may_run';
-  return entry.failure === undefined ? 'runs' : 'fails';
+  return alwaysFails(entry.fault) ? 'fails' : 'runs';
 }
 
 /** The defaults of all fields, so that each item has the same keys in JSON. */
@@ -92,7 +94,7 @@ export function describeEntry(entry: Entry, play: PlayEntries, display: Display)
 }
 
 function describeCall(call: Call, { from, root, reveals }: Display): Partial<ListedTask> {
-  const { args, keywords, conditions, notifies, failure, files, inputs } = call;
+  const { args, keywords, conditions, notifies, fault, files, inputs } = call;
   const isHidden = !reveals && isOn(keywords.get('no_log')) !== 'no';
   const show = (entries: Call['args'], hides: (key: string) => boolean): ListedTask['args'] => {
     const shown = showArgument({ kind: 'map', entries }, reveals) as ListedTask['args'];
@@ -100,8 +102,7 @@ function describeCall(call: Call, { from, root, reveals }: Display): Partial<Lis
       Object.entries(shown).map(([key, value]) => [key, hides(key) ? inBrackets('no_log') : value]),
     );
   };
-  const refused = call.refusal?.isCertain ? call.refusal.written : undefined;
-  const code = (call.failingCode ?? refused)?.trim().replaceAll(/\s+/g, ' ');
+  const code = fault?.code?.trim().replaceAll(/\s+/g, ' ');
   const paths = [
     ...files.flatMap(({ source }) => source ?? []),
     ...listInputs(inputs).flatMap(({ kind, name }) => (kind === 'file' ? resolve(root, name) : [])),
@@ -114,10 +115,16 @@ function describeCall(call: Call, { from, root, reveals }: Display): Partial<Lis
     ),
     conditions: conditions.map(({ written }) => quoteCode(written, reveals)),
     notifies,
-    reason: failure ?? null,
+    reason: explainFault(fault),
     failingCode: isHidden ? undefined : code && quoteCode(code, reveals),
     sources: isHidden ? [] : [...new Set(paths)].map((path) => displayName(from, path)),
   };
+}
+
+/** Null for a name that only a later part of the call needs, which shows as a hole there. */
+function explainFault(fault: Fault | undefined): string | null {
+  if (fault === undefined || fault.kind === 'needed name') return null;
+  return (fault.isCertain ? '' : 'it may fail: ') + describeFault(fault);
 }
 
 /** The text of a condition or loop may hold a secret itself. */

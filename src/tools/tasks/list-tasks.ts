@@ -2,6 +2,7 @@
  * What will run on one host, as plain data without secrets.
  * Loads late: only `tasks` needs it.
  */
+import { endsRun } from '../../ansible/analysis/catalog/faults/model.js';
 import { findGathering } from '../../ansible/analysis/catalog/implicit-calls.js';
 import { listServicePlays } from '../../ansible/analysis/catalog/services.js';
 import { listTraps } from '../../ansible/analysis/catalog/traps.js';
@@ -35,7 +36,6 @@ import type { Argument } from '../../ansible/analysis/host-files/model.js';
 import {
   describeEntry,
   emptyTask,
-  statusOf,
   type Display,
   type ListedTask,
 } from './describe-entry.js';
@@ -126,7 +126,7 @@ function describeAll(catalog: Catalog, { host, reveals, flags }: TasksRequest): 
   const plays = listEntries(catalog, host, refused);
   const entries = plays.flatMap((play) => play.entries);
   const isFatal = (entry: Entry): boolean =>
-    entry.kind === 'call' && statusOf(entry) === 'fails' && !entry.isCaught;
+    entry.kind === 'call' && endsRun(entry.fault);
   const [fatal] = plays.flatMap((play) =>
     play.entries.filter(isFatal).map((entry) => describeEntry(entry, play, display)),
   );

@@ -12,7 +12,7 @@ import { listChain } from '../../plays/open-conditions.js';
 import { isUsersName } from '../../plays/open-world.js';
 import { read, variablesAt } from '../../plays/read.js';
 import type { Step, TaskStep } from '../../plays/trace.js';
-import { listUnreadFiles } from '../host-files/unread.js';
+import { hasUnread } from '../host-files/unread.js';
 import type { Catalog } from './catalog.js';
 import { listOpenInputs } from './compared-calls.js';
 import type { Call } from './model.js';
@@ -70,11 +70,3 @@ const readsUndefined = oncePerObject((call: Call): boolean => {
     if (kind === 'unset') names.delete(name);
   return names.size > 0;
 });
-
-/** Whether a host has a missing role or an unread file at a step. */
-export function hasUnread(step: Step, host: string): boolean {
-  const { keep, sharing } = step.run.interpreter;
-  return keep(step, hasUnread, () =>
-    sharing.share((one) => listUnreadFiles({ step, host: one }, true).length > 0),
-  )(host);
-}

@@ -19,16 +19,19 @@ import { readItems, type Items } from '../host-files/read-items.js';
 import { callOf } from './keywords.js';
 import { madeUpCall, makeCall, type CallJob } from './make-call.js';
 import type { Call, Entry, Named, SkipReason } from './model.js';
-import { findRefusedWhen, refuseSkipped } from './refused-conditions.js';
+import { findRefusedWhen } from './refused-conditions.js';
 import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
 import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
-import type { FileFailure } from '../../../inventory/expr/template-files.js';
+import { failBeforeSkip } from './faults/before-skip.js';
+import { delegatesFirst, findFailingDelegate } from './faults/delegation.js';
 import {
   findFailingCondition,
+  findFailingLoop,
   listMissingInConditions,
-  listMissingNames,
   listSubjects,
-} from './failures.js';
+} from './faults/failing-conditions.js';
+import type { Fault } from './faults/model.js';
+import { findUnknownModule } from './faults/wrong-words.js';
 
 export interface CallOptions extends Pick<CallJob, 'isWanted'> {
   /** True to look up the values of the conditions that skip a task. */
@@ -74,7 +77,7 @@ export function listCalls(
     const reason = findSkip(step, host);
     return 'kind' in reason
       ? skip(job, reason)
-      : evaluate(() => skipFor(job, scopes.open({ step, host }), reason.condition));
+      : evaluate(() => skipFor(job, scopes.open({ step, host }), reason.condition, true));
   }
   const isOnce =
     !steers(step) &&
@@ -115,10 +118,10 @@ export function listCallsIfRun(
     const locals = new Map<string, Raw>(pass.locals);
     const call = engine.evaluate(() => {
       const scope = scopes.open({ step, host }, locals);
-      return makeCall(job, { scope, locals, conditions, loopFailure: undefined }, undefined);
+      return makeCall(job, { scope, locals, conditions, loopFailure: undefined });
     });
     // Whatever makes the task run may also set the names that it lacks.
-    return call ? { ...call, failure: undefined } : [];
+    return call ? { ...call, fault: undefined } : [];
   });
 }
 
@@ -144,10 +147,10 @@ function skip({ named }: Job, reason: SkipReason): readonly Entry[] {
   return [{ ...named, kind: 'skipped', reason }];
 }
 
-function skipFor(job: Job, scope: TemplateScope, condition: Node): readonly Entry[] {
+function skipFor(job: Job, scope: TemplateScope, condition: Node, isWholeTask: boolean): readonly Entry[] {
   const { renderer, step, explainsSkips } = job;
-  const refused = refuseSkipped(job, scope);
-  if (refused !== undefined) return [madeUpCall(job.named, refused)];
+  const failing = failBeforeSkip(job, scope, isWholeTask);
+  if (failing !== undefined) return [madeUpCall(job.named, failing)];
   return skip(
     job,
     explainsSkips === true
@@ -189,53 +192,42 @@ function runPass(job: Job, { doubts, items, pass, notes }: PassOfLoop): readonly
   const locals = new Map(pass.locals);
   const scope = renderer.scopes.open({ step, host }, locals);
   const open = decideDoubts(job, scope, doubts);
-  if ('written' in open) return open.when ? skipFor(job, scope, open.when.node) : [];
+  if ('written' in open) return open.when ? skipFor(job, scope, open.when.node, false) : [];
   const loopFailure = items.failure && describeFailure(renderer, items.failure);
   const conditions = [...open, ...describePass(pass, items.inputs)];
-  // Only what is decided before the task is reached can spare it these failures.
-  const early = pass.doubt ? undefined : findFailingCondition(job, scope, open);
-  const isCertain =
-    early !== undefined ||
-    (loopFailure !== undefined && open.length === 0 && items.failure?.kind !== 'limit');
+  const earlyFault = findEarlyFault(job, scope, { open, items, pass });
   const refusal = pass.doubt ? undefined : findRefusedWhen(renderer, scope, step);
   const isSilent = onlySteers(job) && refusal === undefined;
-  if (isSilent && !isCertain && !isWorthTrying(job, pass, conditions)) return [];
-  const call = makeCall(job, { scope, locals, conditions, loopFailure }, refusal);
-  const cause = isCertain ? (early ?? items.failure) : undefined;
-  const failure = cause ? describeFailure(renderer, cause) : call.failure;
-  if (isSilent && failure === undefined) return [];
-  const certain = {
-    conditions: [],
-    failingCode: findFailingCode(early, open, items),
-    missingNames: listMissingNames(job, listSubjects(cause), []),
-  };
-  const inLoopAndWhen = [
-    ...listSubjects(items.failure),
-    ...listMissingInConditions(job, scope, open),
-  ];
-  const missingInKeywords = [
-    ...call.missingInKeywords,
-    ...listMissingNames(job, inLoopAndWhen, []),
-  ];
-  return [
-    {
-      ...call,
-      failure,
-      missingInKeywords,
-      ...(isCertain && certain),
-      notes: [...notes, ...call.notes],
-    },
-    ...listUnrendered(call),
-  ];
+  if (isSilent && !earlyFault && !isWorthTrying(job, pass, conditions)) return [];
+  const call = makeCall(job, {
+    scope,
+    locals,
+    // A loop that fails has no items to be in doubt about.
+    conditions: earlyFault && items.failure ? open : conditions,
+    loopFailure,
+    refusal,
+    earlyFault,
+    listNeededNames: () => [
+      ...listSubjects(items.failure),
+      ...listMissingInConditions(job, scope, open),
+    ],
+  });
+  if (isSilent && call.fault?.isCertain !== true) return [];
+  return [{ ...call, notes: [...notes, ...call.notes] }, ...listUnrendered(call)];
 }
 
-/** The first open condition if that fails, as `early` says, and else the loop. */
-function findFailingCode(
-  early: FileFailure | undefined,
-  open: readonly Doubt[],
-  items: Items,
-): string | undefined {
-  return early === undefined ? items.failingCode : open[0]?.written;
+/** The fault that Ansible meets before it has decided the task's own `when`. */
+function findEarlyFault(
+  job: Job,
+  scope: TemplateScope,
+  { open, items, pass }: Pick<PassOfLoop, 'items' | 'pass'> & { readonly open: readonly Doubt[] },
+): Fault | undefined {
+  const early = findUnknownModule(job.step) ?? findFailingLoop(job, items, open);
+  if (early !== undefined || pass.doubt) return early;
+  return (
+    (open.length > 0 && delegatesFirst(job) ? findFailingDelegate(job, scope) : undefined) ??
+    findFailingCondition(job, scope, open)
+  );
 }
 
 /** The tasks that only steer are evaluated only where a failure is likely: `set_fact`, and a name with a fact that is no variable. */

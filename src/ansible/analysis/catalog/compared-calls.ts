@@ -3,10 +3,9 @@ import { once, oncePerObject } from '../../../base/data/memo.js';
 import { nowhere } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { stopAt, type Raw } from '../../../inventory/expr/expressions.js';
+import type { Raw } from '../../../inventory/expr/expressions.js';
 import {
   anything,
-  decisive,
   inputsOf,
   listInputs,
   type Inputs,
@@ -15,9 +14,8 @@ import {
 import { textOf, itemsOf } from '../../playbooks/fields.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
 import { templateAt } from '../../playbooks/nodes.js';
-import { findLoop, listLoopVariables, listRegistered } from '../../playbooks/tasks.js';
+import { findLoop, listLoopVariables } from '../../playbooks/tasks.js';
 import { fromWhen } from '../../plays/open-conditions.js';
-import { unknownFor, deferred } from '../../templates/convert-value.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { listLeaves, textArgument, textOfArgument } from '../host-files/arguments.js';
 import type { Renderer } from '../host-files/contents.js';
@@ -25,7 +23,7 @@ import { toHole, createInputTest, type Argument } from '../host-files/model.js';
 import { missedFact } from '../host-files/scopes.js';
 import { resultKeywords } from './keywords.js';
 import type { Call, Check } from './model.js';
-import { findRefusedCondition } from './refused-conditions.js';
+import { openResultScope, unknownResult } from './result-scope.js';
 
 /** Evaluates the code that the module gets as text, such as that of `failed_when`. `locals` has the item of the loop. */
 export function forComparison(
@@ -34,23 +32,11 @@ export function forComparison(
   locals: ReadonlyMap<string, Raw>,
   call: Call,
 ): Call {
-  const { engine, scopes } = renderer;
+  const { scopes } = renderer;
   const { step, module } = call;
-  const unknown = unknownFor('result', 'it is the result of the task');
-  const result = deferred(() => {
-    engine.note(decisive('', 'its own result'));
-    return stopAt(unknown);
-  });
-  const scope = once(() =>
-    scopes.open(
-      { step, host },
-      new Map([...locals, ...listRegistered(step.node).map(({ name }) => [name, result] as const)]),
-    ),
-  );
+  const scope = once(() => openResultScope(renderer, { step, host }, locals));
   const checks = new Map<string, readonly Check[]>();
-  let { refusal } = call;
   const readCode = (key: string, nodes: readonly Node[]): Argument => {
-    refusal ??= findRefusedCondition(renderer, scope(), step, nodes);
     const verdicts = nodes.map((node) => scopes.decide(scope(), node));
     checks.set(
       key,
@@ -62,7 +48,7 @@ export function forComparison(
     return {
       kind: 'leaf',
       segments: [
-        toHole(nodes.map((node) => fromWhen(node, step).written).join(' and '), unknown, inputs),
+        toHole(nodes.map((node) => fromWhen(node, step).written).join(' and '), unknownResult, inputs),
       ],
     };
   };
@@ -80,7 +66,6 @@ export function forComparison(
     args,
     keywords,
     checks,
-    refusal,
     inputs: [call.inputs, inputs, traceHandlerName(call)],
   };
 }

@@ -1,9 +1,7 @@
 /** One call of a module: its arguments and keywords, the files that it writes, and why it fails. */
-import { lineOf } from '../../playbooks/model.js';
 import type { TaskStep } from '../../plays/trace.js';
 import { listLeaves, openArguments, segmentsOf, isOn } from '../host-files/arguments.js';
 import { nameOf, type Renderer } from '../host-files/contents.js';
-import type { FileWrite } from '../host-files/model.js';
 import {
   listWrites,
   writesFiles,
@@ -12,11 +10,17 @@ import {
 } from '../host-files/task-files.js';
 import { readAnsibleVariables } from './ansible-variables.js';
 import { forComparison } from './compared-calls.js';
-import { listMissingNames, mayIgnoreFailure } from './failures.js';
+import { listFalseAssertions } from './faults/assertions.js';
+import { findFailingDelegate } from './faults/delegation.js';
+import { keepUndefined } from './faults/failing-conditions.js';
+import { listMissingInFiles } from './faults/failing-files.js';
+import { findFault } from './faults/find-fault.js';
+import { toFault, type Fault } from './faults/model.js';
+import { listWrongWords } from './faults/wrong-words.js';
 import { readArguments, readModule, readKeywords } from './keywords.js';
 import type { Call, Named, Refusal } from './model.js';
 import { listNamedInputs } from './named-files.js';
-import { toFailure } from './refused-conditions.js';
+import { findRefusedCheck, toRefusalFault } from './refused-conditions.js';
 
 export interface CallJob {
   readonly renderer: Renderer;
@@ -27,22 +31,54 @@ export interface CallJob {
   readonly isWanted?: FileFilter | undefined;
 }
 
-/** The call for one pass of a task's loop. */
-export function makeCall(
-  job: CallJob,
-  pass: Pick<WriteJob, 'scope' | 'locals' | 'conditions' | 'loopFailure'>,
-  refusal: Refusal | undefined,
-): Call {
+/** One pass of a task's loop, with what its loop and conditions have shown. */
+export interface CallPass extends Pick<WriteJob, 'scope' | 'locals' | 'conditions' | 'loopFailure'> {
+  /** Set if a `when` gives no boolean. */
+  readonly refusal?: Refusal | undefined;
+  /** Set if the task fails before Ansible has decided its own `when`. */
+  readonly earlyFault?: Fault | undefined;
+  /** The undefined variables that the loop and the open conditions need. */
+  readonly listNeededNames?: () => readonly string[];
+}
+
+export function makeCall(job: CallJob, pass: CallPass): Call {
+  const { renderer, step, host } = job;
+  const { engine } = renderer;
+  const { scope, locals, earlyFault } = pass;
+  const { call: evaluated, inArguments, lackedNames } = evaluateCall(job, pass);
+  const refusal = pass.refusal ?? findRefusedCheck(renderer, { step, host }, locals);
+  const checked = { ...evaluated, refusal };
+  const call = engine.isCompared ? forComparison(renderer, host, locals, checked) : checked;
+  const reached = earlyFault
+    ? { ...call, conditions: call.conditions.filter(({ when }) => when?.step !== step) }
+    : call;
+  const fault = findFault(reached, host, engine.controller, {
+    beforeConditions: earlyFault,
+    refusal: toRefusalFault(step, refusal),
+    inArguments: inArguments ?? findFailingDelegate(job, scope),
+    countsFiles: pass.loopFailure === undefined,
+    wrongWords: listWrongWords(step, call),
+    falseAssertions: listFalseAssertions(job, scope),
+    neededNames: [...lackedNames, ...keepUndefined(job, pass.listNeededNames?.() ?? [])],
+  });
+  return fault === undefined ? reached : { ...reached, fault };
+}
+
+interface EvaluatedCall {
+  readonly call: Call;
+  readonly inArguments: Fault | undefined;
+  /** The undefined variables of its arguments, files and keywords. */
+  readonly lackedNames: readonly string[];
+}
+
+function evaluateCall(job: CallJob, pass: CallPass): EvaluatedCall {
   const { renderer, step, named, isWanted = () => true } = job;
-  const { scope, conditions } = pass;
+  const { scope, locals, conditions, loopFailure } = pass;
   const { read, failures } = openArguments(renderer, scope);
   const module = readModule(step, read);
-  const {
-    result: args,
-    notes,
-    excused,
-  } = renderer.engine.observe(() => readArguments(step, module, read));
-  const failure = toFailure(refusal) ?? failures[0];
+  const ofArguments = renderer.engine.observe(() => readArguments(step, module, read));
+  const args = ofArguments.result;
+  const [message] = failures;
   const ofKeywords = renderer.engine.observe(() => readKeywords(step, read));
   const keywords = new Map([
     ...ofKeywords.result,
@@ -50,41 +86,50 @@ export function makeCall(
   ]);
   const notify = keywords.get('notify');
   const notifies = (notify ? listLeaves(notify) : []).map((leaf) => nameOf(leaf)).filter(Boolean);
-  const target = segmentsOf(keywords.get('delegate_to'));
   const files = writesFiles(step)
     ? listWrites({
         ...renderer,
-        ...pass,
+        scope,
+        locals,
+        conditions,
+        loopFailure,
         step,
-        host: job.host,
         args,
-        target,
         notifies,
+        isWanted,
+        host: job.host,
+        target: segmentsOf(keywords.get('delegate_to')),
         isPrivate: isPrivate(keywords),
         isUnlogged: isOn(keywords.get('no_log')) !== 'no',
-        isWanted,
       })
     : [];
-  const call: Call = {
-    ...named,
-    kind: 'call',
-    used: renderer.sources.used,
-    unset: renderer.scopes.unsetAt(step),
-    module,
-    args,
-    keywords,
-    conditions,
-    notifies,
-    files,
-    inputs: listNamedInputs(renderer, scope, { step, module, args }),
-    failure: failure ?? (pass.loopFailure === undefined ? findFailingFile(files) : undefined),
-    missingNames: listMissingNames(job, [...excused], files),
-    missingInKeywords: listMissingNames(job, [...ofKeywords.excused], []),
-    refusal,
-    isCaught: mayIgnoreFailure({ keywords, step }) || keywords.has('failed_when'),
-    notes: [...notes.keys()],
+  const unset = renderer.scopes.unsetAt(step);
+  const inputs = listNamedInputs(renderer, scope, { step, module, args });
+  const missingNames = [
+    ...keepUndefined(job, [...ofArguments.excused]),
+    ...listMissingInFiles(files).filter((name) => unset.has(name)),
+  ];
+  return {
+    call: {
+      ...named,
+      module,
+      args,
+      keywords,
+      conditions,
+      notifies,
+      files,
+      inputs,
+      unset,
+      kind: 'call',
+      used: renderer.sources.used,
+      notes: [...ofArguments.notes.keys()],
+    },
+    inArguments:
+      message === undefined
+        ? undefined
+        : toFault({ kind: 'expression', message }, step.node, { missingNames }),
+    lackedNames: [...missingNames, ...keepUndefined(job, [...ofKeywords.excused])],
   };
-  return renderer.engine.isCompared ? forComparison(renderer, job.host, pass.locals, call) : call;
 }
 
 /** Whether `no_log` or `diff: false` may hide what a call changes. */
@@ -93,16 +138,6 @@ export function isPrivate(keywords: Call['keywords']): boolean {
     isOn(keywords.get('no_log')) !== 'no' ||
     (keywords.has('diff') && isOn(keywords.get('diff')) !== 'yes')
   );
-}
-
-/** Of several candidates for the source, all must fail. An earlier task may create a source that is missing. */
-export function findFailingFile(files: readonly FileWrite[]): string | undefined {
-  const messages = files.flatMap(({ content }) =>
-    content.kind === 'fails' && content.isLimited !== true
-      ? (content.span ? `${lineOf(content.span)}: ` : '') + content.message
-      : [],
-  );
-  return messages.length === files.length ? messages[0] : undefined;
 }
 
 /** A call without a task, of which only what is given is known. */
@@ -115,8 +150,7 @@ export function madeUpCall(named: Named, fields: Partial<Call>): Call {
     files: [],
     inputs: [],
     notes: [],
-    missingInKeywords: [],
     used: new Set<string>(),
   };
-  return { ...named, ...empty, kind: 'call', failure: undefined, isCaught: false, ...fields };
+  return { ...named, ...empty, kind: 'call', ...fields };
 }

@@ -3,6 +3,7 @@ import type { Span } from '../../../base/source/source.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import type { Step } from '../../plays/trace.js';
 import type { Argument, FileWrite, Inputs, OpenCondition } from '../host-files/model.js';
+import type { Fault } from './faults/model.js';
 
 export type Entry = Call | Skipped | Unknown;
 
@@ -44,20 +45,12 @@ export interface Call extends Named {
   readonly unset?: ReadonlySet<string>;
   /** Set if it stands for something that could not be read. Its arguments are then the parameters of that. */
   readonly gap?: Gap;
-  /** Why Ansible fails before it calls the module. */
-  readonly failure: string | undefined;
-  /** The variables for whose lack it fails. */
-  readonly missingNames?: readonly string[] | undefined;
-  /** The undefined variables that its keywords, loop and open conditions need. It fails for them only if a run gets that far. */
-  readonly missingInKeywords: readonly string[];
-  /** The condition or the loop that fails, as it is written. An argument that fails has its code in a hole. */
-  readonly failingCode?: string | undefined;
+  /** Set if it fails, or may. */
+  readonly fault?: Fault | undefined;
   /** Set if one of its conditions gives no boolean. */
   readonly refusal?: Refusal | undefined;
-  /** True if it only stands for that refusal, since a version that accepts the condition skips the task. It has no arguments. */
+  /** True if it only stands for a fault that comes before the task is skipped, such as that refusal. It has no arguments. */
   readonly isIdle?: boolean;
-  /** True if `ignore_errors` or a `rescue` may let the host go on after a failure. */
-  readonly isCaught: boolean;
   /** Sentences about why a run may have other arguments. */
   readonly notes: readonly string[];
 }

@@ -17,6 +17,7 @@ import type { HandlerLoad, Step } from '../../plays/trace.js';
 import { listLeaves } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
 import type { Call, Entry } from './model.js';
+import { describeFault } from './faults/describe-fault.js';
 
 /** The handler that a step is, or that includes it. Undefined for a file or an import of handlers. */
 export function findHandler(step: Step): Step | undefined {
@@ -175,9 +176,9 @@ function describeLeaf(segments: readonly Segment[]): string {
 }
 
 /** The name, arguments and files of a call as a text, which holds secrets. */
-export const describeValues = oncePerObject(({ name, args, files, failure }: Call): string =>
+export const describeValues = oncePerObject(({ name, args, files, fault }: Call): string =>
   JSON.stringify([
-    failure,
+    fault && describeFault(fault),
     [...(name ? [name] : []), ...args.values()].flatMap(listLeaves).map(describeLeaf),
     files.map(({ content }) => ('segments' in content ? describeLeaf(content.segments) : '')),
   ]),

@@ -6,21 +6,19 @@
  */
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { shortName, type ExpressionNode, type Value } from '../../../inventory/expr/expressions.js';
+import { shortName, type ExpressionNode, type Raw, type Value } from '../../../inventory/expr/expressions.js';
 import { itemsOf } from '../../playbooks/fields.js';
-import { findEntryDoubts, hasFlag } from '../../plays/conditions.js';
-import { describeDoubts, fromWhen } from '../../plays/open-conditions.js';
-import type { Step, TaskStep, Viewpoint } from '../../plays/trace.js';
+import { fromWhen } from '../../plays/open-conditions.js';
+import type { Step, Viewpoint } from '../../plays/trace.js';
 import { isTemplate, openContainer } from '../../templates/convert-value.js';
 import { parseWhen } from '../../templates/decide-condition.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import type { Renderer } from '../host-files/contents.js';
 import type { OpenCondition } from '../host-files/model.js';
-import { readItems } from '../host-files/read-items.js';
-import { listSections } from './keywords.js';
-import type { Call, Refusal } from './model.js';
-
-export const needsBoolean = 'but ansible-core 2.19 and later require a boolean';
+import { toFault, type Fault } from './faults/model.js';
+import { resultKeywords } from './keywords.js';
+import type { Refusal } from './model.js';
+import { openResultScope } from './result-scope.js';
 
 /** The conditions of `when` in the order in which Ansible evaluates them, so the inherited ones come first. */
 export function listWhens({ scope, node }: Step): readonly Node[] {
@@ -35,8 +33,24 @@ export function findRefusedWhen(
   return findRefusedCondition(renderer, scope, step, listWhens(step));
 }
 
+/** In `failed_when`, `changed_when` or `until`, or in the conditions of `assert`. */
+export function findRefusedCheck(
+  renderer: Renderer,
+  viewpoint: Viewpoint,
+  locals: ReadonlyMap<string, Raw>,
+): Refusal | undefined {
+  const { step } = viewpoint;
+  const lists = [
+    ...resultKeywords.map((key) => nodeAt(step.node, key)),
+    step.task?.action === 'assert' ? nodeAt(step.task.args, 'that') : undefined,
+  ].filter((list) => list !== undefined);
+  if (lists.length === 0) return undefined;
+  const scope = openResultScope(renderer, viewpoint, locals);
+  return lists.flatMap((list) => findRefusedCondition(renderer, scope, step, itemsOf(list)) ?? [])[0];
+}
+
 /** Ansible evaluates a list of conditions up to the first that is false. */
-export function findRefusedCondition(
+function findRefusedCondition(
   { engine, scopes }: Renderer,
   scope: TemplateScope,
   step: Step,
@@ -94,26 +108,8 @@ function describeType(value: Value): string | undefined {
 }
 
 /** Only a version that is known to refuse the condition fails. */
-export function toFailure(refusal: Refusal | undefined): string | undefined {
-  return refusal?.isCertain ? `a condition gives ${refusal.type}, ${needsBoolean}` : undefined;
-}
-
-/** The fields of the call that stands for a task which seems skipped, if the false result is refused, as that of an empty list is. */
-export function refuseSkipped(
-  { renderer, step, host }: Viewpoint & { readonly renderer: Renderer; readonly step: TaskStep },
-  scope: TemplateScope,
-): Partial<Call> | undefined {
-  const refusal = findRefusedWhen(renderer, scope, step);
-  if (refusal === undefined) return undefined;
-  // Without items, Ansible evaluates no condition.
-  if (!readItems(renderer, step, host).passes.some(({ doubt }) => doubt === undefined))
-    return undefined;
-  const around = describeDoubts({ step, host }, findEntryDoubts(step, host) ?? []);
-  return {
-    refusal,
-    isIdle: true,
-    failure: toFailure(refusal),
-    conditions: [...around.map((doubt) => ({ ...doubt, inputs: [] })), ...refusal.open],
-    isCaught: hasFlag(step, 'ignore_errors') || listSections(step).includes('rescued'),
-  };
+export function toRefusalFault(step: Step, refusal: Refusal | undefined): Fault | undefined {
+  return refusal?.isCertain
+    ? toFault({ kind: 'no boolean', type: refusal.type }, step.node, { code: refusal.written })
+    : undefined;
 }

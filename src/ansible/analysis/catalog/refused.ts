@@ -20,6 +20,7 @@ import { listTags } from '../../plays/tags.js';
 import type { Interpreter, Step } from '../../plays/trace.js';
 import { madeUpCall } from './make-call.js';
 import type { Call } from './model.js';
+import { toFault } from './faults/model.js';
 
 export function findRefusalsOfPlaybook(
   { project, controller }: Interpreter,
@@ -74,9 +75,11 @@ export function listRefusedCalls(step: Step, host: string): readonly Call[] {
     })),
     ...(refusal.isCertain ? [] : [{ written: 'the installed version refuses it' }]),
   ];
+  const message = describeRefusal(refusal, step.kind === 'role' ? 'the role' : 'the file');
+  const isConditional = conditions.length > 0;
   return [
     madeUpCall(named, {
-      failure: describeRefusal(refusal, step.kind === 'role' ? 'the role' : 'the file'),
+      fault: toFault({ kind: 'refused include', message }, refusal.span, { isConditional }),
       conditions: conditions.map((condition) => ({ ...condition, inputs: [] })),
     }),
   ];

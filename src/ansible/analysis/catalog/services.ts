@@ -12,7 +12,8 @@ import { findRefusal } from '../../plays/tags.js';
 import { unknownFor } from '../../templates/convert-value.js';
 import { textArgument } from '../host-files/arguments.js';
 import { openConfigWriter, placeConfigs } from '../host-files/service-files.js';
-import { madeUpCall, findFailingFile } from './make-call.js';
+import { findFailingFile } from './faults/failing-files.js';
+import { madeUpCall } from './make-call.js';
 import { listPlay, listRuns, type Catalog } from './catalog.js';
 import type { Call, Entry, PlayEntries } from './model.js';
 import { toHole } from '../host-files/model.js';
@@ -109,7 +110,8 @@ export function listComponents(
       validate: validate?.value,
       selinux,
     };
-    return toCall('config', config, fields, { files, notifies, failure: findFailingFile(files) });
+    const fault = findFailingFile({ files, module: 'config', span: config });
+    return toCall('config', config, fields, { files, notifies, fault });
   });
   const kinds = [
     binaries.map((one) =>

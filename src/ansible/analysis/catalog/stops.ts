@@ -49,6 +49,7 @@ import {
 import { listComponents, listAssignedServices } from './services.js';
 import { indexGaps, listBroken, mayRun, toUnknown, unknownAtStep } from './unknown.js';
 import { otherHost, type Hosts } from '../../plays/hosts.js';
+import { findMissingPart } from './faults/missing-parts.js';
 
 export interface Stop {
   /** `flush`: the handlers run before the play ends. `components`: the services apply theirs. */
@@ -217,11 +218,12 @@ function standFor(
     module: gap.isRole ? 'role' : 'unknown',
     tags: listTags(inner),
   };
-  return madeUpCall(named, {
+  const call = madeUpCall(named, {
     ...engine.evaluate(evaluate),
     gap,
     inputs: [anything, text, written],
   });
+  return { ...call, fault: findMissingPart(call, gap) };
 }
 
 /** The value of a variable at a step, as the inputs of a digest. */

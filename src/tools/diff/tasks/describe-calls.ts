@@ -1,5 +1,4 @@
 /** What changes between two calls, in words that may be published. */
-import { hasUnread } from '../../../ansible/analysis/catalog/assumed-undefined.js';
 import { missesFact, listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listUnrendered } from '../../../ansible/analysis/catalog/unknown.js';
@@ -44,6 +43,7 @@ import { withRefusal } from './refusals.js';
 import { describeRenamedSource } from './renamed-sources.js';
 import type { EditedText } from '../publish/replaced-lines.js';
 import { isCommandKey } from '../../tasks/show-arguments.js';
+import { hasUnread } from '../../../ansible/analysis/host-files/unread.js';
 
 export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
 

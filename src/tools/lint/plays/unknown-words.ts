@@ -5,8 +5,7 @@ import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import type { Task } from '../../../ansible/playbooks/tasks.js';
 import { readCall, type WrittenCall } from '../../../ansible/playbooks/written-call.js';
 import { checkCall, type Literal } from '../../../ansible/vocabulary/check-call.js';
-import type { Vocabulary } from '../../../ansible/vocabulary/check-name.js';
-import { findCoreWords } from '../../../ansible/vocabulary/core-words.js';
+import { openVocabulary, type Vocabulary } from '../../../ansible/vocabulary/check-name.js';
 import type { WrongWord } from '../../../ansible/vocabulary/model.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
@@ -23,7 +22,7 @@ export function findUnknownWords(
   { use: { project } }: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
 ): readonly Foldable[] {
-  const vocabulary = { project, core: findCoreWords(findInstalledVersion(project, hosts)) };
+  const vocabulary = openVocabulary(project, findInstalledVersion(project, hosts));
   const findings = listCheckedTasks(project).flatMap((list) =>
     list.tasks.flatMap((task) => checkTask(vocabulary, list, task)),
   );
@@ -42,7 +41,7 @@ function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly
   const entries = listArguments(task, call);
   const words = checkCall(vocabulary, {
     module: call.writtenModule,
-    args: new Map([...entries].map(([key, { value }]) => [key, listLiterals(value)])),
+    args: { keys: [...entries.keys()], listValues: (key) => listLiterals(entries.get(key)?.value) },
     listSearched: () => listSearched(project, list, task),
     folder: project.plays[0]?.folder ?? project.openFolder(project.root),
   });
@@ -71,7 +70,7 @@ function mayBeOmitted(value: Node): boolean {
   return value.kind === 'string' && isTemplated(value.value) && /\bomit\b/.test(value.value);
 }
 
-function listLiterals(value: Node): readonly Literal[] {
+function listLiterals(value: Node | undefined): readonly Literal[] {
   return itemsOf(value).flatMap((item): Literal | [] => {
     if (item.kind === 'bool') return item.value;
     const text = isSensitive(item) ? undefined : textOf(item);

@@ -1,9 +1,7 @@
 /** Finds the filters and tests that do not exist, also where `map` or `select` gets their name as text. */
 import { itemsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { checkName } from '../../../ansible/vocabulary/check-name.js';
-import { findCoreWords } from '../../../ansible/vocabulary/core-words.js';
-import type { WrongName } from '../../../ansible/vocabulary/model.js';
+import { checkName, openVocabulary } from '../../../ansible/vocabulary/check-name.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { shortPluginName } from '../../../base/text/ansible-names.js';
@@ -33,12 +31,10 @@ export function findUnknownFilters(
   { hosts }: Partial<ProjectInputs>,
 ): readonly Foldable[] {
   const { project } = files.use;
-  const vocabulary = { project, core: findCoreWords(findInstalledVersion(project, hosts)) };
-  const verdicts = new Map<string, WrongName | undefined>();
+  const vocabulary = openVocabulary(project, findInstalledVersion(project, hosts));
   const listWrong = oncePerObject((statements: readonly JinjaStatement[]) =>
     listPlugins(statements).flatMap((plugin) => {
-      const { kind, name } = plugin;
-      const wrong = memo(verdicts, `${kind} ${name}`, () => checkName(vocabulary, kind, name));
+      const wrong = checkName(vocabulary, plugin.kind, plugin.name);
       return wrong === undefined ? [] : { plugin, wrong };
     }),
   );

@@ -1,0 +1,26 @@
+/** The words for each kind of fault. They quote names and code, but no value. */
+import { adviseOnWord, stateWrongWord } from '../../../vocabulary/describe-word.js';
+import type { Fault } from './model.js';
+
+export const needsBoolean = 'but ansible-core 2.19 and later require a boolean';
+
+export function describeFault(fault: Fault): string {
+  switch (fault.kind) {
+    case 'expression':
+    case 'missing source':
+    case 'refused include':
+      return fault.message;
+    case 'broken variable':
+      return 'it reads a variable whose value Jinja cannot parse';
+    case 'needed name':
+      return `\`${fault.neededNames[0] ?? ''}\` is not defined`;
+    case 'no boolean':
+      return `a condition gives ${fault.type}, ${needsBoolean}`;
+    case 'false assertion':
+      return 'the assertion is false';
+    case 'wrong word':
+      return `${stateWrongWord(fault.word, { showsValue: false })}; ${adviseOnWord(fault.word)}`;
+    case 'missing part':
+      return fault.gap.message;
+  }
+}

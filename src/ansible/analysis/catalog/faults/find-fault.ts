@@ -1,0 +1,105 @@
+/**
+ * Chooses the fault of a call: the first certain one in the order in which Ansible gets to the parts of a task, or else
+ * the first uncertain one. Also decides whether the host goes on.
+ */
+import { oncePerObject } from '../../../../base/data/memo.js';
+import { obstacleOf } from '../../../templates/obstacles.js';
+import type { Controller } from '../../../templates/controller.js';
+import { hasWord } from '../../../playbooks/word-search.js';
+import { isOn, listLeaves } from '../../host-files/arguments.js';
+import type { FileWrite, Segment } from '../../host-files/model.js';
+import { hasUnread } from '../../host-files/unread.js';
+import { listSections } from '../keywords.js';
+import type { Call } from '../model.js';
+import { findFailingFile, mayExcuseFiles } from './failing-files.js';
+import { toFault, type Fault } from './model.js';
+
+/** A fault whose `isCaught` only says whether `failed_when` can excuse it. */
+export type Candidate = Fault | undefined;
+
+/** What was found while the parts of a call were evaluated. */
+export interface Signs {
+  /** A fault of `delegate_to`, the loop or the first open `when`. Ansible meets it whatever the other conditions say. */
+  readonly beforeConditions: Candidate;
+  /** That of a condition which gives no boolean. */
+  readonly refusal: Candidate;
+  /** That of an argument or of `delegate_to`. */
+  readonly inArguments: Candidate;
+  readonly wrongWords: readonly Fault[];
+  /** False if the files say nothing, because the loop may fail first. */
+  readonly countsFiles: boolean;
+  /** The conditions of `assert` that are false. */
+  readonly falseAssertions: readonly string[];
+  /** The undefined variables that any part needs. */
+  readonly neededNames: readonly string[];
+}
+
+export function findFault(
+  call: Call,
+  host: string,
+  controller: Controller,
+  signs: Signs,
+): Fault | undefined {
+  const candidates = [
+    signs.beforeConditions,
+    signs.refusal,
+    signs.inArguments,
+    signs.countsFiles ? findFailingFile(call, controller) : undefined,
+    findBrokenVariable(call, controller),
+    ...signs.wrongWords,
+    findFalseAssertion(call, host, signs.falseAssertions),
+    signs.neededNames.length === 0
+      ? undefined
+      : toFault({ kind: 'needed name' }, call.span, { isCertain: false }),
+  ].filter((candidate) => candidate !== undefined);
+  const fault = candidates.find(({ isCertain }) => isCertain) ?? candidates[0];
+  if (fault === undefined) return undefined;
+  return {
+    ...fault,
+    neededNames: [...new Set([...fault.missingNames, ...signs.neededNames])],
+    isConditional: call.conditions.length > 0,
+    isCaught:
+      !isRefusedAtLoad(fault) &&
+      (mayIgnoreFailure(call) || (fault.isCaught && call.keywords.has('failed_when'))),
+  };
+}
+
+function isRefusedAtLoad(fault: Fault): boolean {
+  return fault.kind === 'wrong word' && fault.word.kind === 'module';
+}
+
+/** Whether `ignore_errors` or a `rescue` may let the host go on after any failure of a task. */
+export function mayIgnoreFailure({ keywords, step }: Pick<Call, 'keywords' | 'step'>): boolean {
+  return isOn(keywords.get('ignore_errors')) !== 'no' || listSections(step).includes('rescued');
+}
+
+/** In an argument, or in the only file of the call. */
+function findBrokenVariable({ args, files, span }: Call, controller: Controller): Candidate {
+  const cause = { kind: 'broken variable' } as const;
+  if ([...args.values()].flatMap(listLeaves).some(readsBrokenVariable)) return toFault(cause, span);
+  const [only, second] = files;
+  return only && !second && hasBrokenVariable(only.content)
+    ? toFault(cause, span, { isCaught: mayExcuseFiles(controller) })
+    : undefined;
+}
+
+/** Hosts share a content, which may be long. */
+const hasBrokenVariable = oncePerObject(
+  (content: FileWrite['content']) => content.kind === 'text' && readsBrokenVariable(content.segments),
+);
+
+function readsBrokenVariable(segments: readonly Segment[]): boolean {
+  return segments.some((part) => part.kind === 'hole' && obstacleOf(part.unknown).isSyntaxError);
+}
+
+/** A name counts as undefined only by assumption if something unread may set it. */
+function findFalseAssertion(
+  { step, span, unset = new Set() }: Call,
+  host: string,
+  assertions: readonly string[],
+): Candidate {
+  if (assertions.length === 0 || hasUnread(step, host)) return undefined;
+  const missingNames = [...unset].filter((name) => assertions.some((code) => hasWord(code, name)));
+  const more = { code: assertions[0], missingNames, isCaught: true };
+  return toFault({ kind: 'false assertion', assertions }, span, more);
+}
