@@ -42,12 +42,15 @@ export function reportOnParts(
   const all = ofProject ?? lintWithoutHosts(files, runFolder(system), settings);
   const roles = [...new Set(parts.flatMap((part) => part.roles))];
   const broken = parts.flatMap((part) => findSyntaxErrors(files, part));
+  const brokenPaths = new Set(broken.map(({ span }) => system.realPath(span.source.path)));
+  const isRepeated = ({ code, span }: Diagnostic): boolean =>
+    code === 'lint/broken-file' && brokenPaths.has(system.realPath(span.source.path));
   const inParts = distinct(
     [
       ...broken,
       ...all.filter(({ code }) => code !== 'lint/broken-playbook'),
       ...lintLoneRoles(files, roles, settings),
-    ].filter(isShown),
+    ].filter((finding) => isShown(finding) && !isRepeated(finding)),
   );
   const shown = applyStrict(inParts, settings.strict);
   // These have kept the rules from seeing everything.

@@ -21,7 +21,28 @@ export function reconcileReports<Report extends EnvironmentFindings>(
   system: System,
   reports: readonly Report[],
 ): readonly Report[] {
-  return reports.length < 2 ? reports : wordAlike(system, spareNeededFiles(system, reports));
+  return reports.length < 2
+    ? reports
+    : wordAlike(system, spareNeededFiles(system, dropRepeatedFaults(system, reports)));
+}
+
+/** An inventory whose hosts get a broken variables file reports it with one of these codes. */
+const ofUnreadFiles: readonly Code[] = ['import/ansible-failed', 'ansible/unread-vars-file'];
+
+/** Drops the warnings about a broken file that another inventory has failed to read. */
+function dropRepeatedFaults<Report extends EnvironmentFindings>(
+  system: System,
+  reports: readonly Report[],
+): readonly Report[] {
+  const locate = ({ span }: Diagnostic): string => system.realPath(span.source.path);
+  const all = reports.flatMap(({ diagnostics }) => diagnostics);
+  const unread = new Set(all.filter(({ code }) => ofUnreadFiles.includes(code)).map(locate));
+  const isRepeated = (finding: Diagnostic): boolean =>
+    finding.code === 'lint/broken-file' && unread.has(locate(finding));
+  return reports.map((report) => ({
+    ...report,
+    diagnostics: report.diagnostics.filter((finding) => !isRepeated(finding)),
+  }));
 }
 
 /**
