@@ -4,6 +4,7 @@
  * If one mistake breaks two rules, only the finding that names the cause is reported. The other stays if it is
  * an error, if its level is higher, or if the first is turned off. A comment that silences the first hides the
  * other only if that is a hint. A finding also obeys the comments and levels of a former code (`moved-findings.ts`).
+ * One in an installed role gets other advice (`installed-advice.ts`).
  */
 import { join } from 'node:path';
 import { once } from '../../base/data/memo.js';
@@ -19,6 +20,7 @@ import { textAt, type Span } from '../../base/source/source.js';
 import { applyLevels } from './apply-levels.js';
 import { listTaskSources } from './conditions/written-conditions.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
+import { adviseOnInstalled, adviseOnInstalledWinner } from './installed-advice.js';
 import { sharedFinder } from './linted.js';
 import { lintRules, type LintInputs } from './rules.js';
 import { levelUnreadSource, type LintSettings } from './settings.js';
@@ -57,16 +59,24 @@ export function* runRules(
   });
   const validated = resolution?.silencing?.unfiltered.map(plain) ?? [];
   const link = linkMovedFindings([...validated, ...ofTyped, ...ofProject]);
+  const asInstalled = (finding: RuleFinding): RuleFinding | undefined =>
+    files && adviseOnInstalled(files.use.project, finding);
   const reported = [
     // For these, the editor offers to add the comment.
-    ...silencer.filter(ofTyped.map(link)),
+    ...silencer.filter(ofTyped.map(link)).map((finding) => asInstalled(finding) ?? finding),
     // A comment for one of Ansible's warnings also silences the findings that stand for it.
     ...silencer
       .filter(reviseAnsibleWarnings(silencer.filter(ofProject.map(link)), inputs))
-      .map(silencer.advise),
+      .map(
+        (finding) =>
+          asInstalled(finding) ??
+          silencer.advise(files ? adviseOnInstalledWinner(files.use.project, finding) : finding),
+      ),
   ];
   const ofSettings = [
-    ...silencer.checkComments(elsewhereTester(inputs)),
+    ...silencer
+      .checkComments(elsewhereTester(inputs))
+      .map((finding) => asInstalled(finding) ?? finding),
     ...settings.diagnostics.map(plain),
   ];
   const unreadSources = inputs.hosts?.inventory.unreadSources ?? [];
@@ -113,6 +123,7 @@ const needingFiles: readonly (Code | undefined)[] = [
   'lint/broken-jinja',
   'lint/refused-file',
   'lint/broken-playbook',
+  'lint/broken-file',
   'lint/literal-jinja',
   'lint/not-executable',
   'lint/replaced-by-ansible',
