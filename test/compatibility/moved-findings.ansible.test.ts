@@ -77,6 +77,11 @@ const sshRole = {
 
 const moved: readonly Row[] = [
   [
+    'lint/broken-file',
+    'lint/not-checked',
+    { ...web, ...sshRole, 'roles/ssh/tasks/main.yml': '#!\n- ping:\n- debug: {\n' },
+  ],
+  [
     'lint/broken-playbook',
     'lint/not-checked',
     { ...web, 'site.yml': '#!\n- hosts: web\n  tasks: [\n' },
@@ -137,6 +142,7 @@ const moved: readonly Row[] = [
 
 /** The former code never reported these. */
 const others: readonly Row[] = [
+  ['lint/broken-file', 'lint/not-checked', { ...web, 'group_vars/db.yml': '#!\na: [\n' }],
   ['lint/duplicate-host', 'import/unused-value', { hosts: '[mail]\n#!\nmx1 a=1\nmx1 b=2\n' }],
   ['lint/duplicate-host', 'lint/duplicate-key', { hosts: '[mail]\n#!\nmx1 a=1\nmx1 a=2\n' }],
   ['lint/replaced-by-ansible', 'import/ansible-warning', { hosts: '#!\nweb1 group_names=a\n' }],

@@ -12,6 +12,7 @@ import { identify, type Explainable } from './folding.js';
 /** For each code, those from which it has taken findings over. Never remove an entry. */
 export const takenOver: Readonly<Partial<Record<Code, readonly Code[]>>> = {
   'lint/always-true-condition': ['lint/false-as-string'],
+  'lint/broken-file': ['lint/not-checked'],
   'lint/broken-playbook': ['lint/not-checked'],
   'lint/duplicate-host': ['import/unused-value', 'lint/duplicate-key'],
   'lint/local-task-on-host': ['lint/lost-keyword'],

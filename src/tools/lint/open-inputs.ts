@@ -11,15 +11,22 @@ import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
+import type { Source } from '../../base/source/source.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { ProjectInputs } from './inputs.js';
 import { openPlayViews } from './play-views.js';
 import { listAcceptingFiles } from './plays/unloaded-vars.js';
+import { listUnloadableFiles } from './plays/unloadable-files.js';
 import { collectOverrides } from './precedence/overrides.js';
 import { isOwnLayer, rankTypedLayers } from './precedence/typed-layers.js';
 import { describeUnread, listSourceTexts } from './unread-sources.js';
-import { scanInventories, scanTaskFiles, scanVarsFiles } from './written/scanned-file.js';
+import {
+  scanInventories,
+  scanTaskFiles,
+  scanVarsFiles,
+  type LintedFile,
+} from './written/scanned-file.js';
 
 /** The project around an inventory. */
 export interface LintedProject {
@@ -51,20 +58,21 @@ export function openInputs(
   const paths = new Set(layers.map(({ vars }) => vars.source.path));
   const { unread, findUnread, gaps } = describeUnread(inventory);
   const others = once(() => (unread === undefined ? [] : readVarsFiles(files, folders, paths)));
+  const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)];
   return {
     files: {
       use,
       folders,
       playbookDir,
       sources: listSourceTexts(inventory),
-      scanned: [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)],
+      scanned,
       scanTasks: () =>
-        scanTaskFiles(
-          use.project,
-          listAcceptingFiles(use.project).filter(
+        scanTaskFiles(use.project, [
+          ...listAcceptingFiles(use.project).filter(
             ({ path }) => !folders.some((folder) => isWithin(folder.path, path)),
           ),
-        ),
+          ...listBrokenSources(use, scanned),
+        ]),
       listLayers: () => [...layers, ...others()],
       listUnread: () => [
         ...ownViews
@@ -104,18 +112,27 @@ export function openInputsWithoutHosts(
     })),
   ]);
   const layers = readVarsFiles(files, folders, new Set());
+  const scanned = scanVarsFiles(files, folders, new Set());
   return {
     files: {
       use,
       folders,
       sources: [],
-      scanned: scanVarsFiles(files, folders, new Set()),
-      scanTasks: () => scanTaskFiles(use.project),
+      scanned,
+      scanTasks: () => scanTaskFiles(use.project, listBrokenSources(use, scanned)),
       listLayers: () => layers,
       listUnread: () => layers.flatMap((file) => file.unread ?? []),
     },
     playbooks: plays.length === 0 ? undefined : named,
   };
+}
+
+/** The files that are not valid YAML, for their ignore comments. Omits those in `scanned`. */
+function listBrokenSources(use: FileUse, scanned: readonly LintedFile[]): readonly Source[] {
+  const paths = once(() => new Set(scanned.map(({ root }) => root.source.path)));
+  return [...listUnloadableFiles(use).values()]
+    .map(({ span }) => span.source)
+    .filter(({ path }) => !paths().has(path));
 }
 
 function listVarsFolders(

@@ -1,6 +1,6 @@
 /**
  * Applies the ignore comments of inventories and variables files. A finding about a whole file or folder is
- * silenced by a comment anywhere in it.
+ * silenced by a comment anywhere in it. So is a syntax error, whose place may be inside a value.
  */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { findCode } from '../../base/diagnostics/former-codes.js';
@@ -53,7 +53,7 @@ export function createSilencer(
       memo(named, `${findCode(ignored.name) ?? ''} ${path}`, () => []).push(ignored);
   const used = new Set<Span>(typed.used);
   const isSilencedWhole = ({ code, span, severity, formerly = [] }: Diagnostic): boolean => {
-    if (span.end > 0 || isNowhere(span) || severity === 'error') return false;
+    if (!isAboutFile(code, span) || isNowhere(span) || severity === 'error') return false;
     const inSameFile = formerly.filter(({ path }) => path === span.source.path);
     const matches = [{ code }, ...inSameFile].flatMap(
       (each) => named.get(`${each.code} ${realPath(span.source)}`) ?? [],
@@ -93,6 +93,10 @@ export function createSilencer(
         })),
       ]),
   };
+}
+
+function isAboutFile(code: Diagnostic['code'], span: Span): boolean {
+  return span.end === 0 || code === 'lint/broken-file';
 }
 
 function listIgnoreComments({ root: { source }, comments }: LintedFile): readonly IgnoreComment[] {

@@ -39,7 +39,8 @@ function isOfRole(project: Project, path: string): boolean {
   return (kind === 'tasks' || kind === 'handlers') && inner === basename(path);
 }
 
-function startsWithItem(text: string): boolean {
+/** Whether a YAML text is a list. */
+export function startsWithItem(text: string): boolean {
   return ['-', '['].includes(/^[ \t]*(?!---|[#%\s])(.)/m.exec(text)?.[1] ?? '');
 }
 

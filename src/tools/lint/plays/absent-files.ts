@@ -42,7 +42,10 @@ export function listCandidates(
   ]);
 }
 
-/** The callers of a file decide where Ansible searches, so any file whose path ends in the name counts. */
+/**
+ * The callers of a file decide where Ansible searches, so any file whose path ends in the name counts. The exception
+ * is a template in `files/`, where no caller looks.
+ */
 export function isMissing(use: FileUse, named: NamedFile): boolean {
   const [{ project }, { name, owner }] = [use, named];
   const { source, start, end } = owner;
@@ -50,7 +53,7 @@ export function isMissing(use: FileUse, named: NamedFile): boolean {
   if (/^$|^[/~]|[$*]|\{[{%#]/.test(name) || listCandidates(project, named).some(exists))
     return false;
   const { isTest } = classifyPath(project, source.path);
-  const tail = `/${normalize(name).replaceAll(/^(?:\.\.\/)+|\/$/g, '')}`;
+  const tail = tailOf(name);
   const isOfOtherTask = (line: Span): boolean =>
     line.source.path !== source.path || line.end < start || line.start > end;
   const candidates = listCandidates(project, named, listFolders(project));
@@ -58,13 +61,30 @@ export function isMissing(use: FileUse, named: NamedFile): boolean {
     isTest ||
     isThirdParty(project, source.path) ||
     candidates.some((path) => endings.some((ending) => exists(path + ending))) ||
-    indexPaths(project)
-      .get(basename(tail))
-      ?.some((path) => path.endsWith(tail)) === true ||
+    listNamesakes(project, name).length > listMisplaced(project, named).length ||
     listRoles(project).missing.some((role) => tail.includes(`/${role}/`)) ||
     candidates.some(checkoutTester(project, project.root)) ||
     listWriters(use, name).some(isOfOtherTask)
   );
+}
+
+/** For a template, the files of that name in the folders `files/`. */
+export function listMisplaced(project: Project, { name, subfolder }: NamedFile): readonly string[] {
+  if (subfolder !== 'templates') return [];
+  return listNamesakes(project, name).filter((path) => {
+    const { kind, inner } = classifyPath(project, path);
+    return kind === 'files' && inner === normalize(name);
+  });
+}
+
+function listNamesakes(project: Project, name: string): readonly string[] {
+  const tail = tailOf(name);
+  return (indexPaths(project).get(basename(tail)) ?? []).filter((path) => path.endsWith(tail));
+}
+
+/** What the path of a file with this name ends in. */
+function tailOf(name: string): string {
+  return `/${normalize(name).replaceAll(/^(?:\.\.\/)+|\/$/g, '')}`;
 }
 
 const listFolders = oncePerObject(({ root, plays }: Project) => [

@@ -1,5 +1,56 @@
+/** Reports the files of tasks, handlers and variables that are not valid YAML, at the place of the error. */
+import { basename } from 'node:path';
+import { findVarsParent } from '../../../ansible/files/path-kind.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
+import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
+import { startOf, type Source, type Span } from '../../../base/source/source.js';
+import type { LintedFiles } from '../inputs.js';
+import { listGaps } from './play-gaps.js';
+import { listUnloadableFiles } from './unloadable-files.js';
+import type { YamlFault } from './yaml-faults.js';
 
-export function findBrokenFiles(): readonly Foldable[] {
-  return [];
+export function findBrokenFiles({ use, listUnread }: LintedFiles): readonly Foldable[] {
+  const { project } = use;
+  const faults = listUnloadableFiles(use);
+  if (faults.size === 0) return [];
+  const collectPaths = (places: readonly { readonly span: Span }[]): ReadonlySet<string> =>
+    new Set(places.map(({ span }) => project.files.system.realPath(span.source.path)));
+  // A variables file of a known host has the warning `ansible/unread-vars-file`.
+  const ofHosts = collectPaths(listUnread());
+  const unchecked = collectPaths(listGaps(project).filter(({ kind }) => kind === 'invalid'));
+  return [...faults].flatMap(([path, fault]) => {
+    if (ofHosts.has(path)) return [];
+    const former = { code: 'lint/not-checked', span: startOf(fault.span.source) } as const;
+    return { diagnostic: formerlyAs(report(project, fault), unchecked.has(path) ? [former] : []) };
+  });
+}
+
+function report(project: Project, { span, cause, help }: YamlFault): Diagnostic {
+  const message = `Ansible cannot load this file: ${cause}`;
+  const finding = diagnostic('lint/broken-file', span, message, { help });
+  return mayHoldSecrets(project, span.source)
+    ? { ...finding, secrets: [listValues(span.source)] }
+    : finding;
+}
+
+/** In these files, a value may be a secret whatever its name is, as when the inventory declares it sensitive. */
+function mayHoldSecrets(project: Project, { path }: Source): boolean {
+  return (
+    findVarsParent(project, path) !== undefined ||
+    /vault|secret|passw|credential|private/i.test(basename(path))
+  );
+}
+
+/** All of each line but its indentation and its key. */
+function listValues(source: Source): readonly Span[] {
+  return Array.from(
+    source.text.matchAll(/^([ \t]*(?:- +)*(?:[\w.-]+:(?:[ \t]+|$))?)(.*)/gm),
+    ({ 1: lead = '', 2: value = '', index }) => ({
+      source,
+      start: index + lead.length,
+      end: index + lead.length + value.length,
+    }),
+  ).filter(({ start, end }) => start < end);
 }

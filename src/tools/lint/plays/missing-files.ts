@@ -1,17 +1,19 @@
-/** Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere in the project. */
+/** Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere in the project, and the templates that lie in `files/`. */
 import { dirname, join } from 'node:path';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
 import { flagOf, itemsOf, stringsIn, textOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { includesTasks, keywordOf, type Task } from '../../../ansible/playbooks/tasks.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import { textAt } from '../../../base/source/source.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { textAt, type Span } from '../../../base/source/source.js';
 import { asWord, nearestName } from '../../../formats/yaml/advice.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { isMissing, listCandidates, type NamedFile } from './absent-files.js';
+import { isMissing, listCandidates, listMisplaced, type NamedFile } from './absent-files.js';
 import { listWrittenTasks } from './written-tasks.js';
 
 const nouns: Record<NamedFile['subfolder'], string> = {
@@ -72,6 +74,8 @@ function report(project: Project, named: NamedFile): Foldable {
   const start = span.start + textAt(span).indexOf(name);
   const place =
     start < span.start ? span : { source: span.source, start, end: start + name.length };
+  const misplaced = reportMisplaced(project, named, place);
+  if (misplaced !== undefined) return misplaced;
   const folder = dirname(listCandidates(project, named)[0] ?? '');
   const beside = memo(neighbours(files), `${folder}\n${dirname(name)}`, () =>
     files.listNames(folder).map((own) => join(dirname(name), own)),
@@ -87,4 +91,20 @@ function report(project: Project, named: NamedFile): Foldable {
     },
   );
   return { diagnostic: subfolder === 'files' ? asHint(finding) : finding };
+}
+
+/** Reports a template that lies in `files/` of its own role, or beside a playbook. One in another role may be unrelated. */
+function reportMisplaced(project: Project, named: NamedFile, place: Span): Foldable | undefined {
+  const { system } = project.files;
+  const roleOf = (path: string): string | undefined => classifyPath(project, path).role;
+  const ownRole = roleOf(named.span.source.path);
+  const paths = listMisplaced(project, named);
+  const path =
+    paths.find((other) => roleOf(other) === ownRole) ??
+    paths.find((other) => roleOf(other) === undefined);
+  if (path === undefined) return undefined;
+  const target = join(classifyPath(project, path).home ?? '', 'templates', named.name);
+  const message = `Ansible does not find the template \`${named.name}\`: it is \`${displayName(system, path)}\`, and \`template\` does not search \`files/\``;
+  const help = `move it to \`${displayName(system, target)}\`, or use \`copy\` if it needs no rendering`;
+  return { diagnostic: diagnostic('lint/missing-file', place, message, { help }) };
 }

@@ -1,20 +1,22 @@
-/** Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of cause, and the guessed roles. A playbook that cannot be parsed gets a warning. */
+/**
+ * Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of
+ * cause, and the guessed roles. A playbook that cannot be parsed gets a warning, and `broken-files.ts` has those of other files.
+ */
 import { listRoleUses } from '../../../ansible/analysis/role-uses.js';
 import { adviseOnSettings, dismissGuesses } from '../../../ansible/playbooks/needed-setting.js';
 import { inAbsentSubmodules } from '../../../ansible/playbooks/absent-submodules.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { distinctGaps, maxLength, type Gap } from '../../../ansible/playbooks/project-files.js';
-import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { maxLength, type Gap } from '../../../ansible/playbooks/project-files.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { someNames } from '../../../base/text/some-names.js';
-import { listUnreadTasks } from '../conditions/written-conditions.js';
 import type { LintedFiles } from '../inputs.js';
-import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
+import { listGaps } from './play-gaps.js';
 import { isThirdParty } from './third-party.js';
+import { listUnloadableFiles } from './unloadable-files.js';
 
 const reportedGaps: Readonly<
   Partial<Record<Gap['kind'], readonly [plural: string, help: string]>>
@@ -29,7 +31,7 @@ const reportedGaps: Readonly<
 };
 
 export function findUnreadPlayFiles({ use }: LintedFiles): readonly Foldable[] {
-  return [...reportGaps(use.project), ...reportGuesses(use.project)];
+  return [...reportGaps(use), ...reportGuesses(use.project)];
 }
 
 /** They have the code of missing roles, so that a project which lets those fail its check sees these fail too. */
@@ -56,10 +58,16 @@ function reportGuesses(project: Project): readonly Foldable[] {
   return [...hints.values()];
 }
 
-function reportGaps(project: Project): readonly Foldable[] {
+function reportGaps(use: LintedFiles['use']): readonly Foldable[] {
+  const { project } = use;
   return listGaps(project).flatMap((gap) => {
     const { kind, name, span, message, submodule } = gap;
     if (isBrokenPlaybook(project, gap)) return { diagnostic: reportBrokenPlaybook(gap) };
+    if (
+      kind === 'invalid' &&
+      listUnloadableFiles(use).has(project.files.system.realPath(span.source.path))
+    )
+      return [];
     // The message on a submodule has the command in it.
     const [plural, help] =
       submodule === undefined ? (reportedGaps[kind] ?? []) : [inAbsentSubmodules];
@@ -98,14 +106,4 @@ function reportBrokenPlaybook({ span, message }: Gap): Diagnostic {
     },
   );
   return formerlyAs(finding, [{ code: 'lint/not-checked', span }]);
-}
-
-function listGaps(project: Project): readonly Gap[] {
-  const { below, above } = listPossibleVars(project);
-  return distinctGaps([
-    ...project.gaps,
-    ...project.plays.flatMap((play) => contentsOf(project, play).gaps),
-    ...[...below, ...above].flatMap(({ gap }) => gap ?? []),
-    ...listUnreadTasks(project),
-  ]);
 }

@@ -88,7 +88,9 @@ function withCommentLines(source: Source): LintedFile {
     }),
   );
   // Other codes cannot be reported in such a file, so their comments would count as unused.
-  const accepting = comments.filter(({ text }) => /broken-playbook|not-checked/.test(text));
+  const accepting = comments.filter(({ text }) =>
+    /broken-(?:playbook|file)|not-checked/.test(text),
+  );
   return { ...withoutItems(source, 'tasks'), comments: accepting };
 }
 
