@@ -58,7 +58,7 @@ describe('findings in a project', () => {
     );
   });
 
-  it("leave syntax errors in playbooks and roles, and other tools' files, alone", async () => {
+  it("show a broken file of a role, but leave syntax errors in playbooks and other tools' files alone", async () => {
     const others = {
       'docker-compose.yml': 'services:\n  a: {x: 1, x: 2}\n',
       '.gitlab-ci.yml': 'a: [\n',
@@ -72,7 +72,7 @@ describe('findings in a project', () => {
       editor
         .findings()
         .filter((finding) => Object.keys(others).some((name) => finding.startsWith(name))),
-    ).to.deep.equal([]);
+    ).to.deep.equal([`${tasks}:1 lint/broken-file`]);
   });
 
   it('has no formatting, lenses, hints or highlighting outside typed inventories', async () => {

@@ -237,7 +237,7 @@ const rows: readonly LintRow[] = [
   [
     'a file of tasks with a syntax error',
     { 'tasks/main.yml': '- ping:\n\twhen: extra\n' },
-    ['tasks/main.yml:1 hint lint/not-checked: has an error in line 2'],
+    ['tasks/main.yml:2 error syntax/invalid: contains a tab'],
   ],
   [
     'a level',
@@ -251,7 +251,7 @@ describe('conditions in a project', () => {
     it(title, async () => {
       const findings = await listFindings(systemWith(files), []);
       expectFindings(
-        findings.filter(({ code }) => /condition|ignore|not-checked/.test(code)),
+        findings.filter(({ code }) => /condition|ignore|not-checked|broken-file|syntax/.test(code)),
         expected,
       );
     });
