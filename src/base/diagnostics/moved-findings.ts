@@ -13,6 +13,7 @@ import { identify, type Explainable } from './folding.js';
 export const takenOver: Readonly<Partial<Record<Code, readonly Code[]>>> = {
   'lint/always-true-condition': ['lint/false-as-string'],
   'lint/broken-playbook': ['lint/not-checked'],
+  'lint/dotted-name': ['import/ansible-warning'],
   'lint/duplicate-host': ['import/unused-value', 'lint/duplicate-key'],
   'lint/local-task-on-host': ['lint/lost-keyword'],
   'lint/missing-prefix': ['import/ansible-warning', 'lint/unread-variable'],
