@@ -3,6 +3,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Code } from '../../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { positionAt } from '../../../base/source/position.js';
+import { textAt } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
@@ -18,6 +19,11 @@ export function reviseAnsibleWarnings(
     findings.map((finding) => finding.diagnostic).filter(({ code }) => aboutNames.includes(code)),
     identifyLine,
   );
+  const dottedByFile = groupedBy(
+    findings.map((finding) => finding.diagnostic).filter(({ code }) => code === 'lint/dotted-name'),
+    ({ span }) =>
+      `${textAt(span).replaceAll(/["']/g, '').split(/\s*=/, 1).join()} ${span.source.path}`,
+  );
   const isAboutGroups = ({ code, message }: Diagnostic): boolean =>
     code === 'import/ansible-warning' &&
     message.includes('Invalid characters were found in group names');
@@ -27,6 +33,12 @@ export function reviseAnsibleWarnings(
     if (warning.code !== 'import/ansible-warning') return finding;
     if (files && hosts && isAboutGroups(warning))
       return finding === first ? nameInvalidGroups(warning, files, hosts) : [];
+    const invalid = /variable with invalid name '(.+)'/.exec(warning.message)?.[1];
+    if (invalid !== undefined)
+      return {
+        ...finding,
+        explainedBy: dottedByFile.get(`${invalid} ${warning.span.source.path}`) ?? [],
+      };
     if (!warning.message.includes('reserved name')) return finding;
     return { ...finding, explainedBy: byLine.get(identifyLine(warning)) ?? [] };
   });
