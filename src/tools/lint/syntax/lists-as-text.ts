@@ -6,18 +6,22 @@
  *
  * The finding is at the value. A reader is spared if it parses the text, or if its file tests the type.
  */
+import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { spanOf, type Source, type Span } from '../../../base/source/source.js';
-import { entriesOf } from '../../../formats/yaml/look-up.js';
+import { shortPluginName } from '../../../base/text/ansible-names.js';
+import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { JinjaNode } from '../../../inventory/expr/template-files.js';
 import { findReader, openOrigins, parseValue, type Origins } from '../conditions/value-origins.js';
 import { indexDefinitions, type Reader } from '../conditions/reaching-definitions.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
+import type { JinjaText } from './jinja-texts.js';
 import { listListReads, listSummands, type ListRead } from './list-readers.js';
 import { findListShape } from './list-shape.js';
 import { listParsedJinja, spanOfPart, type ParsedJinja } from './parsed-jinja.js';
@@ -48,7 +52,7 @@ export function findListsAsText(
   const all = listParsedJinja(files, hosts);
   const built = new Set(all.filter(mayBuildList));
   if (built.size === 0) return [];
-  const names = listCarriers(built, all);
+  const names = listCarriers(project, built, all);
   const mayCarry = (code: string): boolean => listWords(code).some((word) => names.has(word));
   const origins = openOrigins(files, hosts);
   const index = indexDefinitions(files, hosts);
@@ -59,22 +63,32 @@ export function findListsAsText(
     );
   const findings = new Map<string, Foldable>();
   const carrying = new Map<string, boolean>();
-  for (const parsed of all) {
-    const { value, span, usage } = parsed.text;
+  // Asking whether a play gets to a text would run all plays, so only a variable that nothing reads is spared.
+  const isIdle = ({ keys: [name] = [] }: JinjaText, { owners }: Reader): boolean =>
+    name !== undefined &&
+    owners.length === 0 &&
+    !findWrittenUses(project, name, files.sources).some(isCertain);
+  for (const parsed of all.filter(mayReadList)) {
+    const { value, span } = parsed.text;
     if (!built.has(parsed) && !memo(carrying, value, mayCarry)) continue;
     const counts = ({ start, end }: JinjaNode): boolean => {
       const code = value.slice(start + parsed.headerLength, end + parsed.headerLength);
       const carriers = listWords(code).filter((word) => names.has(word));
       return carriers.length > 0 && !carriers.some((name) => isHandled(name, span.source));
     };
-    for (const need of listNeeds(parsed, findReader(project, span), origins, counts))
+    const at = findReader(project, span);
+    for (const need of listNeeds(parsed, at, origins, counts))
       for (const origin of need.values.filter((node) => staysText(node, need.reader))) {
         const place = `${origin.start} ${project.files.system.realPath(origin.source.path)}`;
-        if (!findings.has(place) && usage.isReached())
+        if (!findings.has(place) && !isIdle(parsed.text, at))
           findings.set(place, { diagnostic: report(origin, need) });
       }
   }
   return [...findings.values()];
+}
+
+function mayReadList({ text: { value, keys: [key = ''] = [] } }: ParsedJinja): boolean {
+  return value.includes('|') || value.includes('for') || Object.hasOwn(loops, key);
 }
 
 function mayBuildList({ text: { value, form }, statements }: ParsedJinja): boolean {
@@ -94,30 +108,33 @@ function listWords(code: string): readonly string[] {
 
 /** The names of the variables and keys that may hold one of the `built` lists, also through other variables. */
 function listCarriers(
+  project: Project,
   built: ReadonlySet<ParsedJinja>,
   all: readonly ParsedJinja[],
 ): ReadonlySet<string> {
-  const names = new Set(
-    [...built].flatMap(({ text: { keys = [], value } }) =>
-      assignsList.test(value) ? [...keys, ...listWords(value)] : keys,
-    ),
-  );
+  const names = new Set([...built].flatMap(({ text }) => listHolders(project, text)));
   const passing = all.filter(
     ({ text, statements }) =>
       text.keys && statements.length === 1 && statements[0]?.type === 'output',
   );
   const byWord = groupedBy(
-    passing.flatMap(({ text: { keys = [], value } }) =>
-      listWords(value).map((word) => ({ word, keys })),
-    ),
+    passing.flatMap(({ text }) => listWords(text.value).map((word) => ({ word, text }))),
     ({ word }) => word,
   );
-  if (Object.keys(loops).some((key) => names.has(key))) names.add('item');
-  // The loop also visits the names that it adds.
+  // The loop also visits the names that it adds. Too many values pass on an `item` to follow them all.
   for (const name of names)
-    for (const { keys } of byWord.get(name) ?? [])
-      for (const key of keys) names.add(Object.hasOwn(loops, key) ? 'item' : key);
+    for (const { text } of name === 'item' ? [] : (byWord.get(name) ?? []))
+      for (const holder of listHolders(project, text)) names.add(holder);
   return names;
+}
+
+/** The names under which a value can be read. The argument of a module has none, except that of `set_fact`. */
+function listHolders(project: Project, { keys = [], span, value }: JinjaText): readonly string[] {
+  const [first = '', ...inner] = keys;
+  if (nodeAt(findReader(project, span).owners.at(-1), first) === undefined) return keys;
+  if (Object.hasOwn(loops, first)) return ['item'];
+  if (shortPluginName(first) !== 'set_fact') return [];
+  return inner.length > 0 ? inner : listWords(value);
 }
 
 /** The names and keys that a file tests for their type, as in `ports is string`. */
