@@ -44,7 +44,6 @@ const newChecks: readonly Code[] = [
   'lint/unknown-module',
   'lint/unknown-filter',
   'lint/decimal-mode',
-  'lint/dotted-name',
   'lint/list-as-text',
   'lint/wrong-fact-key',
   'lint/dead-setting',
@@ -89,6 +88,7 @@ const moved: readonly Row[] = [
   ['lint/duplicate-host', 'lint/duplicate-key', yamlHosts('    mx1: {a: 1}\n    mx1: {a: 2}\n')],
   ['lint/duplicate-host', 'lint/duplicate-key', yamlHosts('    mx1:\n    mx1:\n')],
   ['lint/replaced-by-ansible', 'import/ansible-warning', { hosts: '#!\nweb1 environment=a\n' }],
+  ['lint/dotted-name', 'import/ansible-warning', { hosts: '[web]\n#!\nweb1 shop.port=1\n' }],
   [
     'lint/missing-prefix',
     'import/ansible-warning',
