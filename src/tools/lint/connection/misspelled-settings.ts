@@ -17,7 +17,7 @@ import type { Linted } from '../linted.js';
 import { identifyEntry, listVariables, type Variable } from '../plays/inventory-variables.js';
 import { hideSecret } from '../plays/misspelled-variables.js';
 import { holdsAnchor } from '../removal-edits.js';
-import { settingNames } from './setting-names.js';
+import { settingNames } from '../../../ansible/templates/setting-names.js';
 
 export function findMisspelledSettings(
   files: LintedFiles,

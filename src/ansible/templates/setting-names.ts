@@ -2,7 +2,7 @@
  * The variables that tell Ansible how to reach a host and run tasks on it, for finding misspelled ones.
  * A valid name that is one edit away from one of these must be listed too, or it counts as misspelled.
  */
-import { connectionPlugins, type PluginVariables } from '../../../inventory/model/connection.js';
+import { connectionPlugins, type PluginVariables } from '../../inventory/model/connection.js';
 
 /** The common settings for privileges, interpreters, Windows and network devices, without their prefix. */
 const otherSettings: readonly string[] = (
