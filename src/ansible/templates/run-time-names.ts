@@ -1,4 +1,4 @@
-/** The variables that only a running play has: facts, and those that Ansible sets itself. */
+/** The variables that only a running play has: facts, and those that Ansible sets itself. `fact-keys.ts` has the keys of `ansible_facts`. */
 import { connectionPlugins, findAliases } from '../../inventory/model/connection.js';
 import type { HostVariables, Obstacle } from './template-inventory.js';
 
@@ -71,7 +71,12 @@ export function isCommonFact(name: string): boolean {
   return name.startsWith('ansible_') && commonFact.test(name);
 }
 
-/** The variable that stands for a key of `ansible_facts`. */
-export function nameOfFact(key: string): string {
-  return fact.test(key) ? key : `ansible_${key}`;
+/** Whether the name starts as those of facts do. It may still be a setting, or a variable of the project. */
+export function looksLikeFact(name: string): boolean {
+  return fact.test(name);
+}
+
+/** Whether Ansible sets the variable itself while a play runs. */
+export function isSetByPlay(name: string): boolean {
+  return ofPlay.test(name);
 }

@@ -17,13 +17,8 @@ import {
 import { addNotes, type Frame } from './frames.js';
 import { findMagicValue } from './magic-variables.js';
 import { createGroups, createHostvars, membersBeforePlays, stopAtRunTime } from './members.js';
-import {
-  findRunTimeObstacle,
-  hasAlias,
-  isCommonFact,
-  isInjectedFact,
-  nameOfFact,
-} from './run-time-names.js';
+import { nameOfFact } from './fact-keys.js';
+import { findRunTimeObstacle, hasAlias, isCommonFact, isInjectedFact } from './run-time-names.js';
 import type {
   HostVariables,
   Members,

@@ -12,6 +12,7 @@ import {
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { lineOf } from '../../playbooks/model.js';
 import { templateAt } from '../../playbooks/nodes.js';
+import { keyOfFact } from '../../templates/fact-keys.js';
 import { isInjectedFact } from '../../templates/run-time-names.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { isGoAt, isInCode, withoutQuotedWords } from '../../templates/syntax-errors.js';
@@ -178,7 +179,7 @@ export function describeFailure(
   const isFact =
     subject !== undefined && !engine.controller.injectsFacts && isInjectedFact(subject);
   if (isFact && isWritten(subject))
-    return `\`${subject}\` is not defined, because \`inject_facts_as_vars\` is off; write \`ansible_facts.${subject.replace(/^ansible_/, '')}\``;
+    return `\`${subject}\` is not defined, because \`inject_facts_as_vars\` is off; write \`ansible_facts.${keyOfFact(subject)}\``;
   if (subject !== undefined && isWritten(subject))
     return `\`${subject}\` is not defined; if a run gives it, add -e ${subject}=VALUE`;
   const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];

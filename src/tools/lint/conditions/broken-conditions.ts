@@ -2,6 +2,7 @@
  * Finds the conditions whose result is not a boolean, which ansible-core 2.19 rejects.
  * `packages and flag` is a boolean unless the list is empty: that is a warning if the project has an empty
  * value, and a hint if only a run decides. The string `false` in an INI file is left to `lint/false-as-string`.
+ * A condition that works, but has `{{ }}`, is passed to `templated-conditions.ts`.
  */
 import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
@@ -22,6 +23,7 @@ import { isThirdParty } from '../plays/third-party.js';
 import { asHint } from '../seriousness.js';
 import { inferOperand, parseLeniently, type Context } from './infer-type.js';
 import { isBroken, type Possible } from './possible-types.js';
+import { checkTemplatedCondition } from './templated-conditions.js';
 import { ofValue, openVariableTypes } from './variable-types.js';
 import { listConditions, type Conditions } from './written-conditions.js';
 
@@ -73,7 +75,7 @@ function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Fold
       (one) =>
         isBroken(one) && !(keyword === 'that' && (one.type === 'none' || one.onlyIf === 'empty')),
     );
-    return report(node, keyword, broken) ?? [];
+    return report(node, keyword, broken) ?? checkTemplatedCondition(node, lookUp) ?? [];
   });
 }
 
