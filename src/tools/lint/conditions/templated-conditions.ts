@@ -25,7 +25,7 @@ export function checkTemplatedCondition(
   const { droppedBy, help } = retired.templatedConditions;
   const describe = (count: number): string =>
     `${counted(count, 'condition has', 'conditions have')} \`{{ }}\`, which ${droppedBy} stops supporting`;
-  return countedHint('lint/deprecated', node, '{{ }}', describe, help);
+  return countedHint('lint/deprecated', node, { kind: '{{ }}', describe, help });
 }
 
 function givesBoolean(node: Node, lookUp: Context['lookUp']): boolean {

@@ -57,7 +57,7 @@ function reportKey(
   const report = (message: string): Diagnostic =>
     diagnostic('lint/dead-setting', span, message, { help });
   if (since === undefined)
-    return report(`Ansible ignores \`${key}\`, which is no key of this file`);
+    return report(`Ansible ignores \`${key}\`: in this file, the setting has another name`);
   const message = `ansible-core 2.${since} and later ignore \`${key}\``;
   const isStillRead = Number(/^2\.(\d+)/.exec(version ?? '')?.[1] ?? Infinity) < since;
   return isStillRead

@@ -38,8 +38,12 @@ export function findRetiredVariables(
     if (deprecation !== undefined) {
       if (read.isInHostvars || isInstalled(span.source)) return [];
       const describe = (count: number): string =>
-        `${deprecation.droppedBy} drops \`${variable}\`, which is read in ${counted(count, 'place')}`;
-      return countedHint('lint/deprecated', span, variable, describe, deprecation.help);
+        `${counted(count, 'place reads', 'places read')} \`${variable}\`, which ${deprecation.droppedBy} drops`;
+      return countedHint('lint/deprecated', span, {
+        kind: variable,
+        describe,
+        help: deprecation.help,
+      });
     }
     if (injectsFacts === true || !isKnownInjectedFact(variable) || isSetByProject(variable))
       return [];
@@ -56,7 +60,7 @@ function reportInjectedFact(read: AnsibleRead): Foldable {
   const describe = (count: number): string =>
     `${counted(count, 'place reads', 'places read')} a fact as a variable, which ${retired.injectedFacts.droppedBy} turns off by default`;
   const help = `${adviseOnFact(read)}, or set \`inject_facts_as_vars = true\` in ansible.cfg; with \`ANSIBLE_INJECT_FACT_VARS=false\`, \`lint\` reports each file`;
-  return countedHint('lint/injected-fact', read.span, '', describe, help);
+  return countedHint('lint/injected-fact', read.span, { kind: 'fact', describe, help });
 }
 
 function reportUndefinedFact(read: AnsibleRead): Foldable {

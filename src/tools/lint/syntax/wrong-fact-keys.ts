@@ -1,6 +1,6 @@
 /**
  * Finds the keys that `ansible_facts` never has, such as `ansible_facts['ansible_lsb']` and `ansible_facts.user`.
- * A key that the project may add itself is spared.
+ * A key that the project may add itself is spared. The places of one key in a file are one finding.
  */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { listAssigned } from '../../../ansible/playbooks/tasks.js';
@@ -31,7 +31,10 @@ export function findWrongFactKeys(
     const message = `\`ansible_facts\` never has the key \`${key}\`: ${reasons[wrong.cause]}`;
     const right = 'path' in wrong ? writeFactPath(wrong.path) : wrong.variable;
     const help = `write \`${isInHostvars ? 'hostvars[…].' : ''}${right}\``;
-    return { diagnostic: diagnostic('lint/wrong-fact-key', span, message, { help }) };
+    return {
+      diagnostic: diagnostic('lint/wrong-fact-key', span, message, { help }),
+      fold: { key: `${span.source.path} ${key}`, name: key, describe: () => message },
+    };
   });
 }
 

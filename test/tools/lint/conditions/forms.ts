@@ -182,7 +182,11 @@ export async function lintForms(): Promise<readonly (readonly ReportedFinding[])
       .findLast((text) => text.includes('name: form '))
       ?.split(' ')
       .at(-1);
-  return forms.map((_, index) => findings.filter(({ line }) => formAt(line) === String(index)));
+  return forms.map((_, index) =>
+    findings.filter(
+      ({ code, line }) => code !== 'lint/deprecated' && formAt(line) === String(index),
+    ),
+  );
 }
 
 /** The playbook after the suggested edits. */

@@ -59,7 +59,7 @@ for (const ansible of new Set([...cores.slice(0, 1), ...cores.slice(-1)]))
       const listKeys = `    - debug: {msg: "keys {{ ansible_facts | join(' ') }}"}\n`;
       const output = await play(ansible, {
         ...files,
-        'site.yml': `${String(files['site.yml'])}${listKeys}`,
+        'site.yml': `${files['site.yml'] ?? ''}${listKeys}`,
       });
       expectDefined(output, rows);
       const keys = /"keys (.*)"/.exec(output)?.[1]?.split(' ') ?? [];

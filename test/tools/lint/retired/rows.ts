@@ -1,5 +1,4 @@
 /** Reads of facts, conditions and settings, with what `lint` says of each. Real Ansible gets the same rows. */
-import type { Files } from '../../../support/repository.js';
 
 /** An expression, and a part of its finding. With a finding it is undefined in Ansible, and without one it is defined. */
 export type ReadRow = readonly [expression: string, finding?: string];
@@ -63,7 +62,7 @@ echo '{"ansible_facts": {"limit": 3, "eth0.100": {}}}'
 `;
 
 /** A project that prints whether each expression is defined. Row N is in `rows/N.yml`. */
-export function projectOfReads(rows: readonly ReadRow[], settings = ''): Files {
+export function projectOfReads(rows: readonly ReadRow[], settings = ''): Record<string, string> {
   const fileOf = (index: number): string => `rows/${index}.yml`;
   const tasks = rows.map(([expression], index): [string, string] => [
     fileOf(index),
