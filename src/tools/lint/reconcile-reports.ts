@@ -7,6 +7,7 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { someNames } from '../../base/text/some-names.js';
+import { readCount } from './retired/counted-hint.js';
 
 /** What `lint` has found in one inventory. */
 export interface EnvironmentFindings {
@@ -21,7 +22,8 @@ export function reconcileReports<Report extends EnvironmentFindings>(
   system: System,
   reports: readonly Report[],
 ): readonly Report[] {
-  return reports.length < 2 ? reports : wordAlike(system, spareNeededFiles(system, reports));
+  if (reports.length < 2) return reports;
+  return keepHighestCounts(wordAlike(system, spareNeededFiles(system, reports)));
 }
 
 /**
@@ -82,5 +84,26 @@ function wordAlike<Report extends EnvironmentFindings>(
       ...finding,
       message: messages.get(finding) ?? finding.message,
     })),
+  }));
+}
+
+/** Each inventory counts its own variables too. Of the hints that count one thing, all get the highest, so that it is printed once. */
+function keepHighestCounts<Report extends EnvironmentFindings>(
+  reports: readonly Report[],
+): readonly Report[] {
+  const hints = reports.flatMap(({ diagnostics }) =>
+    diagnostics.flatMap((finding) => {
+      const counted = readCount(finding);
+      return counted ? { ...counted, finding } : [];
+    }),
+  );
+  const highest = new Map<Diagnostic, Diagnostic>();
+  for (const same of groupedBy(hints, ({ kind }) => kind).values()) {
+    const top = same.reduce((best, hint) => (hint.count > best.count ? hint : best));
+    for (const { finding } of same) highest.set(finding, top.finding);
+  }
+  return reports.map((report) => ({
+    ...report,
+    diagnostics: report.diagnostics.map((finding) => highest.get(finding) ?? finding),
   }));
 }

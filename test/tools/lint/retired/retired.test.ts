@@ -133,10 +133,23 @@ describe('facts, and what a newer Ansible drops', () => {
     ]);
   });
 
+  it('gives one hint for inventories that differ in their counts', async () => {
+    const system = systemWith({
+      ...readsFacts,
+      'inventories/staging/inventory.yaml': 'hosts: [{name: web1}]\n',
+      'inventories/production/inventory.yaml':
+        'hosts: [{name: web2, vars: {label: "{{ ansible_fqdn }}"}}]\n',
+    });
+    const findings = await listFindings(system, ['--recursive', 'inventories']);
+    expect(
+      findings.filter(({ code }) => codes.test(code)).map(({ message }) => message.slice(0, 8)),
+    ).to.deep.equal(['4 places']);
+  });
+
   it('counts the deprecated words of each kind', async () => {
     const findings = await lint({ 'site.yml': deprecationPlaybook });
     expectFindings(findings, [
-      'site.yml:5 hint lint/deprecated: drops `play_hosts`, which is read in 1 place',
+      'site.yml:5 hint lint/deprecated: 1 place reads `play_hosts`',
       'site.yml:7 hint lint/deprecated: 4 conditions have `{{ }}`',
     ]);
     const lines = findings.flatMap((hint) => [hint, ...hint.related]).map(({ line }) => line);
