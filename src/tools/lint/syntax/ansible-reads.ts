@@ -1,5 +1,5 @@
 /**
- * The places where the Jinja of a project reads facts and Ansible's own variables, directly or through `hostvars`:
+ * The places where the Jinja of a project reads facts and retired variables, directly or through `hostvars`:
  *
  *     ansible_hostname
  *     hostvars[host].ansible_facts.get('hostname')
@@ -17,6 +17,7 @@ import {
   type JinjaStatement,
 } from '../../../inventory/expr/template-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { retired } from '../retired/retired-table.js';
 import { listParsedJinja, spanOfPart } from './parsed-jinja.js';
 
 interface Access {
@@ -36,7 +37,9 @@ interface WrittenAccess extends Access {
   readonly node: JinjaNode;
 }
 
-const mayReadAnsible = /ansible_|play_hosts|getent_|facter_|ohai_|discovered_interpreter/;
+const mayReadAnsible = new RegExp(
+  ['ansible_|getent_|facter_|ohai_|discovered_interpreter', ...retired.variables.keys()].join('|'),
+);
 
 const readsByFiles = new WeakMap<LintedFiles, readonly AnsibleRead[]>();
 
@@ -71,7 +74,7 @@ const listAccesses = oncePerObject(
     const accesses: WrittenAccess[] = [];
     walkExpressions(statements, (node) => {
       const access = readVariable(node) ?? readFactKey(node) ?? readExtraction(node);
-      if (access && (looksLikeFact(access.variable) || access.variable === 'play_hosts'))
+      if (access && (looksLikeFact(access.variable) || retired.variables.has(access.variable)))
         accesses.push({ ...access, node });
     });
     const locals = listLocals(statements);
