@@ -23,6 +23,10 @@ const edits = [
     'made}',
     'made.changed}',
   ],
+  ['unknown-module', main, '- |>lineinflie: {path: a}', 'lineinflie', 'lineinfile'],
+  ['unknown-argument', main, '- file: path=a |>onwer=b', 'onwer', 'owner'],
+  ['unknown-choice', main, '- service: {name: a, state: |>stop}', 'stop', 'stopped'],
+  ['unknown-filter', main, '- debug: {msg: "{{ 1 | |>defualt(2) }}"}', 'defualt', 'default'],
   [
     'misspelled-key',
     'group_vars/all.yml',
@@ -45,6 +49,23 @@ describe('findings about tasks in the editor', () => {
       expect(fixed).to.equal(text.replace(wrong, right));
       await editor.type(file, fixed);
       await editor.finding(`${file}:1 lint/${code}`, false);
+    });
+
+  for (const [code, file, text] of [
+    ['broken-file', main, '- debug: {msg: a'],
+    ['duplicate-key', main, '- {ping: {}, when: a, when: b}'],
+    ['decimal-mode', main, '- file: {path: a, mode: 644}'],
+    ['dotted-name', 'group_vars/all.yml', '{shop: {port: 1}, shop.port: 2}'],
+    ['wrong-fact-key', main, '- debug: {msg: "{{ ansible_facts.ansible_lsb }}"}'],
+    ['list-as-text', main, '- {ping: {}, loop: "[{% for n in [1] %}{{ n }},{% endfor %}]"}'],
+    ['injected-fact', main, '- debug: {msg: "{{ ansible_hostname }}"}'],
+    ['deprecated', main, '- debug: {msg: "{{ play_hosts }}"}'],
+    ['dead-setting', 'ansible.cfg', '[default]\nforks = 9'],
+  ] as const)
+    it(`include lint/${code}`, async () => {
+      const editor = await start({ ...project, 'group_vars/all.yml': '{}\n', 'ansible.cfg': '' });
+      await editor.type(file, text);
+      await editor.finding(`${file}:1 lint/${code}`);
     });
 
   it('have their severity, their help and their second place', async () => {

@@ -418,8 +418,8 @@ lint/undefined-variable:
 
 lint/duplicate-key:
   cause: >-
-    A map in a YAML inventory or a variables file has the same key twice, or an INI host line has the same variable twice.
-    Ansible keeps only the last one. It is a hint if nothing is lost.
+    A map in a YAML inventory, `group_vars`, `host_vars`, a play or a task has the same key twice, or an INI host line has the
+    same variable twice. Ansible keeps only the last one. It is a hint if nothing is lost.
   example:
     hosts.yml: |
       web: {hosts: {web1: }}
@@ -798,8 +798,8 @@ lint/overwritten-result:
 
 lint/missing-file:
   cause: >-
-    A task file, playbook, template or file of `include_vars` is nowhere in the project. For the source of `copy`, it is a
-    hint.
+    A task file, playbook, template or file of `include_vars` is nowhere in the project. A template that lies in
+    `files/` is missing too, since `template` does not search there. For the source of `copy`, it is a hint.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
