@@ -58,6 +58,8 @@ import { doubtBumped } from './versions/doubt-entries.js';
 import type { Bump } from './versions/find-bumps.js';
 import { listLoadFailures } from './failures/load-failures.js';
 import { markFailures } from './failures/mark-failures.js';
+import type { GateWarning } from './gate-warning.js';
+import { listUnparsableFiles } from './warnings/unparsable-files.js';
 
 export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   /** The changes of the inventory and of the plays' variables. */
@@ -73,6 +75,8 @@ export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   readonly skips: boolean;
   /** True for `--fail-on failure`. */
   readonly isGate: boolean;
+  /** True for `--fail-on warning`. */
+  readonly findsWarnings?: boolean;
 }
 
 export interface CallFindings extends Pick<
@@ -82,6 +86,8 @@ export interface CallFindings extends Pick<
   /** Set with `--tasks`. */
   readonly evidence: Evidence | undefined;
   readonly hiding?: LineHiding;
+  /** Empty unless the request `findsWarnings`. */
+  readonly warnings?: readonly GateWarning[];
 }
 
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
@@ -156,6 +162,7 @@ function findFilesAndTasks(
     tasks: nameGuests(entries.tasks, differences),
     loadFailures: hasTasks ? listLoadFailures(sides, edits, differences) : [],
     taskNotices: skipped ? [...listTaskNotices(compared), ...skipped.notices] : [],
+    warnings: request.findsWarnings ? listUnparsableFiles(sides, pairs, showPath) : [],
     readers: [],
     doubts: listDoubts(sides, change, others, tasks),
     secrets,

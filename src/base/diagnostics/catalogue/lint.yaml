@@ -1246,6 +1246,40 @@ lint/deprecated:
         tasks:
           - debug: {msg: "{{ ansible_play_batch }}"}
 
+lint/left-undefined:
+  cause: >-
+    A change leaves a variable without a visible definition, although a play reads it. Only `diff --fail-on warning` reports it.
+  situation: >-
+    A commit deletes or renames the only definition of a variable, or misspells its name in a task.
+  fix: >-
+    Define the variable, or correct its name. If a vault, a missing role or `-e` sets it, accept the finding with a comment.
+
+lint/conditional-failure:
+  cause: >-
+    After a change, a task fails if it runs, and only a run decides its condition. Only `diff --fail-on warning` reports it.
+  situation: >-
+    A new task that runs only on Debian reads a key that its map lacks.
+  fix: >-
+    Correct the task. The review shows the error and the condition.
+
+lint/unparsable-output:
+  cause: >-
+    A YAML or JSON file that a task writes could be parsed before a change, and no longer can. Only `diff --fail-on warning` reports
+    it.
+  situation: >-
+    A commit indents a line in the template of `docker-compose.yml` wrongly.
+  fix: >-
+    Correct the template. `inventory-script render HOST` shows the file.
+
+lint/uncommitted-role:
+  cause: >-
+    A change uses a role that is not in Git, not installed, and not in the project's requirements. Only `diff --fail-on warning`
+    reports it.
+  situation: >-
+    A commit adds a role to a play, and its author forgets `git add` for the folder of the role.
+  fix: >-
+    Commit the role, add it to `requirements.yml`, or correct its name.
+
 lint/literal-jinja:
   cause: >-
     A field that is plain text has Jinja that names a variable. The values of exports and the fields of services, such as

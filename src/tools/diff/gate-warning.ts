@@ -1,0 +1,16 @@
+/** What is new and probably a mistake, for `--fail-on warning`. All text in it may be published. */
+import type { Code } from '../../base/diagnostics/codes.js';
+import type { Span } from '../../base/source/source.js';
+
+export interface GateWarning {
+  /** The comments and levels of `lint` accept it by this code. */
+  readonly code: Code;
+  /** Its place on the new side. */
+  readonly span: Span;
+  /** The name that it is about, such as that of a variable, a role or a written file. */
+  readonly subject: string | undefined;
+  /** The name that was probably meant. */
+  readonly suggestion?: string | undefined;
+  /** A sentence beside the description of the code, such as what may still set a name. It quotes no value and no host. */
+  readonly remark?: string | undefined;
+}
