@@ -44,12 +44,15 @@ const newChecks: readonly Code[] = [
   'lint/unknown-module',
   'lint/unknown-filter',
   'lint/decimal-mode',
-  'lint/dotted-name',
   'lint/list-as-text',
   'lint/wrong-fact-key',
   'lint/dead-setting',
   'lint/injected-fact',
   'lint/deprecated',
+  'lint/left-undefined',
+  'lint/conditional-failure',
+  'lint/unparsable-output',
+  'lint/uncommitted-role',
   'check/range-in-variable',
   'resolve/transport-replaced',
   'source/null-field',
@@ -77,6 +80,11 @@ const sshRole = {
 
 const moved: readonly Row[] = [
   [
+    'lint/broken-file',
+    'lint/not-checked',
+    { ...web, ...sshRole, 'roles/ssh/tasks/main.yml': '#!\n- ping:\n- debug: {\n' },
+  ],
+  [
     'lint/broken-playbook',
     'lint/not-checked',
     { ...web, 'site.yml': '#!\n- hosts: web\n  tasks: [\n' },
@@ -89,6 +97,7 @@ const moved: readonly Row[] = [
   ['lint/duplicate-host', 'lint/duplicate-key', yamlHosts('    mx1: {a: 1}\n    mx1: {a: 2}\n')],
   ['lint/duplicate-host', 'lint/duplicate-key', yamlHosts('    mx1:\n    mx1:\n')],
   ['lint/replaced-by-ansible', 'import/ansible-warning', { hosts: '#!\nweb1 environment=a\n' }],
+  ['lint/dotted-name', 'import/ansible-warning', { hosts: '[web]\n#!\nweb1 shop.port=1\n' }],
   [
     'lint/missing-prefix',
     'import/ansible-warning',
@@ -137,6 +146,7 @@ const moved: readonly Row[] = [
 
 /** The former code never reported these. */
 const others: readonly Row[] = [
+  ['lint/broken-file', 'lint/not-checked', { ...web, 'group_vars/db.yml': '#!\na: [\n' }],
   ['lint/duplicate-host', 'import/unused-value', { hosts: '[mail]\n#!\nmx1 a=1\nmx1 b=2\n' }],
   ['lint/duplicate-host', 'lint/duplicate-key', { hosts: '[mail]\n#!\nmx1 a=1\nmx1 a=2\n' }],
   ['lint/replaced-by-ansible', 'import/ansible-warning', { hosts: '#!\nweb1 group_names=a\n' }],
