@@ -217,6 +217,7 @@ describe('in the sources,', () => {
         'ansible/analysis/plays',
         'ansible/analysis/host-files',
         'ansible/analysis/catalog',
+        'ansible/analysis/catalog/faults',
       ]),
     );
   });

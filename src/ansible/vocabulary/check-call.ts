@@ -69,7 +69,8 @@ function checkArguments(
     }
     const choices = spec.get(argument);
     if (choices === undefined) return [];
-    return args.listValues(argument)
+    return args
+      .listValues(argument)
       .filter((value) => !isChoice(value, choices))
       .map((value) => {
         const word = spellChoice(value);

@@ -1,7 +1,11 @@
 /** Finds a filter or test that does not exist, among those which every evaluation of a text needs. */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { partsOf } from '../../inventory/expr/expressions.js';
-import { checkSyntax, type JinjaNode, type TemplateForm } from '../../inventory/expr/template-files.js';
+import {
+  checkSyntax,
+  type JinjaNode,
+  type TemplateForm,
+} from '../../inventory/expr/template-files.js';
 import { checkBuiltin, checkName, type Vocabulary } from './check-name.js';
 import type { WrongName } from './model.js';
 

@@ -5,7 +5,10 @@ import { quoteKey } from '../playbooks/refusals/check-fields.js';
 import type { WrongChoice, WrongName, WrongWord } from './model.js';
 
 /** Such as "`file` has no argument `onwer`". Even with `showsValue`, it quotes only a value that looks like a choice. */
-export function stateWrongWord(wrong: WrongWord, { showsValue }: { readonly showsValue: boolean }): string {
+export function stateWrongWord(
+  wrong: WrongWord,
+  { showsValue }: { readonly showsValue: boolean },
+): string {
   const { word, history } = wrong;
   const lacks = { removed: 'no longer has the', later: 'does not yet have the', none: 'has no' }[
     history ?? 'none'

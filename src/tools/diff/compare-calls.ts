@@ -57,7 +57,8 @@ import { describeSkippedTasks } from './tasks/skipped-tasks.js';
 import { doubtBumped } from './versions/doubt-entries.js';
 import type { Bump } from './versions/find-bumps.js';
 import { listLoadFailures } from './failures/load-failures.js';
-import { markFailures } from './failures/mark-failures.js';
+import { addFailures } from './failures/add-failures.js';
+import { listConditionalFailures } from './warnings/conditional-failures.js';
 import type { GateWarning } from './gate-warning.js';
 import { listUnparsableFiles } from './warnings/unparsable-files.js';
 
@@ -73,8 +74,6 @@ export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   readonly bumps: readonly Bump[];
   /** False to evaluate every call. The output is the same. */
   readonly skips: boolean;
-  /** True for `--fail-on failure`. */
-  readonly isGate: boolean;
   /** True for `--fail-on warning`. */
   readonly findsWarnings?: boolean;
 }
@@ -90,12 +89,22 @@ export interface CallFindings extends Pick<
   readonly warnings?: readonly GateWarning[];
 }
 
+interface ComparedChange {
+  readonly request: CallRequest;
+  readonly edits: Edits;
+  readonly compared: CatalogDiff;
+}
+
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
   const edits = findEdits(sides, request);
   const compared = compareCatalogs(sides, edits, request.skips);
   return request.extent === 'readers'
     ? findReaders(sides, request, compared)
-    : findFilesAndTasks(sides, request, edits, compared);
+    : findFilesAndTasks(sides, {
+        request,
+        edits,
+        compared: addFailures(sides, compared, request.extent),
+      });
 }
 
 function findReaders(
@@ -125,23 +134,23 @@ function hasComputedPath({ dest = [] }: FileWrite): boolean {
   return dest.some(({ kind }) => kind === 'value');
 }
 
-function findFilesAndTasks(
-  sides: Both<PlaySide>,
-  request: CallRequest,
-  edits: Edits,
-  compared: CatalogDiff,
-): CallFindings {
+function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallFindings {
+  const { request, edits, compared } = change;
   const { differences, digests } = compared;
   const hasTasks = request.extent === 'tasks';
   const pairs = [
     ...pairChangedWrites(sides, compared),
     ...(hasTasks ? [] : differences.flatMap((difference) => listDoubtfulWrites(sides, difference))),
   ];
-  const change = { request, edits, compared };
   const { secrets, replacedTexts, noted, ...ofCalls } = openPresentation(sides, change, pairs);
   const { publicity, details } = ofCalls;
   const showPath = createPathPrinter(publicity, hasTasks);
-  const files = describeWrites(sides, pairs, { ...publicity, digests, showPath }, details);
+  const { files, shownFailures } = describeWrites(
+    sides,
+    pairs,
+    { ...publicity, digests, showPath },
+    { details, differences },
+  );
   const skipped = hasTasks ? describeSkippedTasks(sides, compared, publicity) : undefined;
   const refused = hasTasks ? listRefusedChanges(sides, edits, compared) : undefined;
   const tasks =
@@ -149,20 +158,21 @@ function findFilesAndTasks(
       ? [
           ...refused.changes,
           ...describeRenames(sides),
-          ...listCallChanges(sides, compared, ofCalls),
+          ...listCallChanges(sides, compared, { ...ofCalls, shownFailures }),
           ...skipped.changes,
           ...listUnreadChanges(sides, edits, compared),
         ]
       : [];
   const others = [...listOtherTasks(sides, differences, showPath), ...listLeftOut(sides, compared)];
-  const marked = markFailures(sides, { files, tasks }, compared.failing, request);
-  const entries = doubtBumped(marked, differences, request.bumps);
+  const entries = doubtBumped({ files, tasks }, differences, request.bumps);
   return {
     files: nameGuests(entries.files, differences),
     tasks: nameGuests(entries.tasks, differences),
     loadFailures: hasTasks ? listLoadFailures(sides, edits, differences) : [],
     taskNotices: skipped ? [...listTaskNotices(compared), ...skipped.notices] : [],
-    warnings: request.findsWarnings ? listUnparsableFiles(sides, pairs, showPath) : [],
+    warnings: request.findsWarnings
+      ? [...listConditionalFailures(differences), ...listUnparsableFiles(sides, pairs, showPath)]
+      : [],
     readers: [],
     doubts: listDoubts(sides, change, others, tasks),
     secrets,
@@ -173,7 +183,7 @@ function findFilesAndTasks(
         ...request,
         edits,
         compared,
-        entries: marked,
+        entries: { files, tasks },
         doubtful: skipped.doubtful,
         refused: refused?.files ?? [],
       }),
@@ -183,11 +193,15 @@ function findFilesAndTasks(
 /** The texts that other inventories of a review hide are known only after all of them are compared. */
 function describeAgain(
   sides: Both<PlaySide>,
-  { request, edits, compared }: { request: CallRequest; edits: Edits; compared: CatalogDiff },
+  { request, edits, compared }: ComparedChange,
 ): LineHiding['describeWith'] {
   return (texts) => {
     const diff = { ...request.diff, replacedTexts: [...request.diff.replacedTexts, ...texts] };
-    const { files, tasks } = findFilesAndTasks(sides, { ...request, diff }, edits, compared);
+    const { files, tasks } = findFilesAndTasks(sides, {
+      request: { ...request, diff },
+      edits,
+      compared,
+    });
     return { files, tasks };
   };
 }
@@ -195,9 +209,9 @@ function describeAgain(
 /** Collects the secrets in all that will be printed, since what is a secret in one entry is hidden in all. */
 function openPresentation(
   sides: Both<PlaySide>,
-  { request, edits, compared }: { request: CallRequest; edits: Edits; compared: CatalogDiff },
+  { request, edits, compared }: ComparedChange,
   pairs: ReturnType<typeof pairChangedWrites>,
-): Presentation &
+): Omit<Presentation, 'shownFailures'> &
   Pick<Comparison, 'secrets' | 'replacedTexts'> & { readonly noted: ReadonlySet<SideKey> } {
   const { differences } = compared;
   const hasTasks = request.extent === 'tasks';
@@ -279,7 +293,7 @@ function listEditedTexts(
 
 function listDoubts(
   sides: Both<PlaySide>,
-  { request, edits, compared }: { request: CallRequest; edits: Edits; compared: CatalogDiff },
+  { request, edits, compared }: ComparedChange,
   others: CallFindings['readers'],
   tasks: CallFindings['tasks'],
 ): readonly Doubt[] {

@@ -224,7 +224,6 @@ async function compareProjects(
         changes: [...listed.changes, ...listed.reordered],
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         extent,
-        isGate: options.isGate === true,
         diff,
         uncompared,
         bumps,

@@ -114,7 +114,7 @@ export type Finding = Pick<
   CallChange,
   'status' | 'lines' | 'reason' | 'mayRead' | 'isMissingRole'
 > &
-  Partial<Pick<CallChange, 'isOfRole' | 'inheritedCondition'>>;
+  Partial<Pick<CallChange, 'isOfRole' | 'inheritedCondition' | 'missingName' | 'isNewFailure'>>;
 
 /** An edit that changes no call. */
 export interface TaskNotice {

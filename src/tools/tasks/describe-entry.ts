@@ -121,10 +121,13 @@ function describeCall(call: Call, { from, root, reveals }: Display): Partial<Lis
   };
 }
 
+/** Starts the reason for a fault that is not certain. */
+export const mayFailLead = 'it may fail: ';
+
 /** Null for a name that only a later part of the call needs, which shows as a hole there. */
 function explainFault(fault: Fault | undefined): string | null {
   if (fault === undefined || fault.kind === 'needed name') return null;
-  return (fault.isCertain ? '' : 'it may fail: ') + describeFault(fault);
+  return (fault.isCertain ? '' : mayFailLead) + describeFault(fault);
 }
 
 /** The text of a condition or loop may hold a secret itself. */

@@ -33,12 +33,7 @@ import {
 } from '../../ansible/analysis/catalog/catalog.js';
 import type { Entry, Named, PlayEntries } from '../../ansible/analysis/catalog/model.js';
 import type { Argument } from '../../ansible/analysis/host-files/model.js';
-import {
-  describeEntry,
-  emptyTask,
-  type Display,
-  type ListedTask,
-} from './describe-entry.js';
+import { describeEntry, emptyTask, type Display, type ListedTask } from './describe-entry.js';
 import { describeTraps } from './describe-traps.js';
 import { findRefusedPlaybooks, type RefusedPlaybooks } from './refused-playbooks.js';
 import { shownText, showArgument } from './show-arguments.js';
@@ -125,8 +120,7 @@ function describeAll(catalog: Catalog, { host, reveals, flags }: TasksRequest): 
   const { failures, doubts } = describeRefused(refused, display);
   const plays = listEntries(catalog, host, refused);
   const entries = plays.flatMap((play) => play.entries);
-  const isFatal = (entry: Entry): boolean =>
-    entry.kind === 'call' && endsRun(entry.fault);
+  const isFatal = (entry: Entry): boolean => entry.kind === 'call' && endsRun(entry.fault);
   const [fatal] = plays.flatMap((play) =>
     play.entries.filter(isFatal).map((entry) => describeEntry(entry, play, display)),
   );

@@ -3,7 +3,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { describeConditions } from '../render/describe-conditions.js';
-import type { ListedTask, TaskStatus } from './describe-entry.js';
+import { mayFailLead, type ListedTask, type TaskStatus } from './describe-entry.js';
 import type { ListedPlay } from './list-tasks.js';
 import { shownText, subjectKeys, type Shown } from './show-arguments.js';
 
@@ -131,6 +131,7 @@ function describeArgument([key, value]: readonly [string, Shown]): string {
 
 const reasonLeads: Readonly<Partial<Record<TaskStatus, string>>> = {
   skipped: 'skipped: ',
+  runs: '',
   fails: 'fails: ',
   may_run: 'fails if it runs: ',
 };
@@ -141,7 +142,9 @@ function listReasons(items: Items): readonly string[] {
   const reasons = [...new Set(items.flatMap(describeReason))];
   const omitted = reasons.length - maxReasons;
   return [
-    ...reasons.slice(0, maxReasons).map((reason) => lead + reason),
+    ...reasons
+      .slice(0, maxReasons)
+      .map((reason) => (reason.startsWith(mayFailLead) ? '' : lead) + reason),
     ...(omitted > 0 ? [`… and ${counted(omitted, 'more reason')}`] : []),
   ];
 }
@@ -150,7 +153,8 @@ function listReasons(items: Items): readonly string[] {
 function describeReason({ reason, failingCode }: ListedTask): readonly string[] {
   if (reason === null) return [];
   const code = failingCode?.replace(/^\{\{([^{}]*)\}\}$/, '$1').trim();
-  const needsCode = code !== undefined && !reason.startsWith(`\`${code}\``);
+  const needsCode =
+    code !== undefined && !reason.startsWith(`\`${code}\``) && !reason.startsWith('in `');
   return [needsCode ? `in \`${code}\`, ${reason}` : reason];
 }
 

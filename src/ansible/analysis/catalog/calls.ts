@@ -147,7 +147,12 @@ function skip({ named }: Job, reason: SkipReason): readonly Entry[] {
   return [{ ...named, kind: 'skipped', reason }];
 }
 
-function skipFor(job: Job, scope: TemplateScope, condition: Node, isWholeTask: boolean): readonly Entry[] {
+function skipFor(
+  job: Job,
+  scope: TemplateScope,
+  condition: Node,
+  isWholeTask: boolean,
+): readonly Entry[] {
   const { renderer, step, explainsSkips } = job;
   const failing = failBeforeSkip(job, scope, isWholeTask);
   if (failing !== undefined) return [madeUpCall(job.named, failing)];

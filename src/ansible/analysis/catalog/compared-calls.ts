@@ -48,7 +48,11 @@ export function forComparison(
     return {
       kind: 'leaf',
       segments: [
-        toHole(nodes.map((node) => fromWhen(node, step).written).join(' and '), unknownResult, inputs),
+        toHole(
+          nodes.map((node) => fromWhen(node, step).written).join(' and '),
+          unknownResult,
+          inputs,
+        ),
       ],
     };
   };

@@ -6,7 +6,12 @@
  */
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { shortName, type ExpressionNode, type Raw, type Value } from '../../../inventory/expr/expressions.js';
+import {
+  shortName,
+  type ExpressionNode,
+  type Raw,
+  type Value,
+} from '../../../inventory/expr/expressions.js';
 import { itemsOf } from '../../playbooks/fields.js';
 import { fromWhen } from '../../plays/open-conditions.js';
 import type { Step, Viewpoint } from '../../plays/trace.js';
@@ -46,7 +51,9 @@ export function findRefusedCheck(
   ].filter((list) => list !== undefined);
   if (lists.length === 0) return undefined;
   const scope = openResultScope(renderer, viewpoint, locals);
-  return lists.flatMap((list) => findRefusedCondition(renderer, scope, step, itemsOf(list)) ?? [])[0];
+  return lists.flatMap(
+    (list) => findRefusedCondition(renderer, scope, step, itemsOf(list)) ?? [],
+  )[0];
 }
 
 /** Ansible evaluates a list of conditions up to the first that is false. */

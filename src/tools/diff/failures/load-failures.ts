@@ -1,7 +1,7 @@
 /** Finds the files and roles that Ansible can no longer load, because they cannot be parsed or are gone. */
 import { resolve } from 'node:path';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
-import { listChain, otherHost } from '../../../ansible/analysis/plays/steps.js';
+import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { listRoleUses } from '../../../ansible/analysis/role-uses.js';
 import { listNamedFiles } from '../../../ansible/playbooks/loaded-files.js';
@@ -15,7 +15,6 @@ import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import type { LoadFailure } from '../task-changes.js';
 import type { Difference } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/edits.js';
-import { mayIgnoreFailure } from '../../../ansible/analysis/catalog/failures.js';
 import { checkEntryPoint } from '../../../ansible/analysis/catalog/unknown.js';
 import { textOf } from '../../../ansible/playbooks/fields.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
@@ -109,7 +108,8 @@ function listLostParts(
 ): readonly LoadFailure[] {
   const needs = differences.flatMap(({ host, calls: { old, new: call }, switches }) => {
     if (call?.gap === undefined || old?.gap || switches || host === otherHost) return [];
-    return stopsHost(call) ? { host, call, gap: call.gap } : [];
+    const { fault } = call;
+    return fault && !fault.isConditional && !fault.isCaught ? { host, call, gap: call.gap } : [];
   });
   return [...groupedBy(needs, ({ gap }) => `${gap.kind} ${gap.name}`).values()].flatMap((group) => {
     const [{ call, gap }] = group;
@@ -128,16 +128,6 @@ function listLostParts(
       ),
     };
   });
-}
-
-/** Ansible loads `roles` and imports before it decides their conditions. Only an include can be skipped. */
-function stopsHost(call: Call): boolean {
-  const { step, conditions } = call;
-  if (step.task?.action === 'include_vars' && mayIgnoreFailure(call)) return false;
-  return (
-    conditions.length === 0 ||
-    !listChain(step).some(({ task }) => task?.action.startsWith('include'))
-  );
 }
 
 /** A new role may only not be installed, and a new file of variables may be kept out of Git. */

@@ -31,7 +31,13 @@ import type { SecretPath } from '../secret-paths.js';
 import { shareContents } from '../files/shared-contents.js';
 import { describeSuspects } from './describe-calls.js';
 import type { Details } from './details.js';
-import { type CatalogDiff, listWrites, type Difference } from './differences.js';
+import {
+  type CatalogDiff,
+  keyOfFailure,
+  listWrites,
+  type Difference,
+  type Failure,
+} from './differences.js';
 import { describeRenamedSource } from './renamed-sources.js';
 import { publishGuards } from '../publish/publish-conditions.js';
 
@@ -165,13 +171,18 @@ export function describeWrites(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
   tools: Publicity & { readonly digests: Digests; readonly showPath: ShowPath },
-  details: Details | undefined,
-): readonly FileChange[] {
+  {
+    details,
+    differences,
+  }: { readonly details: Details | undefined; readonly differences: readonly Difference[] },
+): { readonly files: readonly FileChange[]; readonly shownFailures: ReadonlySet<Failure> } {
   const { system } = sides.new.inventory.files;
   const described = new Map<
     FileWrite | undefined,
     Map<FileWrite | undefined, Description | undefined>
   >();
+  const findFailure = indexFailures(sides, differences);
+  const shownFailures = new Set<Failure>();
   const changes = new Map<string, FileChange & { readonly hosts: string[] }>();
   for (const { host, writes, hasRivals, doubt } of pairs) {
     const byNew = memo(
@@ -190,6 +201,9 @@ export function describeWrites(
     const remarks = isLone
       ? [`this task ${writes.new ? 'now' : 'no longer'} writes it, beside another`]
       : own.remarks;
+    const failures = status === 'fails' ? findFailure(host, write) : [];
+    for (const failure of failures) shownFailures.add(failure);
+    const failure = failures.find(({ isNewFailure }) => isNewFailure) ?? failures[0];
     const change = {
       ...own,
       status,
@@ -203,16 +217,40 @@ export function describeWrites(
       ...(writes.new && details?.ofFile(host, writes.new)),
     };
     // For people, the source tells apart the files whose destinations have the same hole.
-    const key = JSON.stringify([change, details && change.path.includes('⟦') && source]);
+    const key = JSON.stringify([
+      change,
+      details && change.path.includes('⟦') && source,
+      keyOfFailure(failure),
+    ]);
     memo(changes, key, () => ({
       ...change,
+      ...(failure && { missingName: failure.missingName, isNewFailure: failure.isNewFailure }),
       span,
       source: source && displayName(system, source),
       hosts: [],
     })).hosts.push(host);
   }
-  return Array.from(changes.values(), (change) => ({
+  const files = Array.from(changes.values(), (change) => ({
     ...change,
     hosts: inHostOrder(sides.new, change.hosts),
   })).sort((left, right) => byCodePoint(left.path, right.path));
+  return { files, shownFailures };
+}
+
+/** Returns a function that gives the failures of the calls behind a write. The items of a loop have one task, but each its own source. */
+function indexFailures(
+  sides: Both<PlaySide>,
+  differences: readonly Difference[],
+): (host: string, write: FileWrite) => readonly Failure[] {
+  const writers = differences.flatMap((difference) => {
+    const { failure, calls } = difference;
+    return failure && calls.new
+      ? calls.new.files.map((write) => ({ failure, write, host: hostOf(sides, difference, write) }))
+      : [];
+  });
+  const byHost = groupedBy(writers, ({ host }) => host);
+  return (host, { span, source }) =>
+    (byHost.get(host) ?? []).flatMap(({ failure, write }) =>
+      write.span === span && write.source === source ? failure : [],
+    );
 }

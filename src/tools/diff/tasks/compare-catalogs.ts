@@ -41,7 +41,8 @@ import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.
 import { withoutIdleRefusals } from './refusals.js';
 import { pairSwitchedCalls } from './switched-calls.js';
 import { countSegments, createWorkCounter, type WorkCounter } from './work-limit.js';
-import { findFailingCall } from './failing-calls.js';
+import { findFaultyCall } from './faulty-calls.js';
+import { allOf, commonOf, noCauses, type Causes } from './causes.js';
 
 interface Job extends PlaybookPair, Reach {
   readonly edits: Edits;
@@ -68,7 +69,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     digests,
     isEdited,
     differences: [],
-    failing: [],
+    faulty: [],
     rewritten: new Map(),
     reached: mapBoth(sides, () => new Map()),
     touched: new Set(),
@@ -106,7 +107,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
 
 function comparePlaybook(job: Job): void {
   const { rows, skips, edits, result, work } = job;
-  const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== 0n);
+  const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== noCauses);
   const compare =
     edits.extent === 'readers' && skips
       ? openReaderSearch(job)
@@ -115,7 +116,7 @@ function comparePlaybook(job: Job): void {
   noteTouched(job);
   const start = result.differences.length;
   for (const host of job.hosts) {
-    const rowsOfHost = indexes.filter((index) => !skips || causesAt(job, index, host) !== 0n);
+    const rowsOfHost = indexes.filter((index) => !skips || causesAt(job, index, host) !== noCauses);
     if (rowsOfHost.length === 0) continue;
     const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);
     const limit = work.findExceeded(step, host);
@@ -133,33 +134,41 @@ function chooseRows(job: Job, host: string, rows: readonly number[]): readonly n
   const chosen = withoutLookupRows(rows, {
     causesAt: (row) => causesAt(job, row, host),
     isOnlyThroughLookup: (row) =>
-      (itemAt(job.reachWithoutLookups().byRow, row) & edits.origins.ofHost(host)) === 0n,
+      commonOf(itemAt(job.reachWithoutLookups().byRow, row), edits.origins.ofHost(host)) ===
+      noCauses,
     compare: (row) => compareHost(job, host, [row]),
   });
   if (chosen.length < rows.length) result.lookupReaders.set(host, itemAt(stops.new, 0).step);
   return chosen;
 }
 
+/** Notes the causes of each step whose row a cause reaches, or that only one side has. */
 function noteTouched({ rows, byRow, edits, result }: Job): void {
-  const files = edits.origins.select(({ kind }) => kind === 'file');
+  const ofFiles = edits.origins.select(({ kind }) => kind === 'file');
   for (const [index, row] of rows.entries()) {
-    const causes = byRow[index] ?? 0n;
-    for (const { step } of causes === 0n && row.old && row.new
-      ? []
-      : [row.old ?? [], row.new ?? []].flat()) {
-      if (!row.old || !row.new || (causes & files) !== 0n) result.touched.add(step);
-      result.causes.set(step, causes | (result.causes.get(step) ?? 0n));
+    const causes = byRow[index] ?? noCauses;
+    const isLone = !row.old || !row.new;
+    if (causes === noCauses && !isLone) continue;
+    for (const { step } of [row.old ?? [], row.new ?? []].flat()) {
+      if (isLone || commonOf(causes, ofFiles) !== noCauses) result.touched.add(step);
+      result.causes.set(step, allOf(causes, result.causes.get(step) ?? noCauses));
     }
   }
 }
 
+/** The causes that reach a row and count for a host. In the search for readers, only those of other hosts count. */
 function causesAt(
   { byRow, edits: { origins, extent, hosts } }: Job,
   row: number,
   host: string,
-): bigint {
-  if (extent !== 'readers') return (byRow[row] ?? 0n) & origins.ofHost(host);
-  return hosts.has(host) ? 0n : (byRow[row] ?? 0n) & origins.fromOthers();
+): Causes {
+  const ofRow = byRow[row] ?? noCauses;
+  if (extent !== 'readers') return commonOf(ofRow, origins.ofHost(host));
+  return hosts.has(host) ? noCauses : commonOf(ofRow, origins.fromOthers());
+}
+
+function causesOfPair(job: Job, { old, new: current }: CallPair, host: string): Causes {
+  return allOf(causesAt(job, old?.row ?? -1, host), causesAt(job, current?.row ?? -1, host));
 }
 
 /** Once a large file has changed on more than this many hosts, it is taken to change on all others that may get it. */
@@ -190,7 +199,7 @@ function listCallsInRow(job: Job, row: number, host: string): Both<readonly Call
   return mapBoth(itemAt(job.rows, row), (stop, key) => {
     const calls = stop ? listCallsAt(job.catalogs[key], stop, host) : [];
     for (const call of calls) job.work.count(call, host);
-    if (stop && stop.kind !== 'gap' && causesAt(job, row, host) !== 0n)
+    if (stop && stop.kind !== 'gap' && causesAt(job, row, host) !== noCauses)
       memo(job.result.reached[key], stop.step, () => new Map()).set(
         host,
         calls.filter(({ isIdle }) => isIdle !== true),
@@ -244,10 +253,9 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
   const describeLone = openLoneCalls(job, host, pairs);
   const differences = [...pairs, ...equal].flatMap((pair): Difference | [] => {
     const calls = mapBoth(pair, (one) => one?.call);
-    const causes =
-      causesAt(job, pair.old?.row ?? -1, host) | causesAt(job, pair.new?.row ?? -1, host);
+    const causes = causesOfPair(job, pair, host);
     const difference = { host, calls, comparer, standIn, causes, hasMoved: moved(pair) };
-    noteFailing(job, host, pair, causes);
+    noteFault(job, pair, difference);
     const both = calls.old && calls.new && { old: calls.old, new: calls.new };
     if (both === undefined || difference.hasMoved !== 'no' || !comparer.isSame(both))
       return isIdleHandler(job, host, pair)
@@ -269,10 +277,11 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
   return [...differences, ...compareSwitched(job, host, rows, pairs)];
 }
 
-function noteFailing(job: Job, host: string, pair: CallPair, causes: bigint): void {
-  const failing = findFailingCall(job, host, pair);
-  if (failing && !isIdleHandler(job, host, pair) && findHiddenFile(job, causes) === undefined)
-    job.result.failing.push(failing);
+function noteFault(job: Job, pair: CallPair, difference: Difference): void {
+  const { host, causes } = difference;
+  const faulty = job.edits.extent === 'readers' ? undefined : findFaultyCall(job, host, pair);
+  if (faulty && !isIdleHandler(job, host, pair) && findHiddenFile(job, causes) === undefined)
+    job.result.faulty.push({ ...faulty, difference });
 }
 
 /** Without known hosts, any skipped task may run, which `skipped-tasks.ts` says. */
@@ -290,7 +299,7 @@ function compareSwitched(
     calls: mapBoth(pair, (placed) => placed?.call),
     comparer,
     standIn,
-    causes: causesAt(job, pair.old?.row ?? -1, host) | causesAt(job, pair.new?.row ?? -1, host),
+    causes: causesOfPair(job, pair, host),
     hasMoved: 'no',
     switches,
   }));
@@ -305,10 +314,10 @@ function findSuspects(
   job: Job,
   calls: Both<Call>,
   host: string,
-  causes: bigint,
+  causes: Causes,
 ): readonly string[] {
   const isImagined = job.standIn !== undefined || isGuest(calls.new.step, host);
-  if (causes === 0n || isImagined || !isOpaque(calls.new)) return [];
+  if (causes === noCauses || isImagined || !isOpaque(calls.new)) return [];
   const { origins, files } = job.edits;
   return listSuspects(
     { ...job, origins, files, digests: job.comparer.digests },
@@ -361,7 +370,7 @@ const groupByRun = oncePerObject((stops: readonly Stop[]) =>
 /** A file that only one side can read, if one of its variables is among the causes. */
 function findHiddenFile(
   { edits: { files, origins, extent } }: Job,
-  causes: bigint,
+  causes: Causes,
 ): string | undefined {
   const isCause = (names: readonly string[]): boolean =>
     names.length > 0 &&

@@ -1,5 +1,5 @@
 /** What changes between two calls, in words that may be published. */
-import { missesFact, listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
+import { listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listUnrendered } from '../../../ansible/analysis/catalog/unknown.js';
 import { certainlyDiffer, type Digests } from '../../../ansible/analysis/host-files/digests.js';
@@ -62,8 +62,22 @@ export function describeDifference(
     old && current
       ? comparePair(difference, { old, new: current }, isInFiles, publicity)
       : call && describeLone(difference, call, isInFiles, publicity);
-  const whole = finding && withRefusal(difference, finding, publicity);
+  const whole = withFailure(difference, finding && withRefusal(difference, finding, publicity));
   return call && whole && toDescription(difference, call, withSwitches(difference, call, whole));
+}
+
+/** A call that fails keeps its lines. The reason for a condition that gives no boolean is among those, or worded already. */
+function withFailure(
+  { failure, calls }: Difference,
+  finding: Finding | undefined,
+): Finding | undefined {
+  if (failure?.isShown !== true) return finding;
+  const { reason, missingName, isNewFailure } = failure;
+  const isWorded = calls.new?.fault?.kind === 'no boolean' && finding?.status === 'fails';
+  const shown = isWorded
+    ? finding
+    : { status: 'fails' as const, lines: finding?.lines ?? [], reason };
+  return { ...shown, missingName, isNewFailure };
 }
 
 /** Whatever happens to a task that only a run can switch on, it only may change. */
@@ -125,17 +139,6 @@ export function nameOfCall({ step, gap, name, module }: Call): string | undefine
   return text ? showCode(text, false) : undefined;
 }
 
-/** The reason why Ansible fails on the new call, if it does not fail on the old one. */
-function findNewFailure({ host, calls: { old, new: current } }: Difference): string | undefined {
-  return host !== otherHost &&
-    old?.failure === undefined &&
-    current?.isCaught === false &&
-    current.refusal === undefined &&
-    (current.conditions.length === 0 || missesFact(current))
-    ? current.failure
-    : undefined;
-}
-
 function describeLone(
   difference: Difference,
   call: Call,
@@ -179,8 +182,6 @@ function describeStartOrStop(
     ...(condition === undefined ? [] : [conditionLine(condition)]),
     ...(hasArguments ? publish() : []),
   ];
-  const failure = findNewFailure(difference);
-  if (failure !== undefined) return { status: 'fails', lines, reason: failure };
   return {
     status: calls.new ? 'added' : 'no longer run',
     lines,
@@ -225,8 +226,11 @@ function comparePair(
       isMissingRole:
         calls.new.gap?.kind === 'missing-role' && calls.new.gap.submodule === undefined,
     };
+  // Equal calls that have not moved are only there for their fault.
   if (comparer.isSame(calls))
-    return { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
+    return difference.hasMoved === 'no'
+      ? undefined
+      : { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
   const inputs = mapBoth(calls, (call) => [
     inputsOfArguments(call),
     (isInFiles ? [] : call.files).map(({ content }) =>
@@ -269,8 +273,6 @@ function describeUnequal(
     ...(isInFiles ? [] : [describeRenamedSource(calls) ?? []].flat().map(remarkLine)),
   ];
   if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
-  const failure = findNewFailure(difference);
-  if (failure !== undefined) return { status: 'fails', lines, reason: failure };
   if (lines.length === 0)
     return { status: 'may change', lines, reason: describeReason(mapBoth(calls, listOpenInputs)) };
   const isCertain =

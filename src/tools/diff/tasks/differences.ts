@@ -12,7 +12,8 @@ import type { Causes } from './causes.js';
 import type { CallComparer } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import type { WorkLimit } from './work-limit.js';
-import type { FailingCall } from './failing-calls.js';
+import type { FaultyCall } from './faulty-calls.js';
+import type { CallChange, MissingName } from '../task-changes.js';
 
 /** Two calls of a host that differ or may differ, or one without a counterpart. */
 export interface Difference {
@@ -45,6 +46,20 @@ export interface Difference {
   readonly switches?: readonly string[];
   /** Set if the difference only says that the order between hosts changes. */
   readonly move?: Move;
+  /** Set by `../failures/` if the new call has a fault that the change may have caused. */
+  readonly failure?: Failure | undefined;
+}
+
+/** What the review makes of the fault of a call. */
+export interface Failure {
+  readonly reason: string;
+  readonly missingName: MissingName | undefined;
+  /** True if it stops the gate: it is new and ends every run, or the change has taken away what the call needs. */
+  readonly isNewFailure: boolean;
+  /** True if it is new, and ends the runs that get to it. Only a run decides whether one does. */
+  readonly isNewIfReached: boolean;
+  /** Whether the entry of the task has the status `fails`. */
+  readonly isShown: boolean;
 }
 
 export type Move =
@@ -71,7 +86,8 @@ export interface CatalogDiff {
   readonly catalogs: Both<Catalog>;
   readonly digests: Digests;
   readonly differences: Difference[];
-  readonly failing: FailingCall[];
+  /** Each has the difference that stands for it if its calls look the same. */
+  readonly faulty: (FaultyCall & { readonly difference: Difference })[];
   /** Equal calls whose tasks are written differently. */
   readonly rewritten: Map<Node, Both<Call>>;
   /** The calls at each step that an edit reaches. */
@@ -99,4 +115,15 @@ export const limitReasons: Readonly<Record<WorkLimit, string>> = {
 
 export function listWrites({ calls }: Difference): readonly FileWrite[] {
   return [...(calls.new?.files ?? []), ...(calls.old?.files ?? [])];
+}
+
+/** Equal for failures that share an entry. Hosts that have each lost a definition of their own do, and it names that of the first. */
+export function keyOfFailure(
+  failure: Pick<CallChange, 'missingName' | 'isNewFailure'> | undefined,
+): string {
+  const { missingName, isNewFailure } = failure ?? {};
+  return JSON.stringify([
+    isNewFailure,
+    { ...missingName, wasAt: missingName?.wasAt !== undefined },
+  ]);
 }

@@ -35,12 +35,20 @@ import { patternOf } from '../../../ansible/playbooks/model.js';
 import { createTextTest } from './pair-playbooks.js';
 import { describePlayVariables, type PlayVariables } from './play-variables.js';
 import { resolve } from 'node:path';
-import { type Difference, type CatalogDiff, limitReasons } from './differences.js';
+import {
+  type Difference,
+  type CatalogDiff,
+  type Failure,
+  keyOfFailure,
+  limitReasons,
+} from './differences.js';
 
 export interface Presentation {
   readonly publicity: Publicity;
   /** Whether the review shows this difference already, as a changed file of its host. */
   readonly isInFiles: (difference: Difference) => boolean;
+  /** The failures that the entries of files show already. */
+  readonly shownFailures: ReadonlySet<Failure>;
   readonly playVariables: PlayVariables;
   /** Undefined for JSON. */
   readonly details: Details | undefined;
@@ -87,7 +95,7 @@ export function listCallChanges(
         };
         const { hosts, playbooks } = memo(
           changes,
-          formatLocation(span) + JSON.stringify(change),
+          formatLocation(span) + JSON.stringify({ ...change, missingName: keyOfFailure(change) }),
           () => ({ ...change, span, hosts: [], playbooks: [] }),
         );
         const playbook = playbookOf(step.run);
@@ -108,7 +116,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
   const settings = all.flatMap((description) => description.settings ?? []);
   const newGuards = new Set(all.flatMap((description) => description.newGuards ?? []));
   return {
-    ...items[0].description,
+    ...(all.find(({ isNewFailure }) => isNewFailure) ?? items[0].description),
     lines: distinctLines(lines),
     settings: settings.length === 0 ? undefined : [...new Set(settings)],
     newGuards: newGuards.size === 0 ? undefined : [...newGuards],
@@ -140,13 +148,15 @@ export function namePlaybook(
 
 function createDescriber(
   all: readonly Difference[],
-  { publicity, isInFiles, playVariables, details }: Presentation,
+  { publicity, isInFiles, shownFailures, playVariables, details }: Presentation,
 ): (difference: Difference) => Described | [] {
   const ofLone = forLoneCalls(all, publicity);
   const descriptions = oncePerObject((_call: Call) =>
     oncePerObject((_other: Call) => new Map<string, CallDescription | undefined>()),
   );
-  return (difference) => {
+  return (given) => {
+    const difference =
+      given.failure && shownFailures.has(given.failure) ? { ...given, failure: undefined } : given;
     const { calls, hasMoved, suspects, isOfRole, editedCondition } = difference;
     const call = calls.new ?? calls.old;
     if (call === undefined) return [];
@@ -160,6 +170,7 @@ function createDescriber(
       difference.hasOtherEntry,
       difference.host === otherHost,
       describeSwitches(difference, call),
+      JSON.stringify(difference.failure),
     ];
     const description = memo(
       descriptions(call)(calls.old ?? call),

@@ -1,4 +1,5 @@
 /** What certainly changes between two calls beside their arguments, keywords and conditions. */
+import { endsRun } from '../../../ansible/analysis/catalog/faults/model.js';
 import { gathersOnlyIfAsked } from '../../../ansible/analysis/catalog/implicit-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
@@ -48,15 +49,18 @@ export function listOtherChanges(
     !(current.module === 'script' || textOfArgument(current.args.get('src')))
       ? []
       : [`${listSome(edited)} changed`]),
-    ...(old.failure !== undefined &&
-    old.refusal === undefined &&
-    current.failure === undefined &&
-    !old.isCaught &&
-    old.conditions.length === 0 &&
-    current.files.length === 0
-      ? ['it no longer fails']
-      : []),
+    ...(worksAgain(calls) ? ['it no longer fails'] : []),
   ];
+}
+
+/** The entry of a file says so itself, and `refusals.ts` for a condition that gave no boolean. */
+function worksAgain({ old, new: current }: Both<Call>): boolean {
+  return (
+    endsRun(old.fault) &&
+    old.refusal === undefined &&
+    current.fault?.isCertain !== true &&
+    current.files.length === 0
+  );
 }
 
 /** Whether only one side of a play gathers facts, because the other leaves that to the setting. */

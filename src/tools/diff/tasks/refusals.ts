@@ -2,9 +2,8 @@
  * Compares the calls that have a condition which the newest versions of Ansible refuse. For example, `when: packages`
  * gives a list, and fails from ansible-core 2.19 on. If the version is not known, the task only may change.
  */
+import { needsBoolean } from '../../../ansible/analysis/catalog/faults/describe-fault.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
-import { needsBoolean } from '../../../ansible/analysis/catalog/refused-conditions.js';
-import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { line } from '../change-line.js';
@@ -36,7 +35,7 @@ function asAccepted({ call, row }: PlacedCall): PlacedCall {
 const withoutRefusal = oncePerObject((call: Call): Call => ({
   ...call,
   refusal: undefined,
-  failure: undefined,
+  fault: call.fault?.kind === 'no boolean' ? undefined : call.fault,
 }));
 
 /** Adds to a finding that only one side refuses a condition of the task. Undefined if nothing is left to say. */
@@ -45,7 +44,7 @@ export function withRefusal(
   finding: Finding,
   publicity: Publicity,
 ): Finding | undefined {
-  const { calls, comparer, host } = difference;
+  const { calls, comparer, failure } = difference;
   const key = calls.new?.refusal ? 'new' : 'old';
   const call = calls[key];
   if (call?.refusal === undefined || areRefusedAlike(calls)) return finding;
@@ -56,7 +55,7 @@ export function withRefusal(
   // The tasks below one edited condition are folded, and then only their lines are shown.
   const isOfRole = lines.length === 0 && !comparer.isEdited(call.step, key);
   const withRemark = { lines: [...lines, line(' ', [remark])], isOfRole };
-  if (key === 'new' && isCertain && !call.isCaught && host !== otherHost)
+  if (key === 'new' && call.fault?.kind === 'no boolean' && failure?.isShown === true)
     return { status: 'fails', ...(isOfRole ? withRemark : { lines, reason: remark }) };
   if (isOnlyStartOrStop(difference, call)) return call.isIdle ? undefined : finding;
   const isChanged = isCertain || (finding.status === 'changed' && !call.isIdle);

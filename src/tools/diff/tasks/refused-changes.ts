@@ -311,6 +311,8 @@ function describe(
     conditions: showAll(entries.at(0)?.conditions ?? []),
     ...publishGuards(entries.at(0)?.conditions ?? []),
     isRefusal: true,
+    ...(refusal.isCertain &&
+      side === 'new' && { isNewFailure: (entries.at(0)?.conditions ?? []).length === 0 }),
   }));
 }
 

@@ -6,7 +6,10 @@ import type { TemplateScope } from '../../../templates/scopes.js';
 import type { TaskJob } from './failing-conditions.js';
 
 /** As they are written. */
-export function listFalseAssertions({ renderer, step }: TaskJob, scope: TemplateScope): readonly string[] {
+export function listFalseAssertions(
+  { renderer, step }: TaskJob,
+  scope: TemplateScope,
+): readonly string[] {
   const conditions = step.task.action === 'assert' ? itemsOf(nodeAt(step.task.args, 'that')) : [];
   return conditions
     .filter((condition) => renderer.scopes.decide(scope, condition) === false)

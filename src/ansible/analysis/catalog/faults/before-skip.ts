@@ -34,7 +34,8 @@ export function failBeforeSkip(
   if (unknownModule === undefined && passes.length === 0) return undefined;
   const findInDelegate = (): Fault | undefined => {
     const [first] = passes;
-    const ofItem = isWholeTask && first ? renderer.scopes.open({ step, host }, first.locals) : scope;
+    const ofItem =
+      isWholeTask && first ? renderer.scopes.open({ step, host }, first.locals) : scope;
     return findFailingDelegate(job, ofItem);
   };
   const early = unknownModule ?? (mayDelegate ? findInDelegate() : undefined);

@@ -96,7 +96,10 @@ export function listSubjects(failure: FileFailure | undefined): readonly string[
 }
 
 /** Keeps the variables among the names and keys that a task lacks. */
-export function keepUndefined({ renderer, step }: TaskJob, names: readonly string[]): readonly string[] {
+export function keepUndefined(
+  { renderer, step }: TaskJob,
+  names: readonly string[],
+): readonly string[] {
   return keepWrittenNames(renderer, names, step.node.source.text).filter((name) =>
     renderer.scopes.unsetAt(step).has(name),
   );

@@ -32,5 +32,7 @@ export function findFailingFile(
 
 /** The names and keys that the templates of a call lack. */
 export function listMissingInFiles(files: Call['files']): readonly string[] {
-  return files.flatMap(({ content }) => (content.kind === 'fails' ? (content.missingNames ?? []) : []));
+  return files.flatMap(({ content }) =>
+    content.kind === 'fails' ? (content.missingNames ?? []) : [],
+  );
 }

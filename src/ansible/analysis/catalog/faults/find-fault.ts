@@ -85,7 +85,8 @@ function findBrokenVariable({ args, files, span }: Call, controller: Controller)
 
 /** Hosts share a content, which may be long. */
 const hasBrokenVariable = oncePerObject(
-  (content: FileWrite['content']) => content.kind === 'text' && readsBrokenVariable(content.segments),
+  (content: FileWrite['content']) =>
+    content.kind === 'text' && readsBrokenVariable(content.segments),
 );
 
 function readsBrokenVariable(segments: readonly Segment[]): boolean {

@@ -39,7 +39,10 @@ export function listWrongWords(step: TaskStep, call: Call): readonly Fault[] {
   return words.flatMap((word) => {
     if (word === undefined) return [];
     const isCaught = 'module' in word && !pureActions.test(word.module);
-    return toFault({ kind: 'wrong word', word }, step.node, { isCertain: isCertain(word), isCaught });
+    return toFault({ kind: 'wrong word', word }, step.node, {
+      isCertain: isCertain(word),
+      isCaught,
+    });
   });
 }
 
@@ -87,10 +90,11 @@ function isPassed(key: string, value: Argument): boolean {
 }
 
 function listLiterals(value: Argument | undefined): readonly string[] {
-  return (value === undefined || value.kind === 'map' ? [] : listLeaves(value)).flatMap((segments) =>
-    segments.some((part) => part.kind === 'value' && holdsSecret(part.inputs))
-      ? []
-      : (textOfArgument({ kind: 'leaf', segments })?.trim() ?? []),
+  return (value === undefined || value.kind === 'map' ? [] : listLeaves(value)).flatMap(
+    (segments) =>
+      segments.some((part) => part.kind === 'value' && holdsSecret(part.inputs))
+        ? []
+        : (textOfArgument({ kind: 'leaf', segments })?.trim() ?? []),
   );
 }
 
@@ -98,7 +102,10 @@ function listLiterals(value: Argument | undefined): readonly string[] {
 const findWrongInTask = oncePerObject((step: TaskStep): WrongWord | undefined => {
   const { task, node } = step;
   const { entries, freeForm } = callOf(task);
-  const values = [...entries.filter(({ key }) => key !== 'that').map(({ value }) => value), freeForm ?? []];
+  const values = [
+    ...entries.filter(({ key }) => key !== 'that').map(({ value }) => value),
+    freeForm ?? [],
+  ];
   const checks = [
     ...resultKeywords.map((key) => nodeAt(node, key)),
     task.action === 'assert' ? nodeAt(task.args, 'that') : undefined,
@@ -109,7 +116,11 @@ const findWrongInTask = oncePerObject((step: TaskStep): WrongWord | undefined =>
   ][0];
 });
 
-function findWrongInText(step: TaskStep, node: Node, form: 'value' | 'expression'): WrongWord | undefined {
+function findWrongInText(
+  step: TaskStep,
+  node: Node,
+  form: 'value' | 'expression',
+): WrongWord | undefined {
   if (node.kind !== 'string' || isSensitive(node)) return undefined;
   return findWrongPlugin(vocabularyOf(step.run.interpreter), node.value, form);
 }
