@@ -123,7 +123,9 @@ function listWholeFiles({ doubts, changes, tasks }: Comparison): readonly string
     ...listNamedFiles(doubts),
     ...doubts.flatMap((doubt) => (doubt.kind === 'version-change' ? doubt.file : [])),
     ...changes.flatMap(({ subject, name }) => (subject === 'file' ? name : [])),
-    ...tasks.flatMap(({ module, name }) => (module === 'unknown' ? (name ?? []) : [])),
+    ...tasks.flatMap(({ kind, name }) =>
+      kind === 'unread' || kind === 'vault' ? (name ?? []) : [],
+    ),
   ];
 }
 

@@ -175,7 +175,7 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
 /** Whether an entry of "Not known" is about a vault, even if the assumptions are only counted. */
 function showsVault(pool: Pool): boolean {
   return (
-    pool.tasks.some(({ isVault }) => isVault) ||
+    pool.tasks.some(({ kind }) => kind === 'vault') ||
     selectDoubts(pool, 'unread-values').some(({ encryptedFile }) => encryptedFile)
   );
 }

@@ -55,8 +55,8 @@ function createConnectionTest(pool: Pool): (task: ShownTask) => boolean {
         name.startsWith('ansible_') ? hosts.map((host) => `${host} ${name}`) : [],
       ),
   );
-  return ({ module, status, lines, hosts }) =>
-    module === 'play' &&
+  return ({ kind, status, lines, hosts }) =>
+    kind === 'play' &&
     status === 'changed' &&
     hosts.length > 0 &&
     lines.every(

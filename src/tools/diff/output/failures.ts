@@ -84,7 +84,7 @@ function describeOther(pool: Pool, group: Group<Failing>): Entry {
   const [first] = group;
   const playbooks = unite(group, (failing) => ('path' in failing ? [] : failing.playbooks));
   const title = 'path' in first ? nameSome(group.map(nameOf)) : titleOf(first);
-  const isPlaybook = 'module' in first && first.module === 'playbook';
+  const isPlaybook = 'kind' in first && first.kind === 'playbook';
   return [
     row('x', [
       isPlaybook ? `${plural(playbooks.length, 'playbook')} ${nameSome(playbooks)}` : title,

@@ -108,7 +108,7 @@ function explainHidden({ changes, tasks, hiddenSides }: Review): string {
   if (hiddenSides.length === 0) return '';
   // Such an edit may have added or removed a secret.
   const hasUnreadEdit =
-    tasks.some(({ isVault }) => isVault) ||
+    tasks.some(({ kind }) => kind === 'vault') ||
     changes.others.some(({ subject, action }) => subject === 'file' && action === 'changed');
   const reason = hasUnreadEdit
     ? 'a file that cannot be read has changed'

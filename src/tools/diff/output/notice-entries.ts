@@ -75,8 +75,8 @@ export function createPlayTest(
     .flatMap(({ changes }) => [...changes.others, ...changes.notices])
     .filter((change) => change.subject === 'play' && isWanted(change));
   const places = new Set(plays.flatMap((play) => [play.old?.place?.text, play.new?.place?.text]));
-  return ({ module, status, lines, place }) =>
-    module === 'play' &&
+  return ({ kind, status, lines, place }) =>
+    kind === 'play' &&
     (status === 'added' || status === 'no longer run') &&
     lines.length === 0 &&
     places.has(place.text);

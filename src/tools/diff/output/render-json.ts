@@ -7,7 +7,7 @@ import {
 } from '../../../base/text/stand-in-names.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../../inventory/model/json.js';
 import { hostSets } from '../host-sets.js';
-import { isCertain, isFailingDoubt, isNewFailure } from '../review.js';
+import { nameModule, isCertain, isFailingDoubt, isNewFailure } from '../review.js';
 import type {
   ChangesForPrograms,
   NamedTask,
@@ -229,12 +229,12 @@ function taskNoticeJson({ name, place, reason }: ShownNotice): string {
 }
 
 function taskJson(task: ShownTask, numberOf: SetNumbers): string {
-  const { status, module, name = null, role, place, playbooks, hosts, conditions } = task;
+  const { status, name = null, role, place, playbooks, hosts, conditions } = task;
   return JSON.stringify({
     status: status.replaceAll(' ', '_'),
     certain: isCertain(task),
     bumped: task.bumped,
-    module,
+    module: nameModule(task),
     name,
     role,
     task: place.text,

@@ -2,7 +2,7 @@
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
-import { isCertain, type ShownTask } from '../review.js';
+import { nameModule, isCertain, type ShownTask } from '../review.js';
 import { describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, maxLoneRows, type Effect } from './effects.js';
 import { aside, at, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
@@ -57,10 +57,11 @@ function isNewlyWritten({ status, isEdited, movedFrom }: Joined): boolean {
 function joinWays(tasks: readonly Task[]): readonly Joined[] {
   const byResult = groupedBy(
     tasks,
-    ({ place, status, module, name, lines, reason, standIn, onlyWith }) =>
+    ({ place, status, kind, module, name, lines, reason, standIn, onlyWith }) =>
       JSON.stringify([
         place.text,
         status,
+        kind,
         module,
         name,
         lines,
@@ -109,15 +110,15 @@ function startsOrStops({ status }: ShownTask): boolean {
 
 /** Equal for the tasks that share an entry. */
 function keyOfCause(task: Joined): unknown {
-  const { status, role, lines, module, inheritedCondition, movedFrom } = task;
+  const { status, role, lines, kind, inheritedCondition, movedFrom } = task;
   const key = (...parts: readonly unknown[]): string =>
     JSON.stringify([status, keyOfScope(task), parts]);
   if (movedFrom) return key(role, keyOfRun(movedFrom), task.playbooks);
   if (status === 'may change' && lines.length === 0 && !task.isEdited && !task.edit)
     return key(explain(task));
-  if (module === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
+  if (kind === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
   if (inheritedCondition !== undefined) return key(role, inheritedCondition);
-  if (!task.isOfRole || module === 'play') return task;
+  if (!task.isOfRole || kind === 'play') return task;
   return startsOrStops(task)
     ? JSON.stringify([status, role, isNewlyWritten(task)])
     : key(role, lines);
@@ -143,21 +144,22 @@ function toEffect(pool: Pool, group: Group<Joined>): Effect {
 }
 
 /** As Ansible prints it, such as `nginx : Install`. */
-export function titleOf({ role, name, module }: ShownTask): string {
-  if (module === 'play' || module === 'playbook' || module === 'role')
-    return name === undefined
-      ? module
-      : `${module} ${module === 'play' ? `"${shorten(name, 80)}"` : name}`;
-  return (role === undefined ? '' : `${role} : `) + shorten(name ?? module, 80);
+export function titleOf(task: ShownTask): string {
+  const { role, name } = task;
+  const noun = nounOf(task);
+  if (noun === 'task')
+    return (role === undefined ? '' : `${role} : `) + shorten(name ?? nameModule(task), 80);
+  if (name === undefined) return noun;
+  return `${noun} ${noun === 'play' ? `"${shorten(name, 80)}"` : name}`;
 }
 
 /** What an entry counts as. A `play` stands for the keywords and the connection of a play. */
-export function nounOf({ module }: ShownTask): 'task' | 'play' | 'playbook' | 'role' {
-  return module === 'play' || module === 'playbook' || module === 'role' ? module : 'task';
+export function nounOf({ kind }: ShownTask): 'task' | 'play' | 'playbook' | 'role' {
+  return kind === 'vault' || kind === 'unread' ? 'task' : kind;
 }
 
 function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
-  const { status, name, module, onlyWith, ways } = task;
+  const { status, name, onlyWith, ways } = task;
   const lines = [...task.lines, ...(task.edit ?? [])];
   const shown = pool.isUnfolded || task.isEdited ? lines : lines.slice(0, maxLines);
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
@@ -174,7 +176,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   return [
     row(sign, [
       titleOf(task),
-      namesModule ? module.replace(/^.*\./, '') : '',
+      namesModule ? nameModule(task).replace(/^.*\./, '') : '',
       describeCourse(pool, [task]),
       label,
       // "no longer runs  if x" would say that it still runs otherwise.
@@ -191,9 +193,9 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
 function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
   const [first] = group;
   const roles = group.every(({ role }) => role) ? unite(group, ({ role = '' }) => [role]) : [];
-  const count = counted(countPlaces(group), first.module === 'play' ? 'play' : 'task');
+  const count = counted(countPlaces(group), first.kind === 'play' ? 'play' : 'task');
   const names = group.map((task) =>
-    task.name === undefined ? task.module : `"${shorten(task.name, 40)}"`,
+    task.name === undefined ? nameModule(task) : `"${shorten(task.name, 40)}"`,
   );
   const shared = startsOrStops(first)
     ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)

@@ -68,8 +68,7 @@ const places: Readonly<
 export function listUnknowns(pool: Pool): readonly Entry[] {
   const byCause = groupedBy(pool.tasks.filter(isUnknown), (task) => {
     if (pool.isUnfolded) return task;
-    if (task.isInSubmodule) return 'submodules';
-    return task.isMissingRole ? 'missing roles' : task.reason;
+    return task.absence ?? task.reason;
   });
   return [
     ...Array.from(byCause.values(), (group) => describeUnknownTasks(pool, group)),
@@ -90,33 +89,35 @@ function state(pool: Pool, kind: ShownDoubt['kind']): readonly Entry[] {
   return sentence === undefined ? [] : [[row('?', [sentence])]];
 }
 
+const unreadKinds: ReadonlySet<ShownTask['kind']> = new Set(['role', 'vault', 'unread']);
+
 /** Whether an entry only says that something could not be read, or not be evaluated. */
-export function isUnknown({ status, module, mayRead, reason }: ShownTask): boolean {
-  const isUnread = reason !== undefined && (module === 'role' || module === 'unknown');
+export function isUnknown({ status, kind, mayRead, reason }: ShownTask): boolean {
+  const isUnread = reason !== undefined && unreadKinds.has(kind);
   return status === 'may change' && (mayRead !== undefined || isUnread);
 }
 
 /** The tasks of a group are unknown for the same reason, such as roles that are not installed. */
 function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
-  const [{ module, reason = '', place, isMissingRole, openSource, lines }] = group;
+  const [{ kind, reason = '', place, absence, openSource, lines }] = group;
   const where = `on ${describeScope(pool, joinScopes(group))}`;
   const read = nameSome(unite(group, ({ mayRead = [] }) => mayRead));
-  if (isMissingRole)
+  if (absence === 'not installed')
     return [
       row('?', [`${describeMissingRoles(group)}, and may use ${read}`, where]),
       ...adviseToInstall(pool, group),
     ];
-  if (group[0].isInSubmodule)
+  if (absence === 'not checked out')
     return [
       row('?', [`${describeMissingRoles(group, 'checked out')}, and may use ${read}`, where]),
       ...toFindOut('git submodule update --init'),
     ];
-  if (module === 'role' || module === 'unknown')
+  if (unreadKinds.has(kind))
     return [
       row('?', [reason, where]),
       ...lines.map(showLine),
       ...adviseToInstall(pool, group),
-      ...toFindOut(group[0].isVault ? 'add --vault-password-file FILE' : undefined),
+      ...toFindOut(kind === 'vault' ? 'add --vault-password-file FILE' : undefined),
     ];
   const count = countPlaces(group);
   const titles = nameSome(group.map(titleOf));
@@ -139,7 +140,7 @@ function describeMissingRoles(roles: readonly Task[], lack = 'installed'): strin
 
 /** The missing roles that the change adds, removes or gives other settings. These settings stand under their hosts. */
 function listAddedRoles(pool: Pool): readonly Entry[] {
-  const roles = pool.tasks.filter((task) => task.module === 'role' && !isUnknown(task));
+  const roles = pool.tasks.filter((task) => task.kind === 'role' && !isUnknown(task));
   if (roles.length === 0) return [];
   return [
     [

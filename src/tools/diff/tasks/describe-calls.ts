@@ -29,7 +29,7 @@ import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { inputsOf, type Inputs } from '../../../inventory/expr/template-files.js';
 import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
 import { compareContents, describeReason, type Description } from '../files/describe-change.js';
-import type { CallChange, Finding } from '../task-changes.js';
+import type { CallChange, ChangeKind, Finding } from '../task-changes.js';
 import { publishCall, publishPart } from '../publish/publish-arguments.js';
 import { publishGuards, publishWhen } from '../publish/publish-conditions.js';
 import { findLoop } from '../../../ansible/playbooks/tasks.js';
@@ -108,12 +108,14 @@ export function describeMoved(difference: Difference, move: Move, call: Call): C
 }
 
 function toDescription(difference: Difference, call: Call, finding: Finding): CallDescription {
-  const { step, span, module, role, tags, conditions } = call;
+  const { step, span, role, tags, conditions } = call;
+  const kind = classifyCall(call);
   const open = conditions.filter(
-    ({ kind }) => kind !== 'never' && (kind !== 'play' || difference.host !== otherHost),
+    (doubt) => doubt.kind !== 'never' && (doubt.kind !== 'play' || difference.host !== otherHost),
   );
   return {
-    module,
+    kind,
+    module: kind === 'task' ? call.module : undefined,
     name: nameOfCall(call),
     role,
     span,
@@ -131,6 +133,11 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
       difference.hasMoved === 'may' &&
       conditions.length === 0 && { conditions: ['a task that it passes runs'] }),
   };
+}
+
+function classifyCall({ gap, step, module }: Call): ChangeKind {
+  if (gap !== undefined) return gap.isRole ? 'role' : 'unread';
+  return step.task === undefined && module === 'play' ? 'play' : 'task';
 }
 
 export function nameOfCall({ step, gap, name, module }: Call): string | undefined {
@@ -223,8 +230,7 @@ function comparePair(
       lines: [],
       reason: describeSuspects(calls.new, suspects),
       mayRead: suspects,
-      isMissingRole:
-        calls.new.gap?.kind === 'missing-role' && calls.new.gap.submodule === undefined,
+      absence: explainAbsence(calls.new),
     };
   // Equal calls that have not moved are only there for their fault.
   if (comparer.isSame(calls))
@@ -239,6 +245,11 @@ function comparePair(
   ]);
   const hiddenSides = new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]);
   return describeUnequal(difference, calls, isInFiles, { ...publicity, hiddenSides });
+}
+
+function explainAbsence({ gap }: Call): Finding['absence'] {
+  if (gap?.submodule !== undefined) return 'not checked out';
+  return gap?.kind === 'missing-role' ? 'not installed' : undefined;
 }
 
 function describeUnequal(

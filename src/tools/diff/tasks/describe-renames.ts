@@ -22,7 +22,7 @@ export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {
         hosts: inHostOrder(sides.new, hosts),
       }),
       status: 'changed',
-      module: 'playbook',
+      kind: 'playbook',
       playbooks: [names.new],
       lines: [line(' ', ['renamed', `${names.old} → ${names.new}`])],
     };

@@ -30,7 +30,6 @@ export interface Details {
     | 'newGuards'
     | 'settings'
     | 'changedNames'
-    | 'isInSubmodule'
     | 'openSource'
     | 'isRepeat'
     | 'isOfItems'
@@ -76,7 +75,6 @@ export function openDetails(
         isInFiles || hasConditionLine(difference) ? undefined : unlessEmpty(guardsOf(difference)),
       settings: unlessEmpty(settingsOf(difference)),
       changedNames: unlessEmpty(listChangedNames(difference, finding, origins)),
-      isInSubmodule: difference.suspects && difference.calls.new?.gap?.submodule !== undefined,
       openSource: findOpenSource(difference),
       isRepeat: difference.isRepeat,
       isOfItems: difference.isOfItems,

@@ -29,7 +29,7 @@ import {
   nameOfCall,
   type CallDescription,
 } from './describe-calls.js';
-import { type CallChange, type TaskNotice, toUnreadChange } from '../task-changes.js';
+import { type CallChange, nameModule, type TaskNotice, toUnreadChange } from '../task-changes.js';
 import { joinConditions, keepShared } from '../../render/describe-conditions.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
 import { createTextTest } from './pair-playbooks.js';
@@ -198,13 +198,14 @@ function foldReaders(all: readonly Described[]): {
   readonly readers: ReadonlyMap<Step, ReadonlySet<string>>;
 } {
   const [changed, readers] = [new Set<Step>(), new Map<Step, Set<string>>()];
-  const kept = all.filter(({ call, description: { status, lines, name, module, mayRead } }) => {
+  const kept = all.filter(({ call, description }) => {
+    const { status, lines, name, mayRead } = description;
     const producer =
       status === 'may change' && lines.length === 0 && !mayRead
         ? producersOf(call).find((step) => changed.has(step))
         : undefined;
     if (producer === undefined) changed.add(call.step);
-    else memo(readers, producer, () => new Set()).add(name ?? module);
+    else memo(readers, producer, () => new Set()).add(name ?? nameModule(description));
     return producer === undefined;
   });
   return { kept, readers };
@@ -249,11 +250,7 @@ export function listUnreadChanges(
           ...differences.flatMap(({ hiddenBy, host }) => (hiddenBy === name ? host : [])),
         ],
       ),
-      isVault:
-        sides.new
-          .plays()
-          .project.files.readIf(paths.new, (text) => isVaultText(text) && !isGitCryptText(text)) !==
-        undefined,
+      kind: isVaultFile(sides.new, paths.new) ? ('vault' as const) : ('unread' as const),
     }));
   const hosts = sides.new.inventory.listHosts().filter((host) => edits.hosts.has(host));
   const unread = hosts.length === 0 ? [] : listUnreadPlaybooks(catalogs.new);
@@ -270,6 +267,11 @@ export function listUnreadChanges(
     ? [toChange(step.node, undefined, lookupReason, [...lookupReaders.keys()])]
     : [];
   return [...ofFiles, ...ofPlaybooks, ...ofLimits, ...ofLookups];
+}
+
+function isVaultFile(side: PlaySide, path: string): boolean {
+  const isVault = (text: string): boolean => isVaultText(text) && !isGitCryptText(text);
+  return side.plays().project.files.readIf(path, isVault) !== undefined;
 }
 
 /** The hosts of the plays that read a variable of another host, and not just its facts. */

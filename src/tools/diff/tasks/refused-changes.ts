@@ -306,11 +306,10 @@ function describe(
       ),
     }),
     status: refusal.isCertain ? certainStatus : 'may change',
-    module,
+    ...(module === 'playbook' ? { kind: 'playbook' } : { kind: 'task', module }),
     playbooks,
     conditions: showAll(entries.at(0)?.conditions ?? []),
     ...publishGuards(entries.at(0)?.conditions ?? []),
-    isRefusal: true,
     ...(refusal.isCertain &&
       side === 'new' && { isNewFailure: (entries.at(0)?.conditions ?? []).length === 0 }),
   }));

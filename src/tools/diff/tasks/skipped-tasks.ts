@@ -85,7 +85,7 @@ export function describeSkippedTasks(
           hosts,
           reason: areHostsKnown ? reason : describeGuard(doubtful),
         }),
-        module: step.task ? callOf(step.task).module : 'unknown',
+        ...(step.task && { kind: 'task', module: callOf(step.task).module }),
         edit,
         role: step.use?.role.name,
         playbooks: [...new Set(doubtful.flatMap((one) => namePlaybook(sides, one.step.run) || []))],
