@@ -16,7 +16,7 @@ export interface ProjectText {
   findLines(pattern: RegExp, paths?: RegExp): readonly Span[];
 }
 
-const documentation = /^(?:README|LICENSE|CHANGELOG)|\.(?:md|rst|adoc)$/i;
+const documentation = /^(?:README|LICENSE|CHANGELOG)|\.(?:md|rst|adoc|license)$/i;
 const sample = /(?:^|[._-])(?:sample|example|dist)(?:\.(?:ya?ml|json))?$|^_(?:sample|example)/i;
 const backup = /~$|\.(?:bak|orig|old|swp|disabled|off|retry|rej)$/;
 

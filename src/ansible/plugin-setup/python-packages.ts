@@ -79,6 +79,11 @@ export function findCoreVersion(system: System): string | undefined {
   return undefined;
 }
 
+/** Such as 18 for `2.18.6`. Any other form counts as newer than all that we know. */
+export function minorOf(version: string): number {
+  return Number(/^2\.(\d+)/.exec(version)?.[1] ?? Infinity);
+}
+
 /** Whether a version of ansible-core is older than 2.19. */
 export function isOldCore(version: string): boolean {
   return /^2\.1[0-8]\./.test(version);

@@ -3,6 +3,7 @@
  * or if the version is not known, a word counts if either table has it.
  */
 import { memo, once } from '../../base/data/memo.js';
+import { minorOf } from '../plugin-setup/python-packages.js';
 import type { CoreTable, NameKind } from './model.js';
 import { newestWords } from './newest-words.js';
 import { oldestWords } from './oldest-words.js';
@@ -29,7 +30,7 @@ const either: Words = joinTables([oldestWords, newestWords]);
 /** `version` is such as `2.18.6`, and empty if it is not known. */
 export function findCoreWords(version: string | undefined): CoreWords {
   if (!version) return { ...either, age: 'tabled' };
-  const minor = Number(/^2\.(\d+)/.exec(version)?.[1] ?? Infinity);
+  const minor = minorOf(version);
   if (minor < oldestWords.minor) return { ...oldest, age: 'older' };
   if (minor === oldestWords.minor) return { ...oldest, age: 'tabled' };
   if (minor < newestWords.minor) return { ...either, age: 'tabled' };

@@ -1,5 +1,6 @@
 /** Decides which refusals hold for the installed ansible-core and its settings, and words them. */
 import { didYouMean } from '../../../base/text/suggest.js';
+import { minorOf } from '../../plugin-setup/python-packages.js';
 import { allCores } from '../keywords.js';
 import type { Project } from '../model.js';
 import { listOwnPlugins } from '../own-plugins.js';
@@ -22,7 +23,7 @@ export function judgeRefusals(
   version: string | undefined,
   refusals: readonly Refusal[],
 ): readonly JudgedRefusal[] {
-  const installed = version ? Number(/^2\.(\d+)/.exec(version)?.[1] ?? Infinity) : undefined;
+  const installed = version ? minorOf(version) : undefined;
   const nearestListed = Math.min(installed ?? Infinity, allCores.last);
   return refusals.flatMap((refusal) => {
     const { cores = allCores, isOptional = false, lookup } = refusal;

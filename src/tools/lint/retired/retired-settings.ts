@@ -1,11 +1,12 @@
 /** Finds the lines of the project's `ansible.cfg` that Ansible ignores, or will drop. No message quotes a value. */
-import { findCoreVersion } from '../../../ansible/templates/controller.js';
+import { minorOf } from '../../../ansible/plugin-setup/python-packages.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { startOf, type Span } from '../../../base/source/source.js';
 import { fileStart } from '../../../ansible/ask/log-diagnostics.js';
 import { findHome, type ConfigFile } from '../../../formats/ansible-config/read-config.js';
 import { readSource } from '../../../inventory/load/read-source.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { findInstalledVersion } from '../installed-version.js';
 import { asHint } from '../seriousness.js';
 import { retired, type DeadKey } from './retired-table.js';
 
@@ -21,14 +22,14 @@ export function findRetiredSettings(
     const source = readSource(system, file.path).value ?? fileStart(system, file.path).source;
     return { ...startOf(source), ...(source.text !== '' && file.locate(section, key)) };
   };
-  const findVersion = (): string | undefined =>
-    hosts?.inventory.readSettings(undefined).coreVersion ?? findCoreVersion(all.machine);
   const ofKeys = retired.deadKeys
     .filter(({ successor }) => !hasDefault(file, successor))
     .flatMap((dead) =>
       dead.sections
         .filter((section) => file.lookUp(section, dead.key) !== undefined)
-        .map((section) => reportKey(dead, section, locate(section, dead.key), findVersion())),
+        .map((section) =>
+          reportKey(dead, section, locate(section, dead.key), findInstalledVersion(project, hosts)),
+        ),
     );
   const ofSections = retired.deadSections
     .filter((section) => file.listKeys(section).some((key) => !hasDefault(file, key)))
@@ -59,7 +60,7 @@ function reportKey(
   if (since === undefined)
     return report(`Ansible ignores \`${key}\`: in this file, the setting has another name`);
   const message = `ansible-core 2.${since} and later ignore \`${key}\``;
-  const isStillRead = Number(/^2\.(\d+)/.exec(version ?? '')?.[1] ?? Infinity) < since;
+  const isStillRead = minorOf(version ?? '') < since;
   return isStillRead
     ? asHint(report(`${message}, although the installed ${version ?? ''} reads it`))
     : report(message);

@@ -12,12 +12,12 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Source, Span } from '../../../base/source/source.js';
 import {
   walkExpressions,
-  walkStatements,
   type JinjaNode,
   type JinjaStatement,
 } from '../../../inventory/expr/template-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { retired } from '../retired/retired-table.js';
+import { listLocals } from './local-names.js';
 import { listParsedJinja, spanOfPart } from './parsed-jinja.js';
 
 interface Access {
@@ -126,16 +126,4 @@ function isHostvars(node: JinjaNode | undefined): boolean {
 
 function stringOf(node: JinjaNode | undefined): string | undefined {
   return node?.type === 'constant' && typeof node.value === 'string' ? node.value : undefined;
-}
-
-/** The names that `set`, `for` and macros bind anywhere in a template. */
-function listLocals(statements: readonly JinjaStatement[]): ReadonlySet<string> {
-  const locals = new Set<string>();
-  walkStatements(statements, (statement) => {
-    if ('targets' in statement) for (const name of statement.targets.names) locals.add(name);
-    if (statement.type === 'set block') locals.add(statement.name);
-    if (statement.type === 'of file' && 'parameters' in statement.statement)
-      for (const { name } of statement.statement.parameters) locals.add(name);
-  });
-  return locals;
 }

@@ -6,6 +6,7 @@ import {
   type JinjaNode,
   type JinjaStatement,
 } from '../../../inventory/expr/template-files.js';
+import { listLocals } from './local-names.js';
 
 export interface ListRead {
   readonly operand: JinjaNode;
@@ -28,10 +29,9 @@ const listFilters: ReadonlySet<string> = new Set([
 /** An operand that uses a name which the template itself sets is left out. */
 export function listListReads(statements: readonly JinjaStatement[]): readonly ListRead[] {
   const reads: ListRead[] = [];
-  const locals = new Set<string>();
+  const locals = listLocals(statements);
   walkStatements(statements, (outer) => {
     if (outer.type === 'for') reads.push({ operand: outer.iterable, reader: 'for' });
-    for (const name of listBoundNames(outer)) locals.add(name);
   });
   walkExpressions(statements, (node) => {
     if (node.type !== 'filter') return;
@@ -60,12 +60,4 @@ function findBase(node: JinjaNode): string | undefined {
   if (node.type === 'filter') return findBase(node.value);
   if (node.type === 'conditional') return findBase(node.then);
   return node.type === 'name' ? node.name : undefined;
-}
-
-function listBoundNames(outer: JinjaStatement): readonly string[] {
-  if (outer.type === 'for' || outer.type === 'set') return outer.targets.names;
-  if (outer.type === 'set block') return [outer.name];
-  return outer.type === 'of file' && 'parameters' in outer.statement
-    ? outer.statement.parameters.map(({ name }) => name)
-    : [];
 }
