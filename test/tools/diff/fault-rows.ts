@@ -1,0 +1,198 @@
+/** One edit for each kind of fault. `«old→new»` marks it in the task, in the `vars` of its play, or in a file. */
+
+export interface FaultRow {
+  readonly title: string;
+  /** The entries of a flow map. */
+  readonly task: string;
+  readonly vars?: string;
+  /** `ROW` in a path or a task stands for a name of its own. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** A part of the reason that `tasks` gives. */
+  readonly reason: string;
+  /** Set if only the newest core fails. */
+  readonly isNew?: true;
+  /** The cores on which `failed_when: false` lets the host go on. */
+  readonly excusedOn?: 'oldest' | 'both';
+  /** Set if Ansible refuses to load it, which ends the run whatever surrounds the task. */
+  readonly isAtLoad?: true;
+  /** The commands that exit with 1 where Ansible fails. By default, all three do. */
+  readonly stops?: readonly ('tasks' | 'failure' | 'warning')[];
+  /** Set if `lint` warns of it, so that the level `warning` stops it even if the host goes on. */
+  readonly isLinted?: true;
+}
+
+const show = (code: string): string => `debug: {msg: "{{ ${code} }}"}`;
+const render = 'template: {src: ROW.j2, dest: ./ROW.out}';
+const greet = 'debug: {msg: hello}';
+
+export const faultRows: readonly FaultRow[] = [
+  {
+    title: 'a deleted variable',
+    task: show('depot'),
+    vars: '«depot: a→»',
+    reason: '`depot` is not defined',
+  },
+  {
+    title: 'a deleted variable in the argument of a template',
+    task: 'template: {src: ROW.j2, dest: "./ROW.{{ depot }}"}',
+    vars: '«depot: a→»',
+    files: { 'ROW.j2': 'x' },
+    reason: '`depot` is not defined',
+  },
+  {
+    title: 'a deleted variable in a template file',
+    task: render,
+    vars: '«depot: a→»',
+    files: { 'ROW.j2': '{{ depot }}' },
+    reason: '`depot` is not defined',
+    excusedOn: 'oldest',
+  },
+  {
+    title: 'a deleted variable in a loop',
+    task: `${greet}, loop: "{{ depots }}"`,
+    vars: '«depots: [a]→»',
+    reason: '`depots` is not defined',
+  },
+  {
+    title: 'a type error in an argument',
+    task: show('port_number + 1'),
+    vars: 'port_number: «1→a»',
+    reason: '',
+  },
+  {
+    title: 'a type error in a condition',
+    task: `${greet}, when: "'search' in features"`,
+    vars: 'features: «[search]→null»',
+    reason: '',
+  },
+  {
+    title: 'a syntax error in a template file',
+    task: render,
+    files: { 'ROW.j2': '«x→{% if %}»' },
+    reason: 'syntax error',
+    excusedOn: 'oldest',
+    isLinted: true,
+  },
+  {
+    title: 'a variable that Jinja cannot parse',
+    task: show('url'),
+    vars: 'url: "{{ 1 }«}→»"',
+    reason: 'Jinja cannot parse',
+    isLinted: true,
+  },
+  {
+    title: 'a condition that gives no boolean',
+    task: `${greet}, when: "«→features or »true"`,
+    vars: 'features: [search]',
+    reason: 'a condition gives a list',
+    isNew: true,
+    isLinted: true,
+  },
+  {
+    title: 'an undefined `delegate_to`',
+    task: `${greet}, delegate_to: "{{ «inventory_hostname→groups.balancers[0]» }}"`,
+    reason: 'balancers',
+  },
+  {
+    title: 'an undefined `delegate_to` behind a false condition',
+    task: `${greet}, delegate_to: "{{ «inventory_hostname→groups.balancers[0]» }}", when: false`,
+    reason: 'balancers',
+    isNew: true,
+  },
+  {
+    title: 'a deleted template',
+    task: render,
+    files: { '«ROW.j2→»': 'x' },
+    reason: 'does not exist',
+    excusedOn: 'both',
+    isLinted: true,
+  },
+  {
+    title: 'a deleted source of `copy`, which a build might create',
+    task: 'copy: {src: ROW.txt, dest: ./ROW.out}',
+    files: { '«ROW.txt→»': 'x' },
+    reason: 'it may fail: `ROW.txt` does not exist',
+    excusedOn: 'oldest',
+    stops: ['failure', 'warning'],
+  },
+  {
+    title: 'an assertion that becomes false',
+    task: 'assert: {that: workers < 5}',
+    vars: 'workers: «1→9»',
+    reason: 'the assertion is false',
+    excusedOn: 'both',
+  },
+  {
+    title: 'a new assertion that is false',
+    task: `«${greet}→assert: {that: 1 > 2}»`,
+    reason: 'the assertion is false',
+    excusedOn: 'both',
+    stops: ['tasks'],
+  },
+  {
+    title: 'an unknown argument of a module',
+    task: 'stat: {path: .«→, folow: true»}',
+    reason: '`stat` has no argument `folow`; did you mean `follow`?',
+    excusedOn: 'both',
+    isLinted: true,
+  },
+  {
+    title: 'an unknown argument of `debug`',
+    task: 'debug: {«msg→message»: hello}',
+    reason: '`debug` has no argument `message`',
+    isLinted: true,
+  },
+  {
+    title: 'an unknown argument of `copy`, which fails only if the content changes',
+    task: 'copy: {content: x, dest: ./ROW.out«→, onwer: a»}',
+    reason: 'it may fail: `copy` has no argument `onwer`',
+    excusedOn: 'both',
+    stops: ['warning'],
+    isLinted: true,
+  },
+  {
+    title: 'an unknown choice in a variable',
+    task: 'file: {path: ., state: "{{ wanted }}"}',
+    vars: 'wanted: «directory→folder»',
+    reason: '`state` of `file` has no such choice',
+    excusedOn: 'both',
+  },
+  {
+    title: 'a test that is used as a filter',
+    task: `${greet}, when: "not ({} «is→|» changed)"`,
+    reason: '`changed` is a test, and not a filter',
+    isLinted: true,
+  },
+  {
+    title: 'a near miss of a filter, which a plugin might have',
+    task: show('1 | «default→defualt»(2)'),
+    reason: 'it may fail: Ansible has no filter `defualt`',
+    stops: ['warning'],
+    isLinted: true,
+  },
+  {
+    title: 'an unknown module in a skipped task',
+    task: 'ansible.builtin.«ping→pong»: {}, when: false',
+    reason: 'has no module `ansible.builtin.pong`',
+    isAtLoad: true,
+    isLinted: true,
+  },
+  {
+    title: 'an included file that Ansible refuses',
+    task: 'include_tasks: ROW.yml',
+    files: { 'ROW.yml': `- {${greet}«→, becom: true»}` },
+    reason: 'Ansible refuses the file',
+    isAtLoad: true,
+    isLinted: true,
+  },
+];
+
+/** Each way to surround a task. */
+export const guards = {
+  plain: (task: string): string => `{${task}}`,
+  ignore_errors: (task: string): string => `{${task}, ignore_errors: true}`,
+  failed_when: (task: string): string => `{${task}, failed_when: false}`,
+  rescue: (task: string): string => `{block: [{${task}}], rescue: [debug: {msg: rescued}]}`,
+};
+
+export type Guard = keyof typeof guards;
