@@ -32,6 +32,7 @@ import {
   type Undefined,
   type Value,
 } from './values.js';
+import { typeInWords } from './problems.js';
 
 export function getAttribute(run: Run, object: Value, name: string): Value {
   if (isUndefined(object)) return object;
@@ -69,7 +70,9 @@ export function subscript(run: Run, object: Value, key: Value): Value | undefine
 function missingAttribute(object: Value, key: Value): Undefined {
   return undefinedValue(
     `object of type '${typeName(object)}' has no attribute ${describeKey(key)}`,
-    typeof key === 'string' ? { name: key } : {},
+    typeof key === 'string'
+      ? { name: key, problem: `${typeInWords(object)} lacks this key` }
+      : { problem: `${typeInWords(object)} lacks this item` },
   );
 }
 
@@ -160,7 +163,9 @@ export function getSlice(
   spendText(run.budget, object);
   const length = lengthOf(object);
   if (length === undefined)
-    return failWithSafeMessage('type', `'${typeName(object)}' object is not subscriptable`);
+    return failWithSafeMessage('type', `'${typeName(object)}' object is not subscriptable`, {
+      problem: `${typeInWords(object)} cannot be sliced`,
+    });
   const stride = sliceBound(step) ?? 1n;
   if (stride === 0n) return failWithSafeMessage('value', 'slice step cannot be zero');
   const clamp = (value: bigint, low: bigint, high: bigint): bigint => {

@@ -10,6 +10,7 @@ import { spendText } from './limits.js';
 import { str } from './repr.js';
 import { requireDefined, type Arguments, type Run } from './run.js';
 import { isInt, isNumber, isUndefined, typeName, type Scalar, type Value } from './values.js';
+import { typeInWords } from './problems.js';
 
 export interface BoundArguments {
   /** Returns the argument, or undefined if it was omitted. */
@@ -163,17 +164,19 @@ function bindKeywords(
   for (const [key, value] of named) {
     const index = expected.names.indexOf(key);
     if (index >= 0 && values[index] !== undefined)
-      fail('type', `\`${name}\` got argument \`${key}\` twice`);
+      fail('type', `\`${name}\` got argument \`${key}\` twice`, {
+        problem: `\`${name}\` gets an argument twice`,
+      });
     if (index >= 0) values[index] = value;
     else if (expected.open) extras.set(key, value);
     else
-      fail(
-        'type',
-        `unknown argument \`${key}\` for \`${name}\``,
-        expected.names.length === 0
-          ? undefined
-          : `expected one of ${expected.names.map((parameter) => `\`${parameter}\``).join(', ')}`,
-      );
+      fail('type', `unknown argument \`${key}\` for \`${name}\``, {
+        problem: `\`${name}\` gets an argument that it does not have`,
+        help:
+          expected.names.length === 0
+            ? undefined
+            : `expected one of ${expected.names.map((parameter) => `\`${parameter}\``).join(', ')}`,
+      });
   }
   return extras;
 }
@@ -251,6 +254,9 @@ class Call implements BoundArguments {
     return failWithSafeMessage(
       'type',
       `argument \`${name}\` of \`${this.callee}\` must be ${expectedType}, not ${typeName(this.value(name))}`,
+      {
+        problem: `the argument \`${name}\` of \`${this.callee}\` cannot be ${typeInWords(this.value(name))}`,
+      },
     );
   }
 }

@@ -21,6 +21,7 @@ import {
   type Undefined,
   type Value,
 } from './values.js';
+import { typeInWords } from './problems.js';
 
 /** `bool(value)`. */
 export function truthy(value: Value): boolean {
@@ -143,6 +144,7 @@ export function order(run: Run, a: Raw, b: Raw, operator = '<'): number {
   return failWithSafeMessage(
     'type',
     `'${operator}' not supported between instances of '${typeName(left)}' and '${typeName(right)}'`,
+    { problem: `${typeInWords(left)} and ${typeInWords(right)} cannot be compared` },
   );
 }
 
@@ -182,6 +184,7 @@ export function contains(run: Run, container: Value, needle: Value): boolean {
     return failWithSafeMessage(
       'type',
       `'in <string>' requires string as left operand, not ${typeName(requireDefined(needle))}`,
+      { problem: `a string cannot be searched for ${typeInWords(needle)}` },
     );
   }
   if (isDict(haystack)) return haystack.entries.has(hashKey(run, needle));
@@ -199,7 +202,9 @@ export function contains(run: Run, container: Value, needle: Value): boolean {
   if (!isSequence(haystack)) {
     if (isObject(haystack) && haystack.kind === 'vault')
       failWithSafeMessage('unsupported', vaultErrorMessage);
-    return failWithSafeMessage('type', `argument of type '${typeName(haystack)}' is not iterable`);
+    return failWithSafeMessage('type', `argument of type '${typeName(haystack)}' is not iterable`, {
+      problem: `${typeInWords(haystack)} cannot be searched`,
+    });
   }
   return items(run, haystack, true).some((item) => equals(run, item, needle));
 }
@@ -224,7 +229,9 @@ export function hashKey(run: Run, value: Value): Key {
   }
   if (resolved.kind === 'blank') return '\0blank';
   if (resolved.kind === 'list' || resolved.kind === 'dict')
-    return failWithSafeMessage('type', `unhashable type: '${resolved.kind}'`);
+    return failWithSafeMessage('type', `unhashable type: '${resolved.kind}'`, {
+      problem: `${typeInWords(resolved)} cannot be a key`,
+    });
   return failWithSafeMessage(
     'unsupported',
     `a value of type ${typeName(resolved)} cannot be a key here`,

@@ -30,6 +30,18 @@ export interface Span {
   readonly end: number;
 }
 
+/** The part of an expression that fails. `text` is the whole template into which the span points. */
+export interface Culprit extends Span {
+  readonly text: string;
+}
+
+/** What an error says beside its message. */
+export interface ErrorDetails {
+  readonly help?: string | undefined;
+  readonly problem?: string;
+  readonly isOfNewCores?: boolean;
+}
+
 export class JinjaError extends Error {
   span: Span | undefined;
   help: string | undefined;
@@ -41,6 +53,12 @@ export class JinjaError extends Error {
   subject: string | undefined;
   /** The variable or attribute that the filter `mandatory` has found undefined. */
   missingName: string | undefined;
+  /** The innermost expression that fails, which may lie in the template of a variable. */
+  culprit: Culprit | undefined;
+  /** What is wrong, by types and never by values, such as "null cannot be searched". */
+  problem: string | undefined;
+  /** Set if ansible-core up to 2.18 does not fail here. */
+  isOfNewCores = false;
   /** Set if the limit that was exceeded is one on nesting. */
   isTooDeep = false;
   /** Set if the error is about a statement that an extension of Jinja could add. */
@@ -76,15 +94,41 @@ export class UnknownSignal extends Error {
   }
 }
 
-export function fail(kind: ErrorKind, message: string, help?: string): never {
-  throw new JinjaError(kind, message, undefined, help);
+/** A string in place of the details is the help. */
+export function fail(kind: ErrorKind, message: string, details?: string | ErrorDetails): never {
+  throw createError(kind, message, details);
 }
 
 /** Like `fail`, but marks the message as safe to show. The message must not quote any values. */
-export function failWithSafeMessage(kind: ErrorKind, message: string, help?: string): never {
-  const error = new JinjaError(kind, message, undefined, help);
+export function failWithSafeMessage(
+  kind: ErrorKind,
+  message: string,
+  details?: string | ErrorDetails,
+): never {
+  const error = createError(kind, message, details);
   error.isSafeToShow = true;
   throw error;
+}
+
+function createError(
+  kind: ErrorKind,
+  message: string,
+  details: string | ErrorDetails = {},
+): JinjaError {
+  return Object.assign(
+    new JinjaError(kind, message),
+    typeof details === 'string' ? { help: details } : details,
+  );
+}
+
+/** Undefined without a text, and for a node that is written nowhere. */
+export function culpritAt(text: string | undefined, { start, end }: Span): Culprit | undefined {
+  return text === undefined || start === end ? undefined : { text, start, end };
+}
+
+/** Names the expression in which an error has occurred, unless one inside it is named already. */
+export function blame(error: unknown, text: string | undefined, span: Span): void {
+  if (error instanceof JinjaError) error.culprit ??= culpritAt(text, span);
 }
 
 export function failRefused(name: string, reason: string): never {

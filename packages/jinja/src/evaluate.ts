@@ -5,7 +5,16 @@
 import { getAttribute, getItem, getSlice } from './access.js';
 import { bind, firstUndefined } from './bind.js';
 import { dictFrom, truthy } from './compare.js';
-import { withSpan, fail, isFatal, JinjaError, type Span, failTooDeep } from './error.js';
+import {
+  culpritAt,
+  blame,
+  withSpan,
+  fail,
+  isFatal,
+  JinjaError,
+  type Span,
+  failTooDeep,
+} from './error.js';
 import { findFunction, globals } from './functions.js';
 import { checkText, limits, spend, spendText } from './limits.js';
 import { findMethod } from './methods/names.js';
@@ -34,12 +43,15 @@ import {
   type Value,
 } from './values.js';
 import { fillTerms } from './vars-lookup.js';
+import { expectedType, typeInWords, explainCall } from './problems.js';
 
 /** Resolves names: first a template's loop and `set` variables, then the caller's variables. */
 export interface Names {
   readonly run: Run;
   readonly locals: ReadonlyMap<string, Raw>;
   readonly lookup: (name: string) => Raw | undefined;
+  /** The text into which the spans of nodes point. Without it, an error gets no culprit. */
+  readonly text?: string | undefined;
 }
 
 export function evaluateNode(names: Names, node: Node): Value {
@@ -49,10 +61,22 @@ export function evaluateNode(names: Names, node: Node): Value {
   if (node.type === 'name') return evaluateName(names, node.name, node);
   run.depth += 1;
   if (run.depth > limits.valueDepth) failTooDeep('the expression is nested too deeply');
-  const value = evaluateType(names, node);
-  run.depth -= 1;
-  spendText(run.budget, value);
-  return value;
+  try {
+    const value = evaluateType(names, node);
+    run.depth -= 1;
+    spendText(run.budget, value);
+    return isUndefined(value) ? attachCulprit(names, node, value) : value;
+  } catch (error) {
+    blame(error, names.text, node);
+    throw error;
+  }
+}
+
+/** Records the expression that has first given an undefined value, or a failure that waits until it is used. */
+function attachCulprit({ text }: Names, span: Span, value: Undefined): Undefined {
+  blame(value.failure, text, span);
+  if (text === undefined || value.culprit !== undefined) return value;
+  return { ...value, culprit: culpritAt(text, span) };
 }
 
 function evaluateType(names: Names, node: Exclude<Node, { type: 'constant' | 'name' }>): Value {
@@ -168,13 +192,15 @@ function deferFailure(span: Span, nameSpan: Span, action: () => Value): Value {
     if (!(error instanceof JinjaError)) throw error;
     error.span ??= { start: nameSpan.start, end: nameSpan.end };
     if (isFatal(error)) throw error;
-    const { message, span: errorSpan, isSafeToShow, subject } = error;
+    const { message, span: errorSpan, isSafeToShow, subject, problem, culprit } = error;
     const failed: Undefined = {
       kind: 'undefined',
       message,
       span: errorSpan,
       isSafeToShow,
       subject,
+      problem,
+      culprit,
     };
     return error.kind === 'undefined' ? failed : { ...failed, failure: error };
   }
@@ -223,7 +249,10 @@ function evaluateArguments(names: Names, args: CallArguments): Arguments {
   );
   if (args.starStar !== undefined) {
     const mapping = requireDefined(evaluateNode(names, args.starStar));
-    if (!isDict(mapping)) fail('type', 'the argument after ** must be a mapping');
+    if (!isDict(mapping))
+      fail('type', 'the argument after ** must be a mapping', {
+        problem: expectedType('a map', mapping),
+      });
     for (const entry of mapping.entries.values()) {
       if (typeof entry.key !== 'string') fail('type', 'keywords must be strings');
       named.set(entry.key, force(run, entry.value));
@@ -242,11 +271,22 @@ export function callValue(run: Run, callee: Value, args: Arguments): Value {
   const missing = firstUndefined(args);
   if (missing !== undefined) return missing;
   if (!isObject(callee) || callee.kind !== 'callable')
-    return fail('type', 'the value is not callable');
+    return fail('type', 'the value is not callable', {
+      problem: `${typeInWords(callee)} cannot be called`,
+    });
   const { name, self } = callee;
   const definition = self === undefined ? findFunction(name) : findMethod(self, name);
   if (definition === undefined)
     return fail('unsupported', `the method \`${name}\` is not supported in expressions`);
   spendText(run.budget, self);
-  return definition.run(run, self ?? null, bind(run, name, definition.signature, args));
+  try {
+    return definition.run(run, self ?? null, bind(run, name, definition.signature, args));
+  } catch (error) {
+    explainCall(error, name, [
+      ...(self === undefined ? [] : [self]),
+      ...args.positional,
+      ...args.named.values(),
+    ]);
+    throw error;
+  }
 }

@@ -8,6 +8,7 @@ import { fail, failRefused } from './error.js';
 import { failBlank, items, requireDefined } from './run.js';
 import { isBlank, isDict, isInt, isObject, omit, undefinedValue, type Value } from './values.js';
 import { lookUpVars } from './vars-lookup.js';
+import { expectedType } from './problems.js';
 
 function refused(name: string, reason: string): Definition {
   return {
@@ -36,7 +37,11 @@ const functions: Definitions = {
     run: (_run, _self, args) => {
       const bounds = args.rest.map((argument) => {
         const value = requireDefined(argument);
-        return isInt(value) ? BigInt(value) : fail('type', 'range() expects ints');
+        return isInt(value)
+          ? BigInt(value)
+          : fail('type', 'range() expects ints', {
+              problem: expectedType('a whole number', value),
+            });
       });
       const [first, second, step = 1n] = bounds;
       if (first === undefined || bounds.length > 3)
@@ -84,7 +89,7 @@ const functions: Definitions = {
       const hint = args.value('hint');
       return hint === null || hint === ''
         ? undefinedValue('Mandatory variable has not been overridden', { isSafeToShow: true })
-        : undefinedValue(args.text('hint'));
+        : undefinedValue(args.text('hint'), { problem: 'the value must be overridden' });
     },
   },
   lookup: lookup('lookup'),

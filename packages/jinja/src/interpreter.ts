@@ -84,15 +84,22 @@ function requirePlugin(kind: PluginKind, name: string): true {
 function render(run: Run, { statements, text }: TemplateText, lookup: Scope['lookup']): Value {
   const { depth } = run;
   try {
-    const value = renderStatements({ run, locals: noLocals, lookup }, statements, text);
+    const value = renderStatements({ run, locals: noLocals, lookup, text }, statements, text);
     spendText(run.budget, value);
     return value;
   } catch (error) {
     if (!(error instanceof JinjaError) || error.kind === 'limit') throw error;
-    const { kind, message, subject } = error;
+    const { kind, message, subject, problem, culprit } = error;
     if (kind === 'unsupported') stopAt({ kind: 'unknown', reason: message, subject });
     run.depth = depth;
-    return { kind: 'undefined', message, subject, ...(kind !== 'undefined' && { failure: error }) };
+    return {
+      kind: 'undefined',
+      message,
+      subject,
+      problem,
+      culprit,
+      ...(kind !== 'undefined' && { failure: error }),
+    };
   }
 }
 

@@ -158,7 +158,9 @@ export function parseJson(run: Run, text: string): Value {
 }
 
 function failSyntax(reader: JsonReader, message: string): never {
-  return fail('value', `invalid JSON: ${message} at character ${reader.position}`);
+  return fail('value', `invalid JSON: ${message} at character ${reader.position}`, {
+    problem: 'the text is not JSON',
+  });
 }
 
 function skipSpace(reader: JsonReader): void {

@@ -21,6 +21,7 @@ import {
   type Tuple,
   type Value,
 } from './values.js';
+import { typeInWords, expectedType } from './problems.js';
 
 export function binary(run: Run, operator: BinaryOperator, a: Value, b: Value): Value {
   const left = requireDefined(a);
@@ -41,23 +42,37 @@ export function binary(run: Run, operator: BinaryOperator, a: Value, b: Value): 
   return unsupported(operator, left, right);
 }
 
-function unsupported(operator: string, left: Value, right: Value): never {
+const participles: Readonly<Record<BinaryOperator, string>> = {
+  '+': 'added',
+  '-': 'subtracted',
+  '*': 'multiplied',
+  '/': 'divided',
+  '//': 'divided',
+  '%': 'divided',
+  '**': 'raised to a power',
+};
+
+function unsupported(operator: BinaryOperator, left: Value, right: Value): never {
   for (const operand of [left, right]) if (isBlank(operand)) failBlank(operand);
+  const problem = `${typeInWords(left)} and ${typeInWords(right)} cannot be ${participles[operator]}`;
   if (operator === '+' && typeof left === 'string')
     return failWithSafeMessage(
       'type',
       `can only concatenate str (not "${typeName(right)}") to str`,
+      { problem },
     );
   if (operator === '+' && isSequence(left)) {
     return failWithSafeMessage(
       'type',
       `can only concatenate ${left.kind} (not "${typeName(right)}") to ${left.kind}`,
+      { problem },
     );
   }
   const name = operator === '**' ? '** or pow()' : operator;
   return failWithSafeMessage(
     'type',
     `unsupported operand type(s) for ${name}: '${typeName(left)}' and '${typeName(right)}'`,
+    { problem },
   );
 }
 
@@ -205,6 +220,7 @@ export function negate(operator: '-' | '+', value: Value): Value {
     return failWithSafeMessage(
       'type',
       `bad operand type for unary ${operator}: '${typeName(resolved)}'`,
+      { problem: expectedType('a number', resolved) },
     );
   const number = typeof resolved === 'boolean' ? BigInt(resolved) : resolved;
   return operator === '-' ? -number : number;

@@ -22,6 +22,7 @@ import { ansibleTests } from './tests/ansible.js';
 import { jinjaTests } from './tests/jinja.js';
 import { versionTests } from './tests/version.js';
 import { isObject, isUndefined, type Value } from './values.js';
+import { explainCall } from './problems.js';
 
 export const filters: ReadonlyMap<string, Definition> = table(
   choiceFilters,
@@ -94,6 +95,11 @@ export function callDefinition(run: Run, { kind, name, value, args }: PluginCall
     if (missing !== undefined) return missing;
   }
   spendText(run.budget, value);
-  const result = definition.run(run, value, bind(run, short, definition.signature, args));
-  return isObject(result) && result.kind === 'range' ? toList(run, result) : result;
+  try {
+    const result = definition.run(run, value, bind(run, short, definition.signature, args));
+    return isObject(result) && result.kind === 'range' ? toList(run, result) : result;
+  } catch (error) {
+    explainCall(error, short, [value, ...args.positional, ...args.named.values()]);
+    throw error;
+  }
 }

@@ -31,7 +31,13 @@ export function renderStatements(
   const { run, lookup, locals } = names;
   // Most templates set no names, and need no map of their own.
   const isPlain = locals.size === 0 && statements.every(isOutput);
-  const frame: Frame = { run, lookup, locals: isPlain ? noLocals : new Map(locals), output: [] };
+  const frame: Frame = {
+    run,
+    lookup,
+    text: names.text,
+    locals: isPlain ? noLocals : new Map(locals),
+    output: [],
+  };
   renderBody(frame, statements);
   const value = joinOutput(names.run, frame.output);
   return typeof value === 'string' ? withNewlines(value, text) : value;

@@ -26,6 +26,7 @@ import {
   type Undefined,
   type Value,
 } from './values.js';
+import { typeInWords } from './problems.js';
 
 export interface Run {
   readonly budget: Budget;
@@ -111,12 +112,16 @@ export function errorOf({
   message,
   span,
   subject,
+  problem,
+  culprit,
   isSafeToShow = false,
 }: Undefined): Error {
   if (failure !== undefined) return failure;
   const error = new JinjaError('undefined', message, span);
   error.isSafeToShow = isSafeToShow;
   error.subject = subject;
+  error.problem = problem;
+  error.culprit = culprit;
   return error;
 }
 
@@ -160,7 +165,9 @@ export function rawItems(run: Run, value: Value): readonly Raw[] {
         break;
     }
   }
-  return failWithSafeMessage('type', `'${typeName(value)}' object is not iterable`);
+  return failWithSafeMessage('type', `'${typeName(value)}' object is not iterable`, {
+    problem: `${typeInWords(value)} has no items`,
+  });
 }
 
 export const vaultErrorMessage =

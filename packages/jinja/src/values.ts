@@ -47,6 +47,11 @@ export interface Undefined {
   readonly failure?: Error;
   /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
   readonly isSafeToShow?: boolean;
+  /** Like those of an error. */
+  readonly problem?: string | undefined;
+  readonly culprit?:
+    | { readonly text: string; readonly start: number; readonly end: number }
+    | undefined;
   /** The part of the expression that read the value. */
   readonly span?: { readonly start: number; readonly end: number };
 }
@@ -155,7 +160,7 @@ export function trusted(text: string): Raw {
 /** Creates an undefined value. Set `isSafeToShow` only if the message does not quote any values. */
 export function undefinedValue(
   message: string,
-  details: Pick<Undefined, 'name' | 'subject' | 'isSafeToShow'> = {},
+  details: Pick<Undefined, 'name' | 'subject' | 'isSafeToShow' | 'problem'> = {},
 ): Undefined {
   return { kind: 'undefined', message, ...details };
 }

@@ -2,6 +2,8 @@
 export {
   anyPlainFile,
   anything,
+  balance,
+  bareRange,
   decisive,
   formula,
   checkSyntax,

@@ -1,6 +1,6 @@
 /** The calls that only a template file can make: macros, `namespace`, changing a list, and lookups of the project's files. */
 import { truthy } from '../compare.js';
-import { fail, failWithSafeMessage } from '../error.js';
+import { JinjaError, fail, failWithSafeMessage } from '../error.js';
 import { stopAt } from '../interpreter.js';
 import { shortName } from '../registry.js';
 import { force, requireDefined, type Arguments } from '../run.js';
@@ -73,7 +73,16 @@ function listWithOptions(
 /** Ansible evaluates a template in a term. */
 function fillTerm(frame: Frame, term: Value): Value {
   if (typeof term !== 'string' || !holdsTemplate(term)) return term;
-  return joinSegments(frame, renderWhole(freshFrame(frame), { name: '', text: term }, 'argument'));
+  try {
+    return joinSegments(
+      frame,
+      renderWhole(freshFrame(frame), { name: '', text: term }, 'argument'),
+    );
+  } catch (error) {
+    // The term may be computed from a secret, so the lookup is named in place of the term's code.
+    if (error instanceof JinjaError) error.culprit = undefined;
+    throw error;
+  }
 }
 
 function freshFrame(frame: Frame): Frame {

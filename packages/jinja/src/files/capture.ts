@@ -3,7 +3,7 @@
  * becomes an input, so that two holes can be compared.
  */
 import { getItem } from '../access.js';
-import { JinjaError, UnknownSignal } from '../error.js';
+import { blame, JinjaError, UnknownSignal } from '../error.js';
 import { evaluateNode, type Names } from '../evaluate.js';
 import { truthy } from '../compare.js';
 import { spend } from '../limits.js';
@@ -75,6 +75,7 @@ export function capture<T>(context: Context, node: Node, use: (value: Value) => 
     } catch (error) {
       // The span of a failure in a variable points into the text of that variable.
       if (error instanceof JinjaError && !failedFiles.has(error)) error.span = node;
+      blame(error, context.text, node);
       throw error;
     }
     if (outcome.unknown === undefined && !isMissing) return;
@@ -107,7 +108,7 @@ export function codeOf({ text }: Context, node: Node): string {
 }
 
 /** The span of a node lacks the parentheses around its first and last part. */
-function balance(span: string): string {
+export function balance(span: string): string {
   const code = span.replace(/\s+/g, ' ');
   let [depth, lowest] = [0, 0];
   for (const [mark] of code.matchAll(/'[^']*'|"[^"]*"|[()]/g)) {
@@ -135,8 +136,18 @@ function toUnknown(host: FileHost, error: unknown): Unknown | undefined {
   const { kind, message, subject, missingName } = error;
   if (kind === 'unsupported') return { kind: 'unknown', reason: message, subject };
   if (missingName !== undefined) return host.excuse(missingName);
+  if ((kind === 'type' || kind === 'value') && mayPassOnOldCore(host, error))
+    return {
+      kind: 'unknown',
+      reason: 'it fails from ansible-core 2.19 on, but may work on the installed version',
+    };
   const name = subject ?? /has no attribute '(\w+)'$/.exec(message)?.[1];
   return kind === 'undefined' && name !== undefined ? host.excuse(name) : undefined;
+}
+
+/** An old core gives a template's number as text, so `port + '1'` works there with `port: "{{ 40 * 2 }}"`. */
+function mayPassOnOldCore({ core }: FileHost, error: JinjaError): boolean {
+  return core?.isOld === true && (error.isOfNewCores || core.readsDiffering());
 }
 
 /** Undefined if the action is not known, or fails. */

@@ -34,14 +34,14 @@ export function innerFrame(frame: Frame, output = frame.output): Frame {
   return { ...frame, locals: new Map(frame.locals), output };
 }
 
-/** The value of an output that an expression uses. It stops if a part is not known. */
+/** The value of an output that an expression uses. It stops if a part is not known. No output is null, or on an old core the empty text. */
 export function joinSegments({ run, host }: Context, segments: readonly Segment[]): Value {
   host.inputs().push(inputsOf(segments));
   const parts = segments.map((segment) => {
     if (segment.kind === 'text') return segment.text;
     return segment.kind === 'value' ? segment.value : stopAt(segment.unknown);
   });
-  return joinOutput(run, parts) ?? '';
+  return joinOutput(run, parts) ?? (host.core?.isOld === true ? '' : null);
 }
 
 export function inFile<T>({ name, text }: NamedText, action: () => T): T {

@@ -3,7 +3,7 @@
  * itself: its host does. The variables that a file reads get the same statements, lookups and filters.
  */
 import { bind, firstUndefined } from '../bind.js';
-import { fail, JinjaError, UnknownSignal, type ErrorKind } from '../error.js';
+import { fail, JinjaError, UnknownSignal, type Culprit, type ErrorKind } from '../error.js';
 import { createRun, interpret, type Interpreter } from '../interpreter.js';
 import { tryParse, type parseTemplate, type TemplateText, type Expression } from '../jinja.js';
 import type { Node, Statement } from '../nodes.js';
@@ -46,6 +46,8 @@ export {
   type NamedText,
   type Segment,
 } from './segments.js';
+import { typeInWords } from '../problems.js';
+export { balance } from './capture.js';
 export { checkSyntax, type SyntaxCheck, type TemplateForm } from './check-syntax.js';
 export { walkExpressions, walkStatements } from './walk.js';
 export type { Node as JinjaNode, Statement as JinjaStatement };
@@ -61,6 +63,10 @@ export interface FileFailure {
   readonly subject: string | undefined;
   /** The variable or attribute that the filter `mandatory` has found undefined. */
   readonly missingName?: string;
+  /** What is wrong, by types and never by values. */
+  readonly problem?: string | undefined;
+  /** The innermost expression that fails. Its text may be the value of a secret variable. */
+  readonly culprit?: Culprit | undefined;
   /** The file, and the offset in its text. */
   readonly place: (NamedText & { readonly offset: number }) | undefined;
 }
@@ -238,14 +244,23 @@ function renderVariable(base: Interpreter, frame: Frame, template: TemplateText)
   }
 }
 
+/** Why a result such as `{{ range(3) }}` fails. */
+export const bareRange = 'a range cannot be a result from ansible-core 2.19 on; add `| list`';
+
 function listLoop(frame: Frame, plugin: string | undefined): Captured<readonly LoopItem[]> {
   const result = capture(frame, placeholder, (given) => {
     const value = requireDefined(force(frame.run, given));
-    if (isObject(value) && value.kind === 'range') return rawItems(frame.run, value);
+    if (isObject(value) && value.kind === 'range')
+      return frame.host.core?.isOld === false
+        ? fail('type', bareRange, { problem: bareRange })
+        : rawItems(frame.run, value);
     // The versions of Ansible take either the map or its keys.
     if (isDict(value) && plugin !== undefined && plugin !== 'dict')
       fail('unsupported', 'a loop over a map is not supported');
-    if (plugin === undefined && !isSequence(value)) fail('type', '`loop` needs a list');
+    if (plugin === undefined && !isSequence(value))
+      fail('type', '`loop` needs a list', {
+        problem: `\`loop\` needs a list, not ${typeInWords(value)}`,
+      });
     return (
       listItems(frame, plugin ?? 'list', asItems(value)) ??
       fail('unsupported', `\`with_${plugin ?? ''}\` is not supported`)
@@ -265,9 +280,18 @@ function orFailure<T>(run: Run, action: () => T): T | FileFailure {
   } catch (error) {
     if (!(error instanceof JinjaError)) throw error;
     run.depth = depth;
-    const { kind, message, isSafeToShow, subject, span, missingName } = error;
+    const { kind, message, isSafeToShow, subject, span, missingName, problem, culprit } = error;
     const file = failedFiles.get(error);
     const place = file && { ...file, offset: span?.start ?? 0 };
-    return { kind, message, isSafeToShow, subject, place, ...(missingName && { missingName }) };
+    return {
+      kind,
+      message,
+      isSafeToShow,
+      subject,
+      place,
+      problem,
+      culprit,
+      ...(missingName && { missingName }),
+    };
   }
 }

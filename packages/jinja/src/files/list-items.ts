@@ -17,6 +17,7 @@ import {
 import { attempt, type Context } from './capture.js';
 import type { Finder } from './segments.js';
 import { listSequence } from './sequence.js';
+import { expectedType } from '../problems.js';
 
 type Tools = Pick<Context, 'run' | 'host' | 'finder'>;
 
@@ -122,7 +123,10 @@ function readFile({ load }: Finder, name: string): string {
 }
 
 function listEntries(value: Value): readonly Raw[] {
-  if (!isDict(value)) return fail('type', 'the lookup `dict` expects a dict');
+  if (!isDict(value))
+    return fail('type', 'the lookup `dict` expects a dict', {
+      problem: expectedType('a map', value),
+    });
   return Array.from(value.entries.values(), (entry) => dictOf(Object.entries(entry)));
 }
 
@@ -151,6 +155,6 @@ function listSubelements({ run }: Tools, terms: readonly Raw[]): readonly Raw[] 
       };
       return items.items.map((item) => list([rest, item]));
     }
-    return skips ? [] : fail('value', 'an item of `subelements` lacks its list');
+    return skips ? [] : failWithSafeMessage('value', 'an item of `subelements` lacks its list');
   });
 }

@@ -3,14 +3,14 @@
  * body of an unknown `for` once. What they set becomes unknown.
  */
 import { sorted, truthy } from '../compare.js';
-import { fail, JinjaError, withSpan } from '../error.js';
+import { failWithSafeMessage, JinjaError, withSpan } from '../error.js';
 import { concatenate, evaluateNode } from '../evaluate.js';
 import { spend, spendText } from '../limits.js';
 import type { Branch, FileStatement, Node, Statement, Target } from '../nodes.js';
 import { partsOf, listOperands } from '../parts.js';
 import { asOutputs, loopValue } from '../render.js';
 import { deeper } from '../repr.js';
-import { force, rawItems, requireDefined } from '../run.js';
+import { toList, force, rawItems, requireDefined } from '../run.js';
 import {
   isDict,
   isObject,
@@ -72,10 +72,13 @@ export function renderBody(frame: Frame, statements: readonly Statement[]): void
   }
 }
 
+/** An old core turns a range into a list. */
 function renderOutput(frame: Frame, node: Node): void {
   const { run, output } = frame;
   const written = codeOf(frame, node);
-  const result = capture(frame, node, (value) => {
+  const result = capture(frame, node, (given) => {
+    const isListed = frame.host.core?.isOld === true && isObject(given) && given.kind === 'range';
+    const value = isListed ? toList(run, given) : given;
     const parts = value === null ? [] : asOutputs(run, [value]);
     return { value, text: withSpan(node, () => concatenate(run, parts)) };
   });
@@ -354,7 +357,12 @@ function assign(frame: Frame, target: Target, raw: Raw): void {
     parts = outcome.unknown ? names.map(() => outcome.unknown) : outcome.value;
   });
   if (parts.length !== names.length)
-    withSpan(target, () => fail('value', `expected ${names.length} values to unpack`));
+    withSpan(target, () =>
+      failWithSafeMessage(
+        'value',
+        `an item cannot be unpacked into \`${names.join(', ')}\`, since it has another length`,
+      ),
+    );
   for (const [index, name] of names.entries())
     locals.set(
       name,
@@ -370,7 +378,9 @@ function setAttribute(
   const raw = readAssigned(frame, value);
   if (owner.unknown !== undefined) return;
   if (!isDict(owner.value) || !owner.value.isNamespace)
-    return withSpan(object, () => fail('type', 'only the attribute of a namespace can be set'));
+    return withSpan(object, () =>
+      failWithSafeMessage('type', 'only the attribute of a namespace can be set'),
+    );
   const entries = owner.value.entries as Map<Key, Entry>;
   const doubts = frame.mutations.findDoubts();
   const unknown: Unknown = {

@@ -115,6 +115,13 @@ export interface Finder {
 
 /** Follows the variables, and notes what is read. */
 export interface FileHost {
+  /** The installed ansible-core. Without it, results are those of 2.19 and later, but a loop may get a range. */
+  readonly core?: {
+    /** True up to 2.18. */
+    readonly isOld: boolean;
+    /** Whether the innermost action has read a template to which an old core may give another value or type. */
+    readonly readsDiffering: () => boolean;
+  };
   /** Runs the action, which may evaluate `node`, and gives what it has read. That does not count for the surrounding action. */
   readonly watch: (action: () => void, node?: Node) => Inputs;
   /** What the innermost action or variable has read so far. */

@@ -5,11 +5,15 @@ import { fail, JinjaError } from '../error.js';
 import { repr } from '../repr.js';
 import { requireDefined, type Run } from '../run.js';
 import { isUndefined, typeName, type Value } from '../values.js';
+import { typeInWords } from '../problems.js';
 
 function orDefault(_run: Run, value: Value, args: BoundArguments): Value {
   const boolean = args.or('boolean', false);
   if (typeof boolean !== 'boolean')
-    return fail('type', `the argument \`boolean\` must be a bool, not ${typeName(boolean)}`);
+    return fail('type', `the argument \`boolean\` must be a bool, not ${typeName(boolean)}`, {
+      problem: `the second argument must be a boolean, not ${typeInWords(boolean)}`,
+      isOfNewCores: true,
+    });
   const missing = args.or('default_value', '');
   if (isUndefined(value)) return value.failure === undefined ? missing : value;
   return boolean && !truthy(value) ? missing : value;
@@ -25,6 +29,7 @@ function mandatory(_run: Run, value: Value, args: BoundArguments): Value {
     hasMessage ? args.asText('msg') : `Mandatory variable${named} not defined.`,
   );
   error.isSafeToShow = !hasMessage && (named === '' || value.isSafeToShow === true);
+  if (!error.isSafeToShow) error.problem = 'the value is not defined';
   error.missingName = value.subject ?? value.name;
   throw error;
 }

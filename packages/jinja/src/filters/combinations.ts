@@ -23,6 +23,7 @@ import {
   type Value,
 } from '../values.js';
 import { distinct } from './lists.js';
+import { expectedType } from '../problems.js';
 
 /**
  * Converts both values to sets. Returns undefined if Python's `set` would fail, because a value is
@@ -236,7 +237,9 @@ function subelements(run: Run, value: Value, args: BoundArguments): Value {
       target = requireDefined(child);
     }
     if (!isList(target))
-      return fail('type', `subelements must lead to a list, got ${typeName(target)}`);
+      return fail('type', `subelements must lead to a list, got ${typeName(target)}`, {
+        problem: expectedType('a list', target),
+      });
     return items(run, target).map((subelement) => tuple([element, subelement]));
   });
   return list(rows);

@@ -21,6 +21,7 @@ import {
   type Value,
 } from '../values.js';
 import { flat } from './combinations.js';
+import { typeInWords, expectedType } from '../problems.js';
 
 type ListMerge = 'replace' | 'keep' | 'append' | 'prepend' | 'append_rp' | 'prepend_rp';
 const listMerges: readonly string[] = [
@@ -65,6 +66,7 @@ function mergeDicts(run: Run, low: Value, high: Value, options: MergeOptions): D
     return fail(
       'type',
       `failed to combine variables, expected dicts but got a '${typeName(low)}' and a '${typeName(high)}'`,
+      { problem: 'only maps can be combined' },
     );
   }
   compareAsAnsible(run, low, high);
@@ -127,7 +129,9 @@ function mergeValues(run: Run, lowRaw: Raw, highRaw: Raw, options: MergeOptions)
 
 function dictToItems(run: Run, value: Value, args: BoundArguments): Value {
   if (!isDict(value))
-    return fail('type', `dict2items requires a dictionary, got ${typeName(value)} instead.`);
+    return fail('type', `dict2items requires a dictionary, got ${typeName(value)} instead.`, {
+      problem: expectedType('a map', value),
+    });
   const key = args.or('key_name', 'key');
   const name = args.or('value_name', 'value');
   return list(
@@ -142,7 +146,9 @@ function dictToItems(run: Run, value: Value, args: BoundArguments): Value {
 
 function itemsToDict(run: Run, value: Value, args: BoundArguments): Value {
   if (!isSequence(value) && !(isObject(value) && value.kind === 'range'))
-    return fail('type', `items2dict requires a list, got ${typeName(value)} instead.`);
+    return fail('type', `items2dict requires a list, got ${typeName(value)} instead.`, {
+      problem: expectedType('a list', value),
+    });
   const keyName = args.or('key_name', 'key');
   const valueName = args.or('value_name', 'value');
   return dictFrom(
@@ -156,7 +162,9 @@ function itemsToDict(run: Run, value: Value, args: BoundArguments): Value {
             'type',
             `items2dict requires each dictionary in the list to contain the keys ${repr(run, keyName)} and ${repr(run, valueName)}`,
           )
-        : fail('type', `items2dict requires a list of dictionaries, got ${typeName(item)} in it.`);
+        : fail('type', `items2dict requires a list of dictionaries, got ${typeName(item)} in it.`, {
+            problem: `an item is ${typeInWords(item)}, not a map`,
+          });
     }),
   );
 }

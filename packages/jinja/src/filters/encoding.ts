@@ -15,6 +15,7 @@ import { dumpJson, parseJson, type DumpOptions } from '../json.js';
 import { str } from '../repr.js';
 import { items, type Run } from '../run.js';
 import { isInt, typeName, type Value } from '../values.js';
+import { expectedType } from '../problems.js';
 
 const jsonOptions: readonly string[] = ['indent', 'sort_keys', 'separators', 'ensure_ascii'];
 
@@ -85,7 +86,9 @@ function toNiceJson(run: Run, value: Value, args: BoundArguments): Value {
 function fromJson(run: Run, value: Value): Value {
   return typeof value === 'string'
     ? parseJson(run, value)
-    : fail('type', `the JSON object must be str, bytes or bytearray, not ${typeName(value)}`);
+    : fail('type', `the JSON object must be str, bytes or bytearray, not ${typeName(value)}`, {
+        problem: expectedType('a string', value),
+      });
 }
 
 function bytes(text: string, encoding: string): Uint8Array {
@@ -125,7 +128,7 @@ function base64Decode(run: Run, value: Value, args: BoundArguments): Value {
       'Invalid base64-encoded string: the number of data characters cannot be 1 more than a multiple of 4',
     );
   if (rest > 0 && alphabet.length - data.length < 4 - rest)
-    return fail('value', 'Incorrect padding');
+    return fail('value', 'Incorrect padding', { problem: 'the text is not Base64' });
   return decodeBytes(Buffer.from(data, 'base64'), args.text('encoding', 'utf-8'));
 }
 
@@ -150,7 +153,8 @@ function digestFilter(algorithm: string): Definition {
 function hash(run: Run, value: Value, args: BoundArguments): Value {
   const algorithm = args.text('hashtype', 'sha1');
   return (
-    digest(algorithm, str(run, value)) ?? fail('value', `unsupported hash type \`${algorithm}\``)
+    digest(algorithm, str(run, value)) ??
+    fail('value', `unsupported hash type \`${algorithm}\``, { problem: 'there is no such hash' })
   );
 }
 

@@ -7,6 +7,7 @@ import { spendText } from '../limits.js';
 import { items, requireDefined, type Arguments, type Run } from '../run.js';
 import { list, tuple, typeName, undefinedValue, type Value } from '../values.js';
 import { foldCase, getter } from './attributes.js';
+import { typeInWords } from '../problems.js';
 
 /** Returns the input's items, including undefined ones. A falsy input counts as an empty list. */
 function inputItems(run: Run, value: Value): readonly Value[] {
@@ -100,7 +101,10 @@ function attr(_run: Run, value: Value, args: BoundArguments): Value {
   const name = args.text('name');
   const attributeValue = attribute(value, name);
   return attributeValue === undefined
-    ? undefinedValue(`object of type '${typeName(value)}' has no attribute '${name}'`, { name })
+    ? undefinedValue(`object of type '${typeName(value)}' has no attribute '${name}'`, {
+        name,
+        problem: `${typeInWords(value)} lacks this attribute`,
+      })
     : attributeValue;
 }
 

@@ -27,6 +27,7 @@ import {
   type Value,
 } from '../values.js';
 import { comparisonKey, foldCase, getter, sortKey } from './attributes.js';
+import { typeInWords } from '../problems.js';
 
 function length(_run: Run, value: Value): Value {
   if (typeof value === 'string') return BigInt(textLength(value));
@@ -36,20 +37,28 @@ function length(_run: Run, value: Value): Value {
   if (isObject(value) && value.kind === 'range') return rangeLength(value);
   if (isObject(value) && value.kind === 'vault')
     return failWithSafeMessage('unsupported', vaultErrorMessage);
-  return failWithSafeMessage('type', `object of type '${typeName(value)}' has no len()`);
+  return failWithSafeMessage('type', `object of type '${typeName(value)}' has no len()`, {
+    problem: `${typeInWords(value)} has no length`,
+  });
 }
 
 function first(run: Run, value: Value): Value {
   const [item] = items(run, value, true);
   return item === undefined
-    ? undefinedValue('No first item, sequence was empty.', { isSafeToShow: true })
+    ? undefinedValue('No first item, sequence was empty.', {
+        isSafeToShow: true,
+        problem: 'the list is empty',
+      })
     : item;
 }
 
 function last(run: Run, value: Value): Value {
   const item = items(run, value, true).at(-1);
   return item === undefined
-    ? undefinedValue('No last item, sequence was empty.', { isSafeToShow: true })
+    ? undefinedValue('No last item, sequence was empty.', {
+        isSafeToShow: true,
+        problem: 'the list is empty',
+      })
     : item;
 }
 
@@ -78,7 +87,10 @@ function extreme(sign: 1 | -1): Definition['run'] {
     const elements = items(run, value);
     const [start] = elements;
     if (start === undefined)
-      return undefinedValue('No aggregated item, sequence was empty.', { isSafeToShow: true });
+      return undefinedValue('No aggregated item, sequence was empty.', {
+        isSafeToShow: true,
+        problem: 'the list is empty',
+      });
     const key = comparisonKey(run, args.passed('attribute'), args.flag('case_sensitive'));
     key(start);
     return elements

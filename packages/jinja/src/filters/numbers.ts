@@ -8,6 +8,7 @@ import { str } from '../repr.js';
 import { strip } from '../methods/text.js';
 import { failBlank, requireDefined, type Run } from '../run.js';
 import { isBlank, isInt, isNumber, isObject, typeName, type Value } from '../values.js';
+import { expectedType } from '../problems.js';
 
 /** Implements Python's `int(text, base)`. Returns undefined if Python would raise an exception. */
 export function parseInt10(text: string, base = 10): bigint | undefined {
@@ -98,7 +99,11 @@ function toFloatFilter(_run: Run, value: Value, args: BoundArguments): Value {
 
 function number(value: Value, context: string): bigint | number {
   if (typeof value === 'boolean') return BigInt(value);
-  return isNumber(value) ? value : fail('type', `${context}: '${typeName(value)}' is not a number`);
+  return isNumber(value)
+    ? value
+    : fail('type', `${context}: '${typeName(value)}' is not a number`, {
+        problem: expectedType('a number', value),
+      });
 }
 
 function abs(_run: Run, value: Value): Value {
@@ -182,7 +187,9 @@ function humanReadable(_run: Run, value: Value, args: BoundArguments): Value {
   const base = args.flag('isbits') ? 'bits' : 'Bytes';
   const targetUnit = args.or('unit', null);
   if (targetUnit !== null && typeof targetUnit !== 'string')
-    return fail('type', "human_readable() can't interpret the input");
+    return fail('type', "human_readable() can't interpret the input", {
+      problem: 'the value is not a size',
+    });
   const matchedUnit = sizes.find(([unit, limit]) =>
     targetUnit === null ? size >= limit : targetUnit.toUpperCase() === unit,
   );
@@ -206,17 +213,24 @@ function humanToBytes(run: Run, value: Value, args: BoundArguments): Value {
   const text = str(run, value);
   const [, digits, suffix] =
     /^([0-9]+(?:\.[0-9]+)?|\.[0-9]+)(?:\s*([A-Za-z]+))?\s*$/.exec(text) ??
-    fail('value', "human_to_bytes() can't interpret the input");
+    fail('value', "human_to_bytes() can't interpret the input", {
+      problem: 'the value is not a size',
+    });
   const preset = args.or('default_unit', null);
   const unit = suffix ?? (preset === null ? undefined : args.text('default_unit'));
   const amount = Number(digits);
   if (unit === undefined || unit === '')
     return unit === ''
-      ? fail('value', "human_to_bytes() can't interpret the input")
+      ? fail('value', "human_to_bytes() can't interpret the input", {
+          problem: 'the value is not a size',
+        })
       : BigInt(roundFloat(amount, 0));
   const key = unit.slice(0, 1).toUpperCase();
   const name =
-    unitNames[key] ?? fail('value', `human_to_bytes() can't interpret the unit \`${unit}\``);
+    unitNames[key] ??
+    fail('value', `human_to_bytes() can't interpret the unit \`${unit}\``, {
+      problem: 'the value is not a size',
+    });
   const bits = args.flag('isbits');
   const exact = (key === 'B' ? '' : key) + (bits ? 'b' : 'B');
   if (
@@ -224,11 +238,10 @@ function humanToBytes(run: Run, value: Value, args: BoundArguments): Value {
     unit !== exact &&
     unit.toLowerCase() !== `${name}${bits ? 'bit' : 'byte'}`
   ) {
-    return fail(
-      'value',
-      `human_to_bytes() can't interpret the unit \`${unit}\``,
-      `did you mean \`${exact}\`?`,
-    );
+    return fail('value', `human_to_bytes() can't interpret the unit \`${unit}\``, {
+      problem: 'the value is not a size',
+      help: `did you mean \`${exact}\`?`,
+    });
   }
   const limit = sizes.find(([letter]) => letter === key)?.[1] ?? 1;
   return BigInt(roundFloat(amount * limit, 0));

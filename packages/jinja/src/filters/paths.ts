@@ -4,6 +4,7 @@ import { fail } from '../error.js';
 import { spendText } from '../limits.js';
 import { items } from '../run.js';
 import { isSequence, list, tuple, typeName, type Value } from '../values.js';
+import { expectedType } from '../problems.js';
 
 function pathFilter(
   signature: string,
@@ -16,7 +17,9 @@ function pathFilter(
     run: (_run, value, args) =>
       typeof value === 'string'
         ? change(value, args)
-        : fail('type', `expected str, bytes or os.PathLike object, not ${typeName(value)}`),
+        : fail('type', `expected str, bytes or os.PathLike object, not ${typeName(value)}`, {
+            problem: expectedType('a string', value),
+          }),
   };
 }
 
@@ -69,7 +72,9 @@ function expectStrings(values: readonly Value[], context: string): string[] {
   return values.map((value) =>
     typeof value === 'string'
       ? value
-      : fail('type', `${context}: expected str, not ${typeName(value)}`),
+      : fail('type', `${context}: expected str, not ${typeName(value)}`, {
+          problem: expectedType('a string', value),
+        }),
   );
 }
 
@@ -80,7 +85,9 @@ const pathJoin: Definition = {
     if (typeof value === 'string') return value;
     return isSequence(value)
       ? joinPaths(expectStrings(items(run, value), 'path_join'))
-      : fail('type', `|path_join expects string or sequence, got ${typeName(value)} instead.`);
+      : fail('type', `|path_join expects string or sequence, got ${typeName(value)} instead.`, {
+          problem: expectedType('a string or a list', value),
+        });
   },
 };
 

@@ -8,6 +8,7 @@ import { ownEntry } from '../own-entry.js';
 import { str } from '../repr.js';
 import { characters, textLength, requireDefined, type Run } from '../run.js';
 import { dictOf, isDict, isInt, isObject, list, tuple, typeName, type Value } from '../values.js';
+import { expectedType } from '../problems.js';
 
 function coercingFilter(
   signature: string,
@@ -29,7 +30,9 @@ function stringFilter(
     run: (run, value, args) =>
       typeof value === 'string'
         ? change(value, args, run)
-        : fail('type', `the value must be a str, not ${typeName(value)}`),
+        : fail('type', `the value must be a str, not ${typeName(value)}`, {
+            problem: expectedType('a string', value),
+          }),
   };
 }
 
@@ -86,7 +89,9 @@ function truncate(_run: Run, value: Value, args: BoundArguments): Value {
   const size = itemCount(value);
   if (size !== undefined && size <= length + leeway) return value;
   if (typeof value !== 'string')
-    return fail('type', `the value must be a str, not ${typeName(value)}`);
+    return fail('type', `the value must be a str, not ${typeName(value)}`, {
+      problem: expectedType('a string', value),
+    });
   const chars = characters(value);
   if (chars.length <= length + leeway) return value;
   const cut = chars.slice(0, length - textLength(end)).join('');

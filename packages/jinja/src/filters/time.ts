@@ -12,6 +12,7 @@ import { strftime, strptime } from '../format/strftime.js';
 import type { Run } from '../run.js';
 import { typeName, type DateTime, type Value } from '../values.js';
 import { parseFloatValue } from './numbers.js';
+import { expectedType } from '../problems.js';
 
 const withoutTime =
   '`strftime` without a time is not available: it uses the current time, but an inventory must always give the same result';
@@ -29,7 +30,9 @@ function strftimeRefusal({ constants, names, input }: StaticCall): string | unde
 function toDateTime(_run: Run, value: Value, args: BoundArguments): Value {
   return typeof value === 'string'
     ? strptime(value, args.text('format', '%Y-%m-%d %H:%M:%S'))
-    : fail('type', `strptime() argument 1 must be str, not ${typeName(value)}`);
+    : fail('type', `strptime() argument 1 must be str, not ${typeName(value)}`, {
+        problem: expectedType('a string', value),
+      });
 }
 
 function format(_run: Run, value: Value, args: BoundArguments): Value {

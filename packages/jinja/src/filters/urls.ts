@@ -4,6 +4,7 @@ import { fail } from '../error.js';
 import { str } from '../repr.js';
 import { force, items, isIterable, requireDefined, type Run } from '../run.js';
 import { dictOf, isDict, typeName, type Value } from '../values.js';
+import { expectedType } from '../problems.js';
 
 /**
  * Implements Python's `quote`: percent-encodes each UTF-8 byte except letters, digits, `_.-~` and
@@ -43,7 +44,9 @@ function urlEncode(run: Run, value: Value): Value {
 
 function urlDecode(_run: Run, value: Value): Value {
   if (typeof value !== 'string')
-    return fail('type', `urldecode expects a str, not ${typeName(value)}`);
+    return fail('type', `urldecode expects a str, not ${typeName(value)}`, {
+      problem: expectedType('a string', value),
+    });
   return value
     .replaceAll('+', ' ')
     .replace(/(?:%[0-9a-fA-F]{2})+/g, (bytes) =>
@@ -97,7 +100,9 @@ function port(netloc: string): bigint | null {
 
 function urlSplit(_run: Run, value: Value, args: BoundArguments): Value {
   if (typeof value !== 'string')
-    return fail('type', `urlsplit expects a str, not ${typeName(value)}`);
+    return fail('type', `urlsplit expects a str, not ${typeName(value)}`, {
+      problem: expectedType('a string', value),
+    });
   const parts = splitUrl(value) ?? fail('value', 'Invalid IPv6 URL');
   const { username, password } = credentials(parts.netloc);
   const address = parts.netloc.slice(parts.netloc.lastIndexOf('@') + 1);

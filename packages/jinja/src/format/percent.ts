@@ -36,7 +36,11 @@ export function formatPercent(run: Run, text: string, values: Value): string {
   const nextArgument = (): Value => {
     const value = positional[used];
     used += 1;
-    return value === undefined ? fail('type', 'not enough arguments for format string') : value;
+    return value === undefined
+      ? fail('type', 'not enough arguments for format string', {
+          problem: 'the format has more placeholders than values',
+        })
+      : value;
   };
   const result = text.replace(directive, (...match: DirectiveMatch) => {
     const [, key, flags, width, precision, type] = match;
@@ -55,7 +59,9 @@ export function formatPercent(run: Run, text: string, values: Value): string {
     return field;
   });
   if (!state.mapped && used < positional.length && !isContainer(values))
-    fail('type', 'not all arguments converted during string formatting');
+    fail('type', 'not all arguments converted during string formatting', {
+      problem: '`%` formats a string, and this one has too few placeholders',
+    });
   return result;
 }
 

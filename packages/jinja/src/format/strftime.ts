@@ -182,7 +182,10 @@ export function strptime(text: string, format: string): DateTime {
     },
   );
   const match = new RegExp(`^${pattern}`, 'iu').exec(text);
-  if (match === null) return fail('value', `time data '${text}' does not match format '${format}'`);
+  if (match === null)
+    return fail('value', `time data '${text}' does not match format '${format}'`, {
+      problem: 'the text does not have this format of time',
+    });
   if (match[0].length < text.length)
     return fail('value', `unconverted data remains: ${text.slice(match[0].length)}`);
   return fromParts(match.groups ?? {});

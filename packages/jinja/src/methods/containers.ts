@@ -65,7 +65,9 @@ const sequenceMethods: Definitions = {
         (item, position) =>
           position >= bound('start', 0) && position < end && equals(run, item, args.value('value')),
       );
-      return index < 0 ? fail('value', 'the value is not in the list') : BigInt(index);
+      return index < 0
+        ? fail('value', 'the value is not in the list', { problem: 'the list lacks this item' })
+        : BigInt(index);
     },
   },
 };

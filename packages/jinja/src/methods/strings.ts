@@ -8,6 +8,7 @@ import { characters, force, items, textLength, requireDefined, type Run } from '
 import { isDict, isInt, isObject, list, tuple, typeName, type Value } from '../values.js';
 import { str } from '../repr.js';
 import * as text from './text.js';
+import { typeInWords } from '../problems.js';
 
 function method(
   signature: string,
@@ -93,7 +94,10 @@ function findMethod(fromRight: boolean, mustFind: boolean): Definition {
     const sub = args.text('sub');
     checkSearch(part, sub);
     const index = fromRight ? part.lastIndexOf(sub) : part.indexOf(sub);
-    if (index < 0) return mustFind ? fail('value', 'substring not found') : -1n;
+    if (index < 0)
+      return mustFind
+        ? fail('value', 'substring not found', { problem: 'the string lacks this part' })
+        : -1n;
     return BigInt(offset + textLength(part.slice(0, index)));
   });
 }
@@ -125,7 +129,9 @@ function joinTexts(self: string, args: BoundArguments, run: Run): string {
   const parts = items(run, args.value('iterable')).map((item, index) =>
     typeof item === 'string'
       ? item
-      : fail('type', `sequence item ${index}: expected str instance, ${typeName(item)} found`),
+      : fail('type', `sequence item ${index}: expected str instance, ${typeName(item)} found`, {
+          problem: `an item is ${typeInWords(item)}, not a string`,
+        }),
   );
   checkText(parts.reduce((sum, part) => sum + part.length + self.length, 0));
   return parts.join(self);

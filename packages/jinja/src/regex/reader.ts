@@ -16,7 +16,9 @@ export interface RegexReader {
 }
 
 export function failSyntax(reader: RegexReader, message: string): never {
-  return fail('value', `regular expression: ${message} at position ${reader.index}`);
+  return fail('value', `regular expression: ${message} at position ${reader.index}`, {
+    problem: 'the regular expression is invalid',
+  });
 }
 
 export function next(reader: RegexReader): string | undefined {

@@ -126,7 +126,9 @@ export function parseReplacement(regex: Regex, replacement: string): readonly Te
     if (index === undefined) return fail('value', `replacement: unknown group name \`${name}\``);
     return index <= regex.groups
       ? index
-      : fail('value', `replacement: invalid group reference ${index}`);
+      : fail('value', `replacement: invalid group reference ${index}`, {
+          problem: 'the replacement names a group that the pattern lacks',
+        });
   };
   for (const match of replacement.matchAll(templateEscape)) {
     const [fullMatch, name, zero, octal, number, char] = match;

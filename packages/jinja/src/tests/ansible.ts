@@ -19,6 +19,7 @@ import {
   type Dict,
   type Value,
 } from '../values.js';
+import { expectedType } from '../problems.js';
 
 type MatchMode = 'search' | 'match' | 'fullmatch';
 
@@ -68,7 +69,10 @@ function taskResult(
     signature: '',
     description: `a task result with the status \`${status}\``,
     run: (run, value) => {
-      if (!isDict(value)) return fail('type', `The '${name}' test expects a dictionary`);
+      if (!isDict(value))
+        return fail('type', `The '${name}' test expects a dictionary`, {
+          problem: expectedType('the result of a task', value),
+        });
       return predicate(value, (key) => {
         const entry = value.entries.get(key);
         return entry === undefined ? null : requireDefined(force(run, entry.value));
@@ -85,7 +89,10 @@ const changed: Definition = {
   signature: '',
   description: 'a task result with the status `changed`',
   run: (run, value) => {
-    if (!isDict(value)) return fail('type', "The 'changed' test expects a dictionary");
+    if (!isDict(value))
+      return fail('type', "The 'changed' test expects a dictionary", {
+        problem: expectedType('the result of a task', value),
+      });
     const status = getItem(run, value, 'changed');
     if (!isUndefined(status)) return truthy(status);
     const results = getItem(run, value, 'results');

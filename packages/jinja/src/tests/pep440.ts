@@ -23,7 +23,10 @@ const letters: Readonly<Record<string, string>> = {
 
 function parse(text: string): Pep440 {
   const match = pattern.exec(text);
-  if (match === null) return fail('value', `Version comparison failed: Invalid version: '${text}'`);
+  if (match === null)
+    return fail('value', `Version comparison failed: Invalid version: '${text}'`, {
+      problem: 'a version does not have the required form',
+    });
   const [
     ,
     epoch = '0',

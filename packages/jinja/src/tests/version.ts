@@ -31,7 +31,10 @@ function looseVersions(a: string, b: string): number {
     return fail(
       'type',
       "Version comparison failed: '<' not supported between instances of 'str' and 'int'",
-      'try another `version_type`, such as `semver` or `pep440`',
+      {
+        problem: 'one version has letters where the other has a number',
+        help: 'try another `version_type`, such as `semver` or `pep440`',
+      },
     );
   }
   return left.length - right.length;
@@ -43,7 +46,9 @@ function strictVersion(version: string): {
 } {
   const match = /^(\d+)\.(\d+)(?:\.(\d+))?(?:([ab])(\d+))?\n?$/.exec(version);
   if (match === null)
-    return fail('value', `Version comparison failed: invalid version number '${version}'`);
+    return fail('value', `Version comparison failed: invalid version number '${version}'`, {
+      problem: 'a version does not have the required form',
+    });
   const [, major, minor, patch = '0', letter, number] = match;
   return {
     numbers: [Number(major), Number(minor), Number(patch)],
@@ -68,7 +73,9 @@ const semantic =
 function semanticVersion(version: string): { core: readonly bigint[]; pre: readonly string[] } {
   const match = semantic.exec(version);
   if (match === null)
-    return fail('value', `Version comparison failed: invalid semantic version '${version}'`);
+    return fail('value', `Version comparison failed: invalid semantic version '${version}'`, {
+      problem: 'a version does not have the required form',
+    });
   return { core: match.slice(1, 4).map(BigInt), pre: match[4]?.split('.') ?? [] };
 }
 
@@ -132,9 +139,14 @@ const operatorNames: Readonly<Record<string, string>> = {
 function version(run: Run, value: Value, args: BoundArguments): Value {
   if (args.or('strict', null) !== null && args.or('version_type', null) !== null)
     return fail('value', "Cannot specify both 'strict' and 'version_type'");
-  if (!truthy(value)) return fail('value', 'Input version value cannot be empty');
+  if (!truthy(value))
+    return fail('value', 'Input version value cannot be empty', {
+      problem: 'a version is empty or null',
+    });
   if (!truthy(args.value('version')))
-    return fail('value', 'Version parameter to compare against cannot be empty');
+    return fail('value', 'Version parameter to compare against cannot be empty', {
+      problem: 'a version is empty or null',
+    });
   const name = versionType(args);
   const compareVersions =
     ownEntry(kinds, name) ??
@@ -142,11 +154,10 @@ function version(run: Run, value: Value, args: BoundArguments): Value {
   const operator = args.asText('operator', 'eq');
   const satisfiesOperator =
     operators[ownEntry(operatorNames, operator) ?? ''] ??
-    fail(
-      'value',
-      `Invalid operator type (${operator})`,
-      `known: ${Object.keys(operatorNames).join(', ')}`,
-    );
+    fail('value', `Invalid operator type (${operator})`, {
+      problem: 'there is no such operator for versions',
+      help: `known: ${Object.keys(operatorNames).join(', ')}`,
+    });
   return satisfiesOperator(compareVersions(str(run, value), args.asText('version')));
 }
 

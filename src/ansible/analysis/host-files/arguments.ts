@@ -3,7 +3,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import { nowhere } from '../../../base/source/source.js';
 import { pathText } from '../../../base/text/path-text.js';
-import { anything } from '../../../inventory/expr/template-files.js';
+import { anything, bareRange } from '../../../inventory/expr/template-files.js';
 import { flagOf } from '../../playbooks/fields.js';
 import { textAt } from '../../playbooks/nodes.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -13,6 +13,7 @@ import { openContainer, unknownFor, type Path } from '../../templates/convert-va
 import type { TemplateScope } from '../../templates/scopes.js';
 import { describeFailure, traceWords, type Renderer } from './contents.js';
 import { givenName, type Engine } from './engine.js';
+import { showFailingCode } from './name-culprit.js';
 import {
   toHole,
   holdsSecret,
@@ -101,6 +102,9 @@ function readTemplate(job: Job, text: string): Argument | undefined {
   }
   const segments = render(job, text);
   const [only, second] = segments;
+  // From 2.19 on, a template without output is null.
+  if (only === undefined && !engine.isOldCore)
+    return readValue(job, { raw: null, written: text, inputs: [], depth: 0 });
   if (only?.kind === 'value' && second === undefined)
     return readValue(job, { ...only, raw: only.value, depth: 0 });
   return { kind: 'leaf', segments };
@@ -127,6 +131,8 @@ function readValue(job: Job, part: Part & { readonly raw: Value }): Argument | u
       segments: [{ kind: 'value', text: value ?? '', value, written, inputs }],
     };
   if (typeof value === 'object' && value.kind === 'omit') return undefined;
+  if (typeof value === 'object' && value.kind === 'range' && !job.renderer.engine.isOldCore)
+    job.failures.push(`in \`${showFailingCode(written)}\`, ${bareRange}`);
   const container = depth < maxDepth ? openContainer(value) : undefined;
   // The keys and the length of a secret are secret too.
   if (container === undefined || (holdsSecret(inputs) && !job.renderer.access.reveals))

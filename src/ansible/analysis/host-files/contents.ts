@@ -16,6 +16,7 @@ import { keyOfFact } from '../../templates/fact-keys.js';
 import { isInjectedFact } from '../../templates/run-time-names.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { isGoAt, isInCode, withoutQuotedWords } from '../../templates/syntax-errors.js';
+import { nameCulprit } from './name-culprit.js';
 import { givenName, type Engine } from './engine.js';
 import {
   inBrackets,
@@ -161,11 +162,9 @@ export function keepWrittenNames(
   return names.filter((name) => code.includes(name) || engine.isWritten(name));
 }
 
-/** A message is kept only if it quotes no value. Even the name of a variable may be computed from one. */
-export function describeFailure(
-  { engine }: Renderer,
-  { kind, message, isSafeToShow, subject, place }: FileFailure,
-): string {
+/** Names the expression that fails, and what is wrong with it. It quotes no value, and even the name of a variable may be computed from one. */
+export function describeFailure({ engine }: Renderer, failure: FileFailure): string {
+  const { kind, message, isSafeToShow, subject, place, problem } = failure;
   const isWritten = (name: string): boolean =>
     place?.text.includes(name) === true || engine.isWritten(name);
   if (kind === 'limit') return 'it exceeds the limits on the work and size of templates';
@@ -174,19 +173,31 @@ export function describeFailure(
     if (isGoAt(text, offset)) return 'syntax error: this looks like a Go template, not Jinja';
     return `syntax error: ${isInCode(text, offset) ? message : withoutQuotedWords(message)}`;
   }
-  if (isSafeToShow && subject === undefined) return message;
-  if (kind !== 'undefined') return 'an expression fails';
+  const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];
+  const isComplete =
+    kind === 'unsupported' || key !== undefined || failure.missingName !== undefined;
+  if (isSafeToShow && subject === undefined)
+    return isComplete ? message : nameCulprit(engine, failure) + (problem ?? message);
+  if (kind !== 'undefined') return nameCulprit(engine, failure) + (problem ?? problemsByKind[kind]);
   const isFact =
     subject !== undefined && !engine.controller.injectsFacts && isInjectedFact(subject);
   if (isFact && isWritten(subject))
     return `\`${subject}\` is not defined, because \`inject_facts_as_vars\` is off; write \`ansible_facts.${keyOfFact(subject)}\``;
   if (subject !== undefined && isWritten(subject))
     return `\`${subject}\` is not defined; if a run gives it, add -e ${subject}=VALUE`;
-  const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];
   return key !== undefined && isWritten(key)
     ? `a value lacks the key \`${key}\``
-    : 'a variable or key is not defined';
+    : nameCulprit(engine, failure) + (problem ?? problemsByKind[kind]);
 }
+
+/** What is said if the engine has no words that are free of values. */
+const problemsByKind = {
+  type: 'a value has the wrong type',
+  value: 'a value is not valid',
+  undefined: 'a variable or key is not defined',
+  recursion: 'a template refers to itself',
+  unsupported: 'a construct is not supported',
+} as const;
 
 function spanOf({ access }: Renderer, { place }: FileFailure): Span | undefined {
   const source = place?.name

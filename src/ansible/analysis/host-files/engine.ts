@@ -44,6 +44,8 @@ export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' 
   readonly isOldCore: boolean;
   /** True if holes get all their inputs, so that they can be compared. */
   readonly isCompared: boolean;
+  /** The variable whose value is this template, if one was read. */
+  readonly findOwner: (template: string) => TemplateOwner | undefined;
   /** The expression of a text that is one `{{ … }}`. */
   readonly parseOutput: (text: string) => Expression | undefined;
   /** One evaluation within the limits. Calls must not be nested. */
@@ -72,6 +74,13 @@ export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' 
   readonly note: (input: Input | Inputs) => void;
   /** `listUnread` gives the files that may set the name, if there are any. */
   readonly noteUnset: (input: Input, listUnread: () => Inputs) => void;
+}
+
+/** The variable, argument or loop that has a template as its value, or as a part of that. */
+export interface TemplateOwner {
+  readonly name: string;
+  /** True if any value with this text is a secret, or lies under the name of one. */
+  readonly isSecret: boolean;
 }
 
 export interface Observed {
@@ -134,6 +143,7 @@ export function createEngine({ project, hosts }: Interpreter, options: EngineOpt
     capture: (scope, expression, given) => interpreter.capture(expression, surround(scope, given)),
     convert,
     noteUnset: inputs.noteUnset,
+    findOwner: inputs.findOwner,
     observe: inputs.observe,
     note: (input) => inputs.inputs().push(input),
     evaluate<T>(action: () => T) {
@@ -167,8 +177,8 @@ function findOutput(parsed: ParsedTemplate): Expression | undefined {
 
 interface Recorder
   extends
-    Pick<FileHost, 'shareLoop' | 'watch' | 'inputs' | 'findLastTemplate'>,
-    Pick<Engine, 'noteUnset' | 'observe'> {
+    Pick<FileHost, 'core' | 'shareLoop' | 'watch' | 'inputs' | 'findLastTemplate'>,
+    Pick<Engine, 'noteUnset' | 'observe' | 'findOwner'> {
   readonly excuse: (name: string, isLenient: boolean) => Unknown | undefined;
   readonly noteRead: (node: Node, path: Path, scope?: TemplateScope) => void;
 }
@@ -229,6 +239,23 @@ function createWatcher(parts: () => Evaluator['parts'], { oldCore }: Controller)
   return watcher;
 }
 
+interface Owners extends Pick<Engine, 'findOwner'> {
+  readonly noteTemplate: (text: string, path: Path, isHidden: boolean) => void;
+}
+
+/** Remembers for each template that is read whose value it is. */
+function createOwners(isPasswordName: (path: Path) => boolean): Owners {
+  const owners = new Map<string, TemplateOwner>();
+  return {
+    findOwner: (text) => owners.get(text),
+    noteTemplate(text, path, isHidden) {
+      if (owners.get(text)?.isSecret === true) return;
+      const name = String(path[0] === 'hostvars' ? path[2] : path[0]);
+      owners.set(text, { name, isSecret: isHidden || path.some((key) => isPasswordName([key])) });
+    },
+  };
+}
+
 function createInputs(parts: () => Evaluator['parts'], controller: Controller): Recorder {
   const { noteExcused, ...watcher } = createWatcher(parts, controller);
   const current = (): Frame => parts().stack.at(-1) ?? createFrame([], undefined);
@@ -236,14 +263,23 @@ function createInputs(parts: () => Evaluator['parts'], controller: Controller): 
   const excuses = new WeakMap<Input, () => Inputs>();
   const last = new WeakMap<Frame, readonly [string, TemplateScope] | undefined>();
   const isPasswordName = createPasswordTest();
+  const { noteTemplate, findOwner } = createOwners(isPasswordName);
   return {
     inputs,
     ...watcher,
+    findOwner,
+    core: {
+      isOld: controller.oldCore !== undefined,
+      readsDiffering: () => current().readsDiffering,
+    },
     noteRead(node, path, scope) {
       inputs().push(describeRead(node, path, scope !== undefined));
       if (scope === undefined || node.kind !== 'string') return;
       const isHidden = isRedacted(node) || isPasswordName(path) || holdsUnlogged(node);
       last.set(current(), isHidden ? undefined : [node.value, scope]);
+      // The parser may change the text, such as its line ends.
+      const parsed = parts().parse(node.value);
+      if (!parsed.obstacle) noteTemplate(parsed.template.text, path, isHidden);
     },
     findLastTemplate() {
       const [text = '', scope] = last.get(current()) ?? [];

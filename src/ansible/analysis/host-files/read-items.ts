@@ -79,6 +79,9 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
     map: dictOf,
   });
   const failingCode = failure && !isRedacted(loop.value) ? textOf(loop.value) : undefined;
+  // As a place, the loop's own template is not taken for that of the loop variable.
+  if (failure && failingCode !== undefined)
+    failure = { ...failure, place: failure.place ?? { name: '', text: failingCode, offset: 0 } };
   return { passes, failure, failingCode, inputs: passes.some(({ doubt }) => doubt) ? trace() : [] };
 }
 
