@@ -162,11 +162,9 @@ export function keepWrittenNames(
   return names.filter((name) => code.includes(name) || engine.isWritten(name));
 }
 
-/** Names the expression that fails, and what is wrong with it. It quotes no value, and even the name of a variable may be computed from one. */
+/** Names the expression that fails, and what is wrong with it. It quotes no value. */
 export function describeFailure({ engine }: Renderer, failure: FileFailure): string {
-  const { kind, message, isSafeToShow, subject, place, problem } = failure;
-  const isWritten = (name: string): boolean =>
-    place?.text.includes(name) === true || engine.isWritten(name);
+  const { kind, message, isSafeToShow, subject, place, problem, missingName } = failure;
   if (kind === 'limit') return 'it exceeds the limits on the work and size of templates';
   if (kind === 'syntax') {
     const { text = '', offset = 0 } = place ?? {};
@@ -174,20 +172,26 @@ export function describeFailure({ engine }: Renderer, failure: FileFailure): str
     return `syntax error: ${isInCode(text, offset) ? message : withoutQuotedWords(message)}`;
   }
   const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];
-  const isComplete =
-    kind === 'unsupported' || key !== undefined || failure.missingName !== undefined;
-  if (isSafeToShow && subject === undefined)
-    return isComplete ? message : nameCulprit(engine, failure) + (problem ?? message);
-  if (kind !== 'undefined') return nameCulprit(engine, failure) + (problem ?? problemsByKind[kind]);
-  const isFact =
-    subject !== undefined && !engine.controller.injectsFacts && isInjectedFact(subject);
-  if (isFact && isWritten(subject))
-    return `\`${subject}\` is not defined, because \`inject_facts_as_vars\` is off; write \`ansible_facts.${keyOfFact(subject)}\``;
-  if (subject !== undefined && isWritten(subject))
-    return `\`${subject}\` is not defined; if a run gives it, add -e ${subject}=VALUE`;
-  return key !== undefined && isWritten(key)
-    ? `a value lacks the key \`${key}\``
-    : nameCulprit(engine, failure) + (problem ?? problemsByKind[kind]);
+  if (isSafeToShow && subject === undefined) {
+    const needsNoCode = kind === 'unsupported' || (key ?? missingName) !== undefined;
+    return needsNoCode ? message : nameCulprit(engine, failure) + (problem ?? message);
+  }
+  const missing = kind === 'undefined' ? describeMissing(engine, failure, key) : undefined;
+  return missing ?? nameCulprit(engine, failure) + (problem ?? problemsByKind[kind]);
+}
+
+/** Names the variable or key that is not defined, if code spells it out. Any other name may be computed from a secret. */
+function describeMissing(
+  engine: Engine,
+  { subject, place }: FileFailure,
+  key: string | undefined,
+): string | undefined {
+  const isWritten = (name: string | undefined): name is string =>
+    name !== undefined && (place?.text.includes(name) === true || engine.isWritten(name));
+  if (!isWritten(subject)) return isWritten(key) ? `a value lacks the key \`${key}\`` : undefined;
+  return !engine.controller.injectsFacts && isInjectedFact(subject)
+    ? `\`${subject}\` is not defined, because \`inject_facts_as_vars\` is off; write \`ansible_facts.${keyOfFact(subject)}\``
+    : `\`${subject}\` is not defined; if a run gives it, add -e ${subject}=VALUE`;
 }
 
 /** What is said if the engine has no words that are free of values. */
