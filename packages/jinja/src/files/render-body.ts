@@ -3,13 +3,11 @@
  * body of an unknown `for` once. What they set becomes unknown.
  */
 import { sorted, truthy } from '../compare.js';
-import { fail, JinjaError, withSpan } from '../error.js';
-import { concatenate, evaluateNode } from '../evaluate.js';
+import { failWithSafeMessage, JinjaError, withSpan } from '../error.js';
 import { spend, spendText } from '../limits.js';
 import type { Branch, FileStatement, Node, Statement, Target } from '../nodes.js';
 import { partsOf, listOperands } from '../parts.js';
-import { asOutputs, loopValue } from '../render.js';
-import { deeper } from '../repr.js';
+import { loopValue } from '../render.js';
 import { force, rawItems, requireDefined } from '../run.js';
 import {
   isDict,
@@ -32,6 +30,7 @@ import {
 } from './capture.js';
 import { innerFrame, joinSegments, type Frame } from './frame.js';
 import { renderCall, renderFileStatement } from './other-files.js';
+import { renderOutput } from './render-output.js';
 import { decisive, type Input, type Inputs, type OpenBranch, type Segment } from './segments.js';
 
 import { readsOnlyHosts } from './shared-loops.js';
@@ -70,50 +69,6 @@ export function renderBody(frame: Frame, statements: readonly Statement[]): void
         else renderFileStatement(frame, statement.statement);
     }
   }
-}
-
-function renderOutput(frame: Frame, node: Node): void {
-  const { run, output } = frame;
-  const written = codeOf(frame, node);
-  const result = capture(frame, node, (value) => {
-    const parts = value === null ? [] : asOutputs(run, [value]);
-    return { value, text: withSpan(node, () => concatenate(run, parts)) };
-  });
-  const { inputs } = result;
-  if (result.unknown !== undefined) {
-    const hole = { kind: 'hole', written, unknown: result.unknown, inputs } as const;
-    for (const segment of expandVariable(frame, node) ?? [hole]) output.push(segment);
-  } else if (result.value.value !== null) {
-    spendText(run.budget, result.value.text);
-    output.push({ kind: 'value', ...result.value, written, inputs });
-  }
-}
-
-/** Of a variable such as `"cache://{{ ansible_fqdn }}:{{ port }}"`, only a part is a hole. */
-function expandVariable(frame: Frame, node: Node): readonly Segment[] | undefined {
-  if (node.type !== 'name' && node.type !== 'attribute' && node.type !== 'item') return undefined;
-  const { run, host } = frame;
-  const [owner, key] = partsOf(node).map((part) => capture(frame, part, isDict));
-  if (key?.unknown || (owner && !('value' in owner && owner.value))) return undefined;
-  let template: ReturnType<typeof host.findLastTemplate>;
-  host.watch(() => {
-    attempt(frame, () => evaluateNode(frame, node));
-    template = host.findLastTemplate();
-  });
-  const { text = '\n', lookUp: lookup = frame.lookup, finder, statements = [] } = { ...template };
-  if (text.endsWith('\n') || statements.some(({ type }) => type !== 'text' && type !== 'output'))
-    return undefined;
-  const output: Segment[] = [];
-  deeper(run, () => {
-    renderBody({ ...frame, text, lookup, finder, locals: new Map(), output }, statements);
-  });
-  if (output.length < 2 || !output.some(({ kind }) => kind === 'hole')) return undefined;
-  const written = codeOf(frame, node);
-  return output.map((part) => {
-    if (part.kind !== 'text') return part;
-    const inputs = [{ kind: 'string', name: written, text: part.text } as const];
-    return { ...part, kind: 'value', value: part.text, written, inputs };
-  });
 }
 
 function renderIf(frame: Frame, branches: readonly Branch[]): void {
@@ -354,7 +309,12 @@ function assign(frame: Frame, target: Target, raw: Raw): void {
     parts = outcome.unknown ? names.map(() => outcome.unknown) : outcome.value;
   });
   if (parts.length !== names.length)
-    withSpan(target, () => fail('value', `expected ${names.length} values to unpack`));
+    withSpan(target, () =>
+      failWithSafeMessage(
+        'value',
+        `an item cannot be unpacked into \`${names.join(', ')}\`, since it has another length`,
+      ),
+    );
   for (const [index, name] of names.entries())
     locals.set(
       name,
@@ -370,7 +330,9 @@ function setAttribute(
   const raw = readAssigned(frame, value);
   if (owner.unknown !== undefined) return;
   if (!isDict(owner.value) || !owner.value.isNamespace)
-    return withSpan(object, () => fail('type', 'only the attribute of a namespace can be set'));
+    return withSpan(object, () =>
+      failWithSafeMessage('type', 'only the attribute of a namespace can be set'),
+    );
   const entries = owner.value.entries as Map<Key, Entry>;
   const doubts = frame.mutations.findDoubts();
   const unknown: Unknown = {
