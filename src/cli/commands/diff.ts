@@ -5,6 +5,7 @@
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { DiffOptions } from '../diff/choice.js';
+import { openSideLinter } from '../diff/lint-sides.js';
 import { runDiff } from '../diff/run-diff.js';
 import { disabledFlag, flags, formatFlag, printsByJson, commonFlags } from '../flags.js';
 import { filesOperand, targetFlags } from '../several/targets.js';
@@ -67,8 +68,8 @@ export const diffCommand = defineCommand({
       kind: 'choice',
       value: 'WHAT',
       description:
-        'what gives the exit code 1; failure needs --tasks, and means that a playbook, task or file newly and certainly fails',
-      choices: ['difference', 'failure'],
+        'what gives the exit code 1; with --tasks, failure means that a playbook, task or file newly and certainly fails, and warning adds what is new and probably a mistake',
+      choices: ['difference', 'failure', 'warning'],
     },
     'without-hosts': {
       kind: 'switch',
@@ -93,7 +94,7 @@ export const diffCommand = defineCommand({
   examples: [
     'inventory-script diff main...HEAD',
     'inventory-script diff main...HEAD --tasks',
-    'inventory-script diff main...HEAD --tasks --fail-on failure',
+    'inventory-script diff main...HEAD --tasks --fail-on warning',
     'inventory-script diff main...HEAD --playbook site.yml',
     'inventory-script diff --recursive main...HEAD --tasks --markdown',
   ],
@@ -106,9 +107,9 @@ export const diffCommand = defineCommand({
     const takesAll = options['all-playbooks'];
     if (takesAll && options.playbook.length > 0)
       throw new Misuse('--all-playbooks cannot be combined with --playbook');
-    const isGate = options['fail-on'] === 'failure';
-    if (isGate && !options.tasks)
-      throw new Misuse('--fail-on failure needs --tasks, which finds the failures');
+    const failOn = options['fail-on'] === 'difference' ? undefined : options['fail-on'];
+    if (failOn !== undefined && !options.tasks)
+      throw new Misuse(`--fail-on ${failOn} needs --tasks, which finds the failures`);
     const open = readOpenOptions(context.system, options);
     const onlyFiles = options.files ? 'files' : 'values';
     const settings: DiffOptions = {
@@ -125,10 +126,11 @@ export const diffCommand = defineCommand({
       play: {
         ...readPlayFlags(context.system, options),
         takesAll,
-        isGate,
+        failOn,
         depth: options.tasks ? 'tasks' : onlyFiles,
         audience: format === 'json' ? 'programs' : 'people',
       },
+      openLinter: failOn === 'warning' ? (request) => openSideLinter(request, open) : undefined,
       consumers: consumers.length === 0 ? undefined : consumers,
     };
     return runDiff(context.system, { command: context, options: settings });

@@ -233,7 +233,7 @@ function mayBeAffected(machine: Machine, pair: InventoryPair, settings: SeveralS
 
 /** An inventory that only the files of plays reach fails the command only if those files are compared, or gated. */
 function mayFail(isReached: boolean, { play, isImplied }: SeveralSettings): boolean {
-  return !isReached || play.takesAll || play.isGate === true || isImplied;
+  return !isReached || play.takesAll || play.failOn !== undefined || isImplied;
 }
 
 /** The line of an inventory that is not compared names the files that affect it. */

@@ -1,7 +1,8 @@
 /**
  * `diff [OLD] [NEW]`: compares what Ansible receives from two inventories, or two revisions of one.
  * The exit code is 0 if there are no changes, 1 if there are, and 2 if the comparison failed, e.g.
- * because one side has errors. With `--fail-on failure`, only a new failure gives 1.
+ * because one side has errors. With `--fail-on failure`, only a new failure gives 1, and with
+ * `--fail-on warning` also a new warning.
  * Loads late: only `diff` needs it.
  */
 import { openAnalysis } from '../../ansible/analysis/analysis.js';
@@ -24,6 +25,7 @@ import { failureText } from '../../tools/diff/sides/revision-range.js';
 import type { Origins } from '../../tools/diff/sides/side-environments.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { withGates } from '../../tools/diff/gate.js';
+import type { SeveralReviews } from '../../tools/diff/review.js';
 import { exitCodeOf, type Verdict } from '../../tools/diff/verdict.js';
 import { screenWidth } from '../terminal/screen.js';
 import type { CommandResult } from '../terminal/output.js';
@@ -150,7 +152,9 @@ async function runSeveral(
   if (!compared.ok) return refuse(system, request, compared.error);
   const { inventories, stderr, ignoredPassword } = compared.value;
   const rest = await doubtOtherRepository(system, pairs[0]?.old.repository, compared.value.rest);
-  const judge: typeof withGates = (reviews) => (options.play.isGate ? withGates(reviews) : reviews);
+  const { failOn } = options.play;
+  const judge = <Changes>(reviews: SeveralReviews<Changes>): SeveralReviews<Changes> =>
+    failOn ? withGates(reviews, failOn) : reviews;
   if (options.format === 'json') {
     const data = judge(publishSeveral(inventories, rest, 'programs'));
     return toResult(data, renderSeveralJson(data), stderr);
@@ -183,7 +187,7 @@ function textCommandLine(options: DiffOptions): string {
     ...(options.standIns === 'accepted' ? ['--without-hosts'] : []),
     ...(play.takesAll ? ['--all-playbooks'] : []),
     ...(play.depth === 'values' ? [] : [`--${play.depth}`]),
-    ...(play.isGate ? ['--fail-on', 'failure'] : []),
+    ...(play.failOn ? ['--fail-on', play.failOn] : []),
     ...play.playbooks.flatMap((playbook) => ['--playbook', shellWord(playbook)]),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];

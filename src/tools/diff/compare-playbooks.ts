@@ -34,6 +34,7 @@ import { findDirectUse, listLoadedPaths } from '../../ansible/analysis/loaded-pl
 import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
 import { targetsLocalhost, type PlaySide } from './plays/play-side.js';
 import type { Extent } from './tasks/edits.js';
+import type { GateLevel } from './verdict.js';
 import { listSourcesOfFilledGroups } from './account/filled-groups.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
@@ -41,8 +42,8 @@ export interface DiffPlayOptions extends PlaybookOptions {
   readonly takesAll: boolean;
   readonly depth: Depth;
   readonly audience: Audience;
-  /** True for `--fail-on failure`. */
-  readonly isGate?: boolean;
+  /** Set if the comparison is a gate. */
+  readonly failOn?: GateLevel | undefined;
 }
 
 export interface ComparedPlaybooks extends PlaybookFindings {

@@ -3,6 +3,7 @@ import type { NeededSetting } from '../../ansible/playbooks/model.js';
 import type { Span } from '../../base/source/source.js';
 import type { Both } from './both.js';
 import type { FileChange, TaskChange } from './file-changes.js';
+import type { DescribedWarning } from './gate-warning.js';
 import type { Change, Diff, OtherFile, SideName, UncomparedFile } from './model.js';
 import type { SecretPath } from './secret-paths.js';
 import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
@@ -34,6 +35,8 @@ export interface Comparison extends Diff, Remainder {
   readonly tasks: readonly CallChange[];
   readonly loadFailures: readonly LoadFailure[];
   readonly taskNotices: readonly TaskNotice[];
+  /** Only `--fail-on warning` looks for them. */
+  readonly warnings?: readonly DescribedWarning[] | undefined;
   /** Without `--files`: what changes on the hosts that only read other hosts. */
   readonly readers: readonly TaskChange[];
   /** The variables that templates use as secrets. Undefined if they were not looked for, which only programs may see. */

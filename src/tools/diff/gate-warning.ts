@@ -14,3 +14,9 @@ export interface GateWarning {
   /** A sentence beside the description of the code, such as what may still set a name. It quotes no value and no host. */
   readonly remark?: string | undefined;
 }
+
+/** A warning as a review lists it. */
+export interface DescribedWarning extends GateWarning {
+  /** The first sentence on its code in the catalogue. */
+  readonly description: string;
+}

@@ -1,22 +1,26 @@
-/** Adds the verdict of `--fail-on failure` to reviews. */
+/** Adds the verdict of `--fail-on failure` or `--fail-on warning` to reviews. */
 import type { InventoryEntry, Review, SeveralReviews } from './review.js';
-import { isFailingDoubt, isNewFailure } from './verdict.js';
+import { isFailingDoubt, isNewFailure, type GateLevel } from './verdict.js';
 
-export function withGate<Changes>(review: Review<Changes>): Review<Changes> {
-  const { tasks, files, loadFailures, doubts, verdict } = review;
+export function withGate<Changes>(review: Review<Changes>, failOn: GateLevel): Review<Changes> {
+  const { tasks, files, loadFailures, warnings, doubts, verdict } = review;
   const fails =
     [...tasks, ...files].some(isNewFailure) ||
     loadFailures.length > 0 ||
+    warnings.length > 0 ||
     doubts.some(isFailingDoubt);
-  return { ...review, verdict: { ...verdict, gate: fails ? 'fails' : 'passes' } };
+  return { ...review, verdict: { ...verdict, failOn, gate: fails ? 'fails' : 'passes' } };
 }
 
 /** The gate fails if that of any inventory does. */
-export function withGates<Changes>(reviews: SeveralReviews<Changes>): SeveralReviews<Changes> {
+export function withGates<Changes>(
+  reviews: SeveralReviews<Changes>,
+  failOn: GateLevel,
+): SeveralReviews<Changes> {
   const inventories = reviews.inventories.map((entry): InventoryEntry<Review<Changes>> => {
     const { outcome } = entry;
     if (outcome.status === 'unaffected' || outcome.result === undefined) return entry;
-    return { ...entry, outcome: { ...outcome, result: withGate(outcome.result) } };
+    return { ...entry, outcome: { ...outcome, result: withGate(outcome.result, failOn) } };
   });
   const fails = inventories.some(
     ({ outcome }) => 'result' in outcome && outcome.result?.verdict.gate === 'fails',
@@ -25,6 +29,7 @@ export function withGates<Changes>(reviews: SeveralReviews<Changes>): SeveralRev
   return {
     ...reviews,
     inventories,
+    failOn,
     rest: { ...rest, verdict: { ...rest.verdict, gate: 'passes' } },
     gate: fails ? 'fails' : 'passes',
   };

@@ -59,6 +59,8 @@ import {
 import type { Machine } from './sides/snapshots.js';
 import { findBumps } from './versions/find-bumps.js';
 import { withGate } from './gate.js';
+import { listWarnings, type WarningRequest } from './list-warnings.js';
+import type { OpenLinter } from './side-linter.js';
 import { mayReachCreatedHosts } from './plays/possible-changes.js';
 
 export interface CompareSettings extends LoadOptions, StandInSettings {
@@ -67,6 +69,8 @@ export interface CompareSettings extends LoadOptions, StandInSettings {
   readonly play: DiffPlayOptions;
   /** Replaces the keyring of `play` if a side is an ordinary inventory, so that both sides read the same files. */
   readonly openOrdinaryKeyring: DiffPlayOptions['openKeyring'];
+  /** Set for `--fail-on warning`, which compares the findings of `lint`. */
+  readonly openLinter?: OpenLinter | undefined;
 }
 
 export interface ComparedSides {
@@ -114,6 +118,12 @@ export async function compare(
         projects,
         { listed: diff, names, inGit: inGit.value },
         showEditedVariables(settings.play, withStandIns),
+        settings.openLinter && {
+          openLinter: settings.openLinter,
+          machine: analysis.files,
+          origins,
+          loaded,
+        },
       )
     : {
         value: compareLoneInventory(
@@ -207,6 +217,7 @@ async function compareProjects(
     inGit,
   }: { readonly listed: Diff; readonly names: Both<SideName>; readonly inGit: readonly string[] },
   options: DiffPlayOptions,
+  forWarnings: WarningRequest | undefined,
 ): Promise<Outcome<Findings>> {
   const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
   const { diff, notices, changed, claims } = value;
@@ -217,14 +228,20 @@ async function compareProjects(
       : undefined;
   if (options.depth === 'tasks') await decryptVariables(sides, options.openKeyring);
   const extent = findExtent(sides, diff, options.depth);
-  const { evidence, doubts, ...onHosts }: CallFindings = extent
+  const {
+    evidence,
+    doubts,
+    warnings: ofCalls = [],
+    ...onHosts
+  }: CallFindings = extent
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,
         changes: [...listed.changes, ...listed.reordered],
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         extent,
-        isGate: options.isGate === true,
+        isGate: options.failOn !== undefined,
+        findsWarnings: forWarnings !== undefined,
         diff,
         uncompared,
         bumps,
@@ -252,14 +269,17 @@ async function compareProjects(
     ],
     idleEdits: [],
   };
-  return { value: { comparison, claims, evidence }, diagnostics };
+  const warnings =
+    forWarnings &&
+    (await listWarnings(sides, forWarnings, { comparison, changed, inGit, ofCalls }));
+  return { value: { comparison: { ...comparison, warnings }, claims, evidence }, diagnostics };
 }
 
 /** For one inventory. With several, `publishSeveral` takes what `accountForChange` says about all of them. */
 export function review<Reader extends Audience>(
   system: System,
   compared: NonNullable<ComparedSides['compared']>,
-  { depth, isGate }: DiffPlayOptions,
+  { depth, failOn }: DiffPlayOptions,
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
   const { comparison, hosts } = compared;
@@ -268,7 +288,7 @@ export function review<Reader extends Audience>(
     { ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits },
     audience,
   );
-  return isGate ? withGate(shown) : shown;
+  return failOn ? withGate(shown, failOn) : shown;
 }
 
 /** With `--without-hosts`, no source runs, even if it gets no stand-ins. Without such a source, nothing changes. */

@@ -6,6 +6,7 @@ import type { UpstreamJson } from '../query/explain/explain-json.js';
 import type { Both } from './both.js';
 import type { Depth, Doubt, Edit, InventoryEntry } from './comparison.js';
 import type { FileChange, TaskChange } from './file-changes.js';
+import type { DescribedWarning } from './gate-warning.js';
 import type { Cause, Change, Diff, SideKey, SideName } from './model.js';
 import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
 import type { Verdict, Weight } from './verdict.js';
@@ -36,6 +37,7 @@ export type ShownFile = Placed<FileChange>;
 export type ShownTask = Placed<CallChange>;
 export type ShownNotice = Placed<TaskNotice>;
 export type NamedTask = Placed<TaskChange>;
+export type ShownWarning = Placed<DescribedWarning>;
 export type ShownEdit = Placed<Edit>;
 export type ShownDoubt = Placed<Doubt> & { readonly weight: Weight };
 
@@ -55,6 +57,7 @@ export interface Review<Changes = ChangesForPeople>
   readonly files: readonly ShownFile[];
   readonly tasks: readonly ShownTask[];
   readonly loadFailures: readonly Placed<LoadFailure>[];
+  readonly warnings: readonly ShownWarning[];
   readonly taskNotices: readonly ShownNotice[];
   readonly readers: readonly NamedTask[];
   /** The hosts of `files` and `tasks` that neither inventory has, such as the target of a `delegate_to`. */
@@ -202,4 +205,5 @@ export interface SeveralReviews<Changes = ChangesForPeople> {
   readonly rest: ShownRemainder;
   readonly exitCode: 0 | 1 | 2;
   readonly gate?: Verdict['gate'];
+  readonly failOn?: Verdict['failOn'];
 }

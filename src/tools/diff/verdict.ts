@@ -15,13 +15,17 @@ import type { CallChange } from './task-changes.js';
  */
 export type Weight = 'difference' | 'news' | 'assumption' | 'caveat' | 'remark';
 
+/** The values of `--fail-on` that make a gate. */
+export type GateLevel = 'failure' | 'warning';
+
 export interface Verdict {
   /** With `noteworthy`, nothing differs, but there is more to show than "no differences". */
   readonly outcome: 'different' | 'noteworthy' | 'equal';
   /** It is 2 if the hosts are not known, and the user has not accepted that. */
   readonly exitCode: 0 | 1 | 2;
-  /** Set with `--fail-on failure`: whether something newly and certainly fails. It then decides between 0 and 1. */
+  /** Set with `failOn`: whether there is a new failure, or at that level a warning. It then decides between 0 and 1. */
   readonly gate?: 'passes' | 'fails' | undefined;
+  readonly failOn?: GateLevel | undefined;
   readonly areHostsKnown: boolean;
   /** True if the lack of differences would hold only for what could be read. */
   readonly restsOnAssumption: boolean;

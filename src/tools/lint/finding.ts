@@ -20,7 +20,10 @@ export interface Finding extends Explainable {
 }
 
 /** What a rule returns. Only a finding that is not folded with others keeps its fix. */
-export type RuleFinding = Foldable & Partial<Finding>;
+export interface RuleFinding extends Foldable, Partial<Omit<Finding, keyof Explainable>> {
+  /** True if it is a mistake only from ansible-core 2.19 on. */
+  readonly needsNewCore?: boolean;
+}
 
 /** The codes of findings about unused or redundant configuration. */
 const unusedCodes: ReadonlySet<Code> = new Set<Code>([

@@ -22,7 +22,7 @@ import { listTaskSources } from './conditions/written-conditions.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
 import { adviseOnInstalled, adviseOnInstalledWinner } from './installed-advice.js';
 import { sharedFinder } from './linted.js';
-import { lintRules, type LintInputs } from './rules.js';
+import { lintRules, type LintInputs, type LintRule } from './rules.js';
 import { levelUnreadSource, type LintSettings } from './settings.js';
 import { createSilencer } from './silencer.js';
 import { reviseAnsibleWarnings } from './written/ansible-warnings.js';
@@ -37,13 +37,35 @@ export interface RunOptions {
   readonly printed?: readonly Diagnostic[];
 }
 
-export function* runRules(
+/** The findings of a run before they are folded. */
+export interface Unfolded {
+  readonly findings: readonly RuleFinding[];
+  /** The parts of files that no excerpt may show. */
+  readonly secrets: readonly Span[];
+}
+
+export function* runRules(inputs: LintInputs, options: RunOptions): Steps<Finding[]> {
+  const { findings, secrets } = yield* collectFindings(inputs, options, lintRules);
+  const fixes = new Map(findings.map(({ diagnostic, fix }) => [diagnostic, fix]));
+  const folded = foldFindings(findings);
+  const foldedFixes = folded.map((finding) => fixes.get(finding));
+  const hosts = inputs.hosts?.inventory.listHosts() ?? [];
+  return withoutSecretHosts(folded, hosts).map((shown, index) => ({
+    diagnostic:
+      secrets.length === 0 ? shown : { ...shown, secrets: [...(shown.secrets ?? []), secrets] },
+    fix: foldedFixes[index],
+  }));
+}
+
+/** Runs `rules`, and applies the comments and levels. */
+export function* collectFindings(
   inputs: LintInputs,
   { settings, realPath, earlier = [], printed = [] }: RunOptions,
-): Steps<Finding[]> {
+  rules: readonly LintRule[],
+): Steps<Unfolded> {
   const ofTyped: RuleFinding[] = [];
   const ofProject: RuleFinding[] = earlier.map(plain);
-  for (const { needs, find } of lintRules) {
+  for (const { needs, find } of rules) {
     for (const finding of find(inputs)) {
       if (finding === undefined) yield undefined;
       else (needs.includes('typed') ? ofTyped : ofProject).push(finding);
@@ -84,16 +106,7 @@ export function* runRules(
     ...unreadSources.flatMap((error) => levelUnreadSource(error, settings)).map(plain),
     ...applyLevels<RuleFinding>([...reported, ...ofSettings], settings, printed),
   ];
-  const fixes = new Map(levelled.map(({ diagnostic, fix }) => [diagnostic, fix]));
-  const secrets = secretsOf(ofProject.map(({ diagnostic }) => diagnostic));
-  const folded = foldFindings(levelled);
-  const foldedFixes = folded.map((finding) => fixes.get(finding));
-  const hosts = inputs.hosts?.inventory.listHosts() ?? [];
-  return withoutSecretHosts(folded, hosts).map((shown, index) => ({
-    diagnostic:
-      secrets.length === 0 ? shown : { ...shown, secrets: [...(shown.secrets ?? []), secrets] },
-    fix: foldedFixes[index],
-  }));
+  return { findings: levelled, secrets: secretsOf(ofProject.map(({ diagnostic }) => diagnostic)) };
 }
 
 const needingPlaybooks: readonly (Code | undefined)[] = [
@@ -158,6 +171,11 @@ function elsewhereTester({ typed, files, hosts, playbooks }: LintInputs): (code:
     'source/newer-state',
     // Only `validate` reports it, for several inventories.
     'ansible/shared-socket',
+    // Only `diff --fail-on warning` reports these.
+    'lint/left-undefined',
+    'lint/conditional-failure',
+    'lint/unparsable-output',
+    'lint/uncommitted-role',
     ...(files === undefined ? needingFiles : []),
     ...(hasAllPlays && hosts?.inventory.unreadSources.length === 0 ? [] : needingPlaybooks),
     ...(hasAllHosts || files === undefined ? [] : needingAllHosts),

@@ -1,5 +1,5 @@
 /**
- * Makes the page of a review, for one inventory or for several. After the verdict come the failures, the inventory's own
+ * Makes the page of a review, for one inventory or for several. After the verdict come the failures and warnings, the inventory's own
  * changes, the changes for each set of hosts, and what is not known.
  */
 import { counted, plural } from '../../../base/text/counted.js';
@@ -38,6 +38,7 @@ import { listSettingEffects, listTaskEffects } from './task-entries.js';
 import { isUnknown, listAssumptions, listUnknowns, nameTasks } from './unknowns.js';
 import { createDefaultTest, listVariables, toVariableEffect } from './variable-entries.js';
 import { listVersionEffects } from './version-entries.js';
+import { listWarningEntries } from './warning-entries.js';
 
 export interface PageOptions {
   /** True with `-v`. */
@@ -147,6 +148,7 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   const firstLine = describeVerdict(pool, verdict, unknowns.length);
   const sections = [
     ...section('Fails', listFailures(pool)),
+    ...section('Warnings', listWarningEntries(pool)),
     ...additions.overview,
     ...listInventorySections(pool),
     ...section('Roles', regained ? [[row('+', [regained])]] : []),

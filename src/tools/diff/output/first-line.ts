@@ -11,6 +11,7 @@ import { countPlaces, joinTasks, nounOf } from './task-entries.js';
 import { isUnknown } from './unknowns.js';
 import { listVariables } from './variable-entries.js';
 import { createPlayTest } from './notice-entries.js';
+import { groupWarnings } from './warning-entries.js';
 
 type OnHosts = ShownTask | ShownFile;
 
@@ -26,7 +27,8 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
     ? 'Some hosts'
     : 'The hosts';
   const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
-  if (verdict.outcome === 'equal' && !passes)
+  const warnings = groupWarnings(pool).length;
+  if (verdict.outcome === 'equal' && !passes && warnings === 0)
     return lacksHosts ? `${hosts} are not known; ${same}.` : same;
   const failures = describeFailures(pool);
   const changes = [
@@ -34,10 +36,14 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
     ...describeChanges(pool, verdict, failures.length === 0),
     ...describeSideEffects(pool),
   ];
+  const sought = verdict.failOn === 'warning' ? 'failure or warning' : 'failure';
   const others = unknowns - Number(lacksHosts);
   const sentences = [
-    ...(passes ? ['The gate passes: no new failure was found'] : []),
+    ...(passes ? [`The gate passes: no new ${sought} was found`] : []),
     ...failures,
+    ...(warnings > 0
+      ? [`${counted(warnings, 'new warning stops', 'new warnings stop')} the gate`]
+      : []),
     ...(failures.length + changes.length === 0 ? [describeCalm(pool, verdict)] : changes),
     ...describeNotices(pool),
     ...(lacksHosts

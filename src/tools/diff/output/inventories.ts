@@ -22,7 +22,7 @@ export function statusOf({ outcome }: InventoryEntry<ShownRemainder>): Status {
 
 /** The verdict on the whole change. It says no more than holds for each inventory. */
 export function joinVerdicts(several: SeveralReviews): Verdict {
-  const { inventories, rest, exitCode, gate } = several;
+  const { inventories, rest, exitCode, gate, failOn } = several;
   const verdicts = [...inventories.flatMap((inventory) => reviewOf(inventory) ?? []), rest].map(
     ({ verdict }) => verdict,
   );
@@ -34,6 +34,7 @@ export function joinVerdicts(several: SeveralReviews): Verdict {
     outcome: isDifferent ? 'different' : quiet,
     exitCode,
     gate,
+    failOn,
     areHostsKnown: verdicts.every(({ areHostsKnown }) => areHostsKnown),
     restsOnAssumption: verdicts.some(({ restsOnAssumption }) => restsOnAssumption),
     isExhaustive: !lacksOne && verdicts.every(({ isExhaustive }) => isExhaustive),

@@ -8,6 +8,7 @@ import type {
   ShownNotice,
   ShownRemainder,
   ShownTask,
+  ShownWarning,
 } from '../review.js';
 import { nameSome } from './page.js';
 
@@ -22,6 +23,7 @@ export interface Pool extends Pick<ShownRemainder, 'depth' | 'comparesPlays' | '
   readonly files: readonly Pooled<ShownFile>[];
   readonly taskNotices: readonly Pooled<ShownNotice>[];
   readonly loadFailures: readonly Pooled<Review['loadFailures'][number]>[];
+  readonly warnings: readonly Pooled<ShownWarning>[];
   readonly doubts: readonly Pooled<ShownDoubt>[];
   readonly areHostsKnown: boolean;
   /** True with `-v`. */
@@ -44,6 +46,7 @@ export function openPool(
     files: gather(reviews, ({ files }) => files),
     taskNotices: gather(reviews, ({ taskNotices }) => taskNotices),
     loadFailures: gather(reviews, ({ loadFailures }) => loadFailures),
+    warnings: gather(reviews, ({ warnings }) => warnings),
     doubts: gather(remainders, ({ doubts }) => doubts),
     areHostsKnown: reviews.every(({ verdict }) => verdict.areHostsKnown),
     isUnfolded,

@@ -104,16 +104,25 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
   ];
 }
 
-/** With `--fail-on failure`: the verdict, and all that it rests on. */
+/** For a gate: the verdict, and all that it rests on. */
 export function listGateFields(
-  { gate, exitCode }: Pick<JsonReview['verdict'], 'gate' | 'exitCode'>,
+  { gate, failOn, exitCode }: Pick<JsonReview['verdict'], 'gate' | 'failOn' | 'exitCode'>,
   reviews: readonly JsonReview[],
 ): Pairs {
   if (gate === undefined) return [];
   return [
     ['gate', string(gate === 'passes' && exitCode === 2 ? 'unknown' : gate)],
     listField('failures', [...new Set(reviews.flatMap(listFailures))]),
+    ...(failOn === 'warning'
+      ? [listField('warnings', [...new Set(reviews.flatMap(listWarnings))])]
+      : []),
   ];
+}
+
+function listWarnings({ warnings }: JsonReview): readonly string[] {
+  return warnings.map(({ code, place, description, subject, suggestion, remark }) =>
+    JSON.stringify({ code, place: place.text, description, subject, suggestion, remark }),
+  );
 }
 
 function listFailures({ tasks, files, loadFailures, doubts }: JsonReview): readonly string[] {

@@ -25,6 +25,7 @@ export function renderSeveralJson({
   rest,
   exitCode,
   gate,
+  failOn,
 }: SeveralReviews<ChangesForPrograms>): string {
   const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
   const items = inventories.map((inventory) => {
@@ -53,7 +54,7 @@ export function renderSeveralJson({
     ['format', '1'],
     ['equal', String(exitCode === 0)],
     ...listGateFields(
-      { gate, exitCode },
+      { gate, failOn, exitCode },
       inventories.flatMap((inventory) => reviewOf(inventory) ?? []),
     ),
     ...(inventories.some((inventory) => reviewOf(inventory)?.verdict.areHostsKnown === false)

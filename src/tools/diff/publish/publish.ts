@@ -62,6 +62,7 @@ export function publish<Reader extends Audience>(
     files: files.map(withPlace),
     tasks: tasks.map(withPlace),
     loadFailures: comparison.loadFailures.map(withPlace),
+    warnings: comparison.warnings?.map(withPlace) ?? [],
     taskNotices: taskNotices.map(withPlace),
     readers: readers.map(withPlace),
     outsideHosts: listOutsideHosts(comparison),

@@ -9,7 +9,6 @@ import { lineOf } from '../../../ansible/playbooks/model.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { Advice } from '../../../base/diagnostics/suggestion.js';
 import { classifyName } from '../../../base/secrecy/secret-names.js';
 import { textAt } from '../../../base/source/source.js';
@@ -18,6 +17,7 @@ import { writeText } from '../../../formats/yaml/advice.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { ExpressionNode } from '../../../inventory/expr/expressions.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { isThirdParty } from '../plays/third-party.js';
 import { asHint } from '../seriousness.js';
@@ -30,7 +30,7 @@ import { listConditions, type Conditions } from './written-conditions.js';
 export function findBrokenConditions(
   files: LintedFiles,
   { hosts }: { readonly hosts?: LintedHosts | undefined },
-): readonly Foldable[] {
+): readonly RuleFinding[] {
   const { project } = files.use;
   const variablesOf = openVariableTypes(files, hosts);
   // An alias repeats a condition, which is reported once.
@@ -38,7 +38,7 @@ export function findBrokenConditions(
   const findings = listConditions(project)
     .filter(({ value }) => !seen.has(value) && seen.add(value))
     .flatMap((conditions) => check(conditions, variablesOf(conditions)));
-  return findings.flatMap((own): Foldable | [] => {
+  return findings.flatMap((own): RuleFinding | [] => {
     const { diagnostic: finding } = own;
     if (!isThirdParty(project, finding.span.source.path)) return own;
     if (finding.severity === 'hint') return [];
@@ -56,7 +56,7 @@ export function findBrokenConditions(
 /** Only the nearest tests are searched for one that keeps a value away, so the work stays linear. */
 const maxGuards = 20;
 
-function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Foldable[] {
+function check(conditions: Conditions, lookUp: Context['lookUp']): readonly RuleFinding[] {
   const { keyword, value, owners } = conditions;
   const before = keyword === 'when' ? owners.slice(0, -1) : owners;
   let guards = before
@@ -65,7 +65,7 @@ function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Fold
   return itemsOf(value).flatMap((node) => {
     const expression = parseCondition(node);
     if (expression === undefined && hasInnerTemplate(node))
-      return { diagnostic: reportInnerTemplate(node) };
+      return { diagnostic: reportInnerTemplate(node), needsNewCore: true };
     const possibles = expression
       ? inferOperand(expression, { lookUp, guards })
       : inferOther(node, keyword === 'that' && node === value, lookUp);
@@ -127,7 +127,7 @@ const typeNames: Partial<Record<Possible['type'], string>> = {
 };
 
 /** No message quotes the condition or a value, because either may hold a secret. */
-function report(node: Node, keyword: string, broken: readonly Possible[]): Foldable | undefined {
+function report(node: Node, keyword: string, broken: readonly Possible[]): RuleFinding | undefined {
   const counting = broken.filter(({ mayLose }) => mayLose !== true);
   const certain = counting.filter(({ isDoubtful }) => isDoubtful !== true);
   const cause = certain.find(({ mistake }) => mistake) ?? certain[0] ?? counting[0];
@@ -152,7 +152,7 @@ function report(node: Node, keyword: string, broken: readonly Possible[]): Folda
   const finding = diagnostic('lint/broken-condition', node, message, {
     help: advise(node, broken),
   });
-  return { diagnostic: certain.length === 0 ? asHint(finding) : finding };
+  return { diagnostic: certain.length === 0 ? asHint(finding) : finding, needsNewCore: true };
 }
 
 const testsOfResult: Partial<Record<string, string>> = {

@@ -9,11 +9,11 @@
 import type { Task } from '../../../ansible/playbooks/tasks.js';
 import { findModule, readCall } from '../../../ansible/playbooks/written-call.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { spanOf, textAt } from '../../../base/source/source.js';
 import type { Entry, Node } from '../../../formats/yaml/node.js';
 import { indexDefinitions } from '../conditions/reaching-definitions.js';
 import { findReader, openOrigins } from '../conditions/value-origins.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { isUnusedThirdParty } from './unused-installed.js';
 import { listWrittenTasks } from './written-tasks.js';
@@ -35,7 +35,7 @@ const usualModes: ReadonlySet<number> = new Set([
 export function findDecimalModes(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
-): readonly Foldable[] {
+): readonly RuleFinding[] {
   const { project } = files.use;
   const origins = openOrigins(files, hosts);
   const listDefinitions = indexDefinitions(files, hosts);
@@ -49,17 +49,19 @@ export function findDecimalModes(
     );
     return values.length === 0 || values.includes(origin);
   };
-  const findings = new Map<string, Foldable>();
+  const findings = new Map<string, RuleFinding>();
   for (const task of listWrittenTasks(project, mayHaveNumber).flat())
     for (const argument of listModes(task))
       for (const origin of origins.ofValue(argument.value, findReader(project, task.node))) {
         const number = findMisread(origin);
         const place = `${origin.start} ${origin.source.path}`;
         if (number === undefined || findings.has(place)) continue;
-        if (!isUnusedThirdParty(project, task.node.source.path))
-          findings.set(place, {
-            diagnostic: report(number, origin, argument, isNumberOnEveryCore(argument, origin)),
-          });
+        if (isUnusedThirdParty(project, task.node.source.path)) continue;
+        const isOnEveryCore = isNumberOnEveryCore(argument, origin);
+        findings.set(place, {
+          diagnostic: report(number, origin, argument, isOnEveryCore),
+          needsNewCore: !isOnEveryCore,
+        });
       }
   return [...findings.values()];
 }

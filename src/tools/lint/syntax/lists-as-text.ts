@@ -12,7 +12,6 @@ import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { spanOf, type Source, type Span } from '../../../base/source/source.js';
 import { shortPluginName } from '../../../base/text/ansible-names.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
@@ -20,6 +19,7 @@ import type { Node } from '../../../formats/yaml/node.js';
 import type { JinjaNode } from '../../../inventory/expr/template-files.js';
 import { findReader, openOrigins, parseValue, type Origins } from '../conditions/value-origins.js';
 import { indexDefinitions, type Reader } from '../conditions/reaching-definitions.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import type { JinjaText } from './jinja-texts.js';
 import { listListReads, listSummands, type ListRead } from './list-readers.js';
@@ -47,7 +47,7 @@ const loops: Readonly<Record<string, 'flat' | 'nested'>> = {
 export function findListsAsText(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
-): readonly Foldable[] {
+): readonly RuleFinding[] {
   const { project } = files.use;
   const all = listParsedJinja(files, hosts);
   const built = new Set(all.filter(mayBuildList));
@@ -61,7 +61,7 @@ export function findListsAsText(
     (index(name, source.path) ?? []).some(
       ({ kind, value }) => kind === 'set_fact' && parsesText(value),
     );
-  const findings = new Map<string, Foldable>();
+  const findings = new Map<string, RuleFinding>();
   const carrying = new Map<string, boolean>();
   // Asking whether a play gets to a text would run all plays, so only a variable that nothing reads is spared.
   const isIdle = ({ keys: [name] = [] }: JinjaText, { owners }: Reader): boolean =>
@@ -81,7 +81,7 @@ export function findListsAsText(
       for (const origin of need.values.filter((node) => staysText(node, need.reader))) {
         const place = `${origin.start} ${project.files.system.realPath(origin.source.path)}`;
         if (!findings.has(place) && !isIdle(parsed.text, at))
-          findings.set(place, { diagnostic: report(origin, need) });
+          findings.set(place, { diagnostic: report(origin, need), needsNewCore: true });
       }
   }
   return [...findings.values()];

@@ -1,0 +1,237 @@
+/**
+ * Runs `lint` on the sides of a comparison, with the files and inventories that they have loaded.
+ * Loads late: only `diff --fail-on warning` needs it.
+ */
+import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import { isMixed } from '../../ansible/environments/environment.js';
+import { withFileWarnings } from '../../ansible/layers/check-types.js';
+import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
+import { isOldCore } from '../../ansible/plugin-setup/python-packages.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import { runSteps } from '../../base/data/steps.js';
+import type { Code } from '../../base/diagnostics/codes.js';
+import { secretsOf } from '../../base/diagnostics/conceal.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { identify } from '../../base/diagnostics/folding.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { displayName } from '../../base/source/display-name.js';
+import { overlapTest } from '../../base/source/ranges.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Span } from '../../base/source/source.js';
+import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { validatePath } from '../../pipeline.js';
+import type { GateWarning } from '../../tools/diff/gate-warning.js';
+import type {
+  LintedSide,
+  LinterRequest,
+  LintFinding,
+  SideLinter,
+  SideToLint,
+} from '../../tools/diff/side-linter.js';
+import { adaptRules } from '../../tools/lint/adapt-rules.js';
+import { nameFinding } from '../../tools/lint/finding-names.js';
+import type { RuleFinding } from '../../tools/lint/finding.js';
+import { findInstalledVersion } from '../../tools/lint/installed-version.js';
+import { lintedOf } from '../../tools/lint/linted.js';
+import { lintOptionsFor } from '../../tools/lint/neighbours.js';
+import { openInputs, openInputsWithoutHosts } from '../../tools/lint/open-inputs.js';
+import {
+  openLintedProject,
+  openProjectRules,
+  type PlaybookChoice,
+} from '../../tools/lint/plays/open-project.js';
+import { lintRules, type LintInputs, type LintRule } from '../../tools/lint/rules.js';
+import { collectFindings } from '../../tools/lint/run-rules.js';
+import {
+  readConfiguredLevels,
+  readSettings,
+  type LintSettings,
+} from '../../tools/lint/settings.js';
+import { withDisabledHosts } from '../../tools/lint/with-disabled.js';
+import { mergeOtherSources } from '../../tools/lint/other-sources.js';
+
+/** What the rules get for a side. */
+interface OpenedSide {
+  readonly side: SideToLint;
+  readonly inputs: LintInputs;
+  /** The warnings from reading its inventory. */
+  readonly earlier: readonly Diagnostic[];
+  readonly settings: LintSettings;
+}
+
+/** These say what this machine or a revision lacks, such as a state. The review lists that as not known. */
+const aboutMachine: ReadonlySet<Code> = new Set<Code>([
+  'ansible/uncertain-value',
+  'import/ansible-failed',
+  'import/needs-running',
+  'lint/not-checked',
+  'lint/not-executable',
+  'source/not-checked',
+  'upstream/no-state',
+]);
+
+const ofUnreadableFiles: ReadonlySet<Code> = new Set<Code>([
+  'ansible/unread-vars-file',
+  'lint/broken-file',
+  'lint/broken-playbook',
+]);
+
+/** `reading` says how Ansible has read the sources of the sides. */
+export async function openSideLinter(
+  { sides, others }: LinterRequest,
+  reading: OpenOptions,
+): Promise<SideLinter> {
+  const opened = await openSide(sides.new, reading);
+  const asDiagnostic = ({ code, span }: GateWarning): Diagnostic => diagnostic(code, span, '');
+  const fruitful = new Set<LintRule>();
+  const { warned, ...current } = lintSide(
+    { ...opened, earlier: [...opened.earlier, ...others.map(asDiagnostic)] },
+    lintRules.map((rule) => watchRule(rule, () => fruitful.add(rule))),
+  );
+  const ownCodes = new Set(others.map(({ code }) => code));
+  const openOld = once(async (): Promise<OpenedSide> => {
+    const old = await openSide(sides.old, reading);
+    return { ...old, settings: { ...old.settings, levelOf: opened.settings.levelOf } };
+  });
+  return {
+    current: {
+      ...current,
+      findings: current.findings.filter(({ code }) => !ownCodes.has(code)),
+      others: others.filter((warning) => warned.has(identify(asDiagnostic(warning)))),
+    },
+    lintOld: async (rules) =>
+      lintSide(await openOld(), rules === 'all' ? lintRules : [...fruitful]),
+  };
+}
+
+/** The same rule, which calls `onWarning` when it finds more than a hint. */
+function watchRule({ needs, find }: LintRule, onWarning: () => void): LintRule {
+  return {
+    needs,
+    *find(inputs) {
+      for (const finding of find(inputs)) {
+        if (finding !== undefined && finding.diagnostic.severity !== 'hint') onWarning();
+        yield finding;
+      }
+    },
+  };
+}
+
+async function openSide(side: SideToLint, reading: OpenOptions): Promise<OpenedSide> {
+  const { inventory, environment, root } = side;
+  const { files, loaded } = inventory;
+  const { isNamed, playbooks } = side.plays().project;
+  const choice = {
+    playbooks: isNamed ? playbooks.map(({ path }) => path) : [],
+    playbookDir: reading.playbookDir,
+  };
+  const settings = readConfiguredLevels(files.system);
+  // Stand-ins are no hosts of the project, so the rules that need hosts do not run.
+  if (inventory.unknownHosts !== undefined || environment === undefined) {
+    const { inventoryFolders } = inventory.readSettings(undefined);
+    const folder = inventoryFolders.find((path) => isWithin(root, path)) ?? root;
+    const project = openLintedProject(files, [folder], choice);
+    return { side, settings, inputs: openInputsWithoutHosts(files, folder, project), earlier: [] };
+  }
+  if (loaded !== undefined) return await openTypedSide(side, choice, reading);
+  const project = openLintedProject(files, environment.sources, choice);
+  return {
+    side,
+    settings,
+    inputs: openInputs(inventory, inventory.select(everything).value, project),
+    earlier: side.diagnostics.filter(({ code }) => code.startsWith('import/')),
+  };
+}
+
+/** It is resolved once more, because `lint` reads its comments, and judges it with its disabled hosts. */
+async function openTypedSide(
+  side: SideToLint,
+  choice: PlaybookChoice,
+  reading: OpenOptions,
+): Promise<OpenedSide> {
+  const { inventory, environment } = side;
+  const { files, path } = inventory;
+  const validated = validatePath(files.system, path, everything, { store: files.store() });
+  const lacksDisabled = listLeftOut(validated.loaded.inventory).length > 0;
+  const otherSources =
+    validated.valid && environment && isMixed(environment) && lacksDisabled
+      ? await mergeOtherSources(files, validated, environment, reading)
+      : { merged: inventory.merged && inventory };
+  const { project } = adaptRules(openProjectRules(files, [path], choice), otherSources);
+  const resolution = withDisabledHosts(validated);
+  const options = { ...lintOptionsFor(files.system, validated, []), project };
+  return {
+    side,
+    settings: readSettings(validated.loaded.workspace, project.levels),
+    inputs: validated.valid
+      ? { typed: lintedOf(resolution, options), ...project.openInputs(resolution) }
+      : {},
+    earlier: withFileWarnings(files.system, validated, reading.playbookDir).diagnostics,
+  };
+}
+
+/** `warned` identifies each warning and error. */
+function lintSide(
+  { side, inputs, earlier, settings }: OpenedSide,
+  rules: readonly LintRule[],
+): LintedSide & { readonly warned: ReadonlySet<string> } {
+  const { system } = side.inventory.files;
+  const realPath = (path: string): string => system.realPath(path);
+  const { findings, secrets } = runSteps(
+    collectFindings(inputs, { settings, realPath, earlier }, rules),
+  );
+  const isOnNewCore = once(() => {
+    const version = inputs.files && findInstalledVersion(inputs.files.use.project, inputs.hosts);
+    return version !== undefined && version !== '' && !isOldCore(version);
+  });
+  const warnings = findings.filter(
+    ({ diagnostic: { code, severity }, needsNewCore = false }) =>
+      severity !== 'hint' && !aboutMachine.has(code) && (!needsNewCore || isOnNewCore()),
+  );
+  const diagnostics = warnings.map((finding) => finding.diagnostic);
+  const isSecret = createSecretTest(side, diagnostics, secrets);
+  // A rule may report one place for each host, and through each link.
+  const byPlace = groupedBy(
+    warnings.map((finding) => toLintFinding(side, finding, isSecret)),
+    ({ code, span, text }) => `${code} ${realPath(span.source.path)} ${span.start} ${text}`,
+  );
+  const unreadable = diagnostics.filter(({ code }) => ofUnreadableFiles.has(code));
+  return {
+    findings: Array.from(byPlace.values(), ([first]) => first),
+    unreadable: new Set(unreadable.map(({ span }) => span.source.path)),
+    warned: new Set(diagnostics.map(identify)),
+  };
+}
+
+/** Returns a test for the places in a sensitive value, and in a file that is encrypted in Git. */
+function createSecretTest(
+  { inventory }: SideToLint,
+  diagnostics: readonly Diagnostic[],
+  secrets: readonly Span[],
+): (span: Span) => boolean {
+  const { files } = inventory;
+  const isSensitive = overlapTest([
+    ...secrets,
+    ...secretsOf(sortDiagnostics(inventory, diagnostics)),
+  ]);
+  return (span) => {
+    const stored = files.read(span.source.path);
+    const isEncrypted = stored.ok && isVaultText(stored.value.text);
+    return isEncrypted || files.isUnlocked(span.source.path) || isSensitive(span);
+  };
+}
+
+/** The diagnostics of loading have the revision in the name of their file, which a review leaves out. */
+function toLintFinding(
+  { inventory }: SideToLint,
+  finding: RuleFinding,
+  isSecret: (span: Span) => boolean,
+): LintFinding {
+  const { code, span } = finding.diagnostic;
+  const { source } = span;
+  const name = source.path === '' ? source.name : displayName(inventory.files.system, source.path);
+  const place = source.name.endsWith(`:${name}`) ? { ...span, source: { ...source, name } } : span;
+  return { code, span: place, ...nameFinding(finding, isSecret) };
+}

@@ -1,0 +1,71 @@
+/** Lists one mistake once. A warning yields to a failure, or to a more exact warning, for the same task or name. */
+import type { Code } from '../../base/diagnostics/codes.js';
+import { overlapTest } from '../../base/source/ranges.js';
+import type { Comparison } from './comparison.js';
+import type { GateWarning } from './gate-warning.js';
+import { isNewFailure } from './verdict.js';
+
+type Failures = Pick<Comparison, 'tasks' | 'files' | 'loadFailures'>;
+
+/** These name only an effect, so each yields to all other codes, and to those before it. */
+const ofEffects: readonly Code[] = ['lint/left-undefined', 'lint/conditional-failure'];
+
+/** These say that a whole file cannot be parsed, wherever they point. */
+const ofWholeFile: ReadonlySet<Code> = new Set<Code>([
+  'lint/broken-file',
+  'lint/broken-playbook',
+  'ansible/unread-vars-file',
+]);
+
+export function keepDistinct(
+  warnings: readonly GateWarning[],
+  failures: Failures,
+): readonly GateWarning[] {
+  const isFailure = createFailureTest(failures);
+  const remaining = warnings.filter((warning) => !isFailure(warning));
+  let kept = remaining.filter(({ code }) => !ofEffects.includes(code));
+  for (const code of ofEffects) {
+    const isListed = createListedTest(
+      kept.map(({ span }) => span),
+      kept.flatMap(({ subject, suggestion }) => [subject, suggestion]),
+    );
+    kept = [...kept, ...remaining.filter((warning) => warning.code === code && !isListed(warning))];
+  }
+  return kept;
+}
+
+/** Only a failure that stops the gate takes the place of a warning. */
+function createFailureTest({
+  tasks,
+  files,
+  loadFailures,
+}: Failures): (warning: GateWarning) => boolean {
+  const calls = [...tasks, ...files].filter(isNewFailure);
+  const isListed = createListedTest(
+    [...calls, ...loadFailures].map(({ span }) => span),
+    [...calls.map(({ missingName }) => missingName?.name), ...loadFailures.map(({ name }) => name)],
+  );
+  const templates = new Set(files.filter(isNewFailure).map(({ source }) => source));
+  const unloaded = new Set(loadFailures.map(({ span }) => span.source.path));
+  return (warning) => {
+    const { name, path } = warning.span.source;
+    return (
+      isListed(warning) ||
+      templates.has(name) ||
+      (ofWholeFile.has(warning.code) && unloaded.has(path))
+    );
+  };
+}
+
+/** A misspelled definition is the same mistake as the name that it should have set. */
+function createListedTest(
+  spans: readonly GateWarning['span'][],
+  names: readonly (string | undefined)[],
+): (warning: GateWarning) => boolean {
+  const overlaps = overlapTest(spans);
+  const listed = new Set(names.filter((name) => name !== undefined));
+  return ({ code, span, subject = '', suggestion = '' }) =>
+    overlaps(span) ||
+    listed.has(subject) ||
+    (code === 'lint/unread-variable' && listed.has(suggestion));
+}

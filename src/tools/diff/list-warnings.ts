@@ -1,0 +1,138 @@
+/**
+ * Gathers the warnings of one inventory: the new findings of `lint`, and those that `diff` finds itself. It leaves
+ * out what the new side accepts, what is no part of the repository, and what the review says elsewhere.
+ * Loads late: only `--fail-on warning` needs it.
+ */
+import type { Files } from '../../ansible/files/files.js';
+import { walkProject } from '../../ansible/playbooks/project-walk.js';
+import { hasWord } from '../../ansible/playbooks/word-search.js';
+import { once } from '../../base/data/memo.js';
+import { byCodeUnit } from '../../base/data/order.js';
+import { summarizeCode } from '../../base/diagnostics/catalogue.js';
+import type { Code } from '../../base/diagnostics/codes.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { isNowhere, textAt } from '../../base/source/source.js';
+import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
+import { mapBoth, type Both } from './both.js';
+import type { Comparison } from './comparison.js';
+import { keepDistinct } from './distinct-warnings.js';
+import type { DescribedWarning, GateWarning } from './gate-warning.js';
+import { findNewFindings } from './new-findings.js';
+import type { ChangedFile } from './plays/changed-files.js';
+import type { ChangedFiles } from './account/unclaimed-files.js';
+import type { PlaySide } from './plays/play-side.js';
+import type { LintFinding, OpenLinter } from './side-linter.js';
+import type { LoadedSide, SideOrigin } from './sides/side.js';
+import { listProjectWarnings } from './warnings/project-warnings.js';
+
+export interface WarningRequest {
+  readonly openLinter: OpenLinter;
+  /** The files of this machine, also those that Git ignores. */
+  readonly machine: Files;
+  readonly origins: Both<SideOrigin>;
+  readonly loaded: Both<LoadedSide>;
+}
+
+interface ComparedChange {
+  readonly comparison: Comparison;
+  readonly changed: ChangedFiles & { readonly sources: readonly ChangedFile[] };
+  /** The paths that Git shows as changed. */
+  readonly inGit: readonly string[];
+  /** The warnings from the comparison of calls. */
+  readonly ofCalls: readonly GateWarning[];
+}
+
+export async function listWarnings(
+  sides: Both<PlaySide>,
+  { openLinter, machine, origins, loaded }: WarningRequest,
+  { comparison, changed, inGit, ofCalls }: ComparedChange,
+): Promise<readonly DescribedWarning[]> {
+  const others = [...listProjectWarnings(sides, { changed, inGit }), ...ofCalls];
+  const causes = [changed.reachable, changed.owners, changed.sources, comparison.changes, others];
+  if (causes.every(({ length }) => length === 0)) return [];
+  const linter = await openLinter({
+    sides: mapBoth(sides, (side, key) => ({
+      ...side,
+      environment: origins[key].environment,
+      diagnostics: loaded[key].diagnostics,
+    })),
+    others,
+  });
+  const isOwn = (warning: GateWarning): boolean => isInRepository(origins.new, warning);
+  const added = await findNewFindings(sides, linter, linter.current.findings.filter(isOwn));
+  const isExcused = createIgnoredTest(machine, origins.new, sides.new.root);
+  const warnings = [
+    ...added.filter((finding) => !isExcused(finding)),
+    ...linter.current.others.filter(isOwn),
+  ];
+  const hide = createNameHider(origins.new, sides.new);
+  return keepDistinct(warnings, comparison)
+    .map(hide)
+    .map(describe)
+    .sort(
+      ({ span: left }, { span: right }) =>
+        byCodeUnit(left.source.path, right.source.path) || left.start - right.start,
+    );
+}
+
+/** False for a private source, the variables files beside one, and an installed role. */
+function isInRepository(origin: SideOrigin, { span }: GateWarning): boolean {
+  const { path } = span.source;
+  return !(
+    isNowhere(span) ||
+    origin.privateSources?.paths.some((source) => isWithin(source, path)) === true ||
+    origin.isIgnored?.(path) === true ||
+    origin.isForeign?.(path) === true
+  );
+}
+
+/** The findings that say that nothing sets, reads or has a name. */
+const aboutAbsence: ReadonlySet<Code> = new Set<Code>([
+  'lint/never-set',
+  'lint/undefined-variable',
+  'lint/unread-variable',
+  'lint/unmatched-name',
+  'lint/missing-handler',
+]);
+
+/** Returns a test for a finding that a file may refute which this machine has, and which Git ignores. */
+function createIgnoredTest(
+  machine: Files,
+  { isIgnored, isInstalled }: SideOrigin,
+  root: string,
+): (finding: LintFinding) => boolean {
+  const listTexts = once(() =>
+    walkProject(machine, root)
+      .files.filter((path) => isIgnored?.(path) === true && !isInstalled(path))
+      .filter((path) => /\.(?:ya?ml|json|j2)$|\/(?:group|host)_vars\/[^.]+$/.test(path))
+      .map((path) => machine.read(path))
+      .flatMap((source) => (source.ok ? source.value.text : [])),
+  );
+  return ({ code, text }) =>
+    aboutAbsence.has(code) && text !== '' && listTexts().some((whole) => hasWord(whole, text));
+}
+
+/** Beside a private source, a name of a host or group is shown only if the place of the warning has it. */
+function createNameHider(
+  { privateSources }: SideOrigin,
+  { inventory }: PlaySide,
+): (warning: GateWarning) => GateWarning {
+  if (privateSources === undefined) return (warning) => warning;
+  const names = new Set([
+    ...inventory.listHosts(),
+    ...(inventory.loaded ? listLeftOut(inventory.loaded.inventory) : []).map(({ name }) => name),
+    ...inventory.listGroups().map(({ name }) => name),
+  ]);
+  return (warning) => {
+    const show = (name: string | undefined): string | undefined =>
+      name !== undefined && names.has(name) && !hasWord(textAt(warning.span), name)
+        ? undefined
+        : name;
+    return { ...warning, subject: show(warning.subject), suggestion: show(warning.suggestion) };
+  };
+}
+
+/** Takes only the fields that may be published. */
+function describe({ code, span, subject, suggestion, remark }: GateWarning): DescribedWarning {
+  return { code, span, subject, suggestion, remark, description: summarizeCode(code) };
+}
