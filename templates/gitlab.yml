@@ -31,7 +31,7 @@ spec:
       description: set to "true" to show in the comment all tasks and files that change on each host
       default: "false"
     fail-on:
-      description: set to failure to fail the job if a playbook, task or file newly and certainly fails, or if a request cannot be compared
+      description: set to failure to fail the job if a playbook, task or file newly and certainly fails, or if a request cannot be compared; set to warning to also fail it for what is new and probably a mistake
       default: ""
     without-hosts:
       description: set to "true" to accept a review of any host of each group, where the hosts are not in Git; there is then no warning, and no comment without changes

@@ -128,7 +128,8 @@ function runCheck(check) {
 
 /** The input `fail-on`. A request must not pass because it could not be compared. */
 function runGate(failOn) {
-  if (failOn !== 'failure') return fail('`fail-on` must be failure, or empty');
+  if (failOn !== 'failure' && failOn !== 'warning')
+    return fail('`fail-on` must be failure or warning, or empty');
   if (range === undefined) {
     if (findTarget() || env.CI_MERGE_REQUEST_IID)
       return fail(
@@ -141,10 +142,10 @@ function runGate(failOn) {
       );
     return 0;
   }
-  console.log('inventory-script diff --tasks --fail-on failure');
+  console.log(`inventory-script diff --tasks --fail-on ${failOn}`);
   const tasks = onHosts.includes('--tasks') ? [] : ['--tasks'];
   const { status, stdout, stderr } = run(
-    ['diff', '--git', range, ...tasks, '--fail-on=failure'],
+    ['diff', '--git', range, ...tasks, `--fail-on=${failOn}`],
     'pipe',
   );
   const review = hasPrivate
@@ -156,7 +157,8 @@ function runGate(failOn) {
     return fail(
       '`fail-on` could not compare every inventory; if the hosts are not in Git, set `without-hosts` to true',
     );
-  log('error', 'a playbook, task or file newly fails; see the log');
+  const orWarns = failOn === 'warning' ? ', or there is a new warning' : '';
+  log('error', `a playbook, task or file newly fails${orWarns}; see the log`);
   return 1;
 }
 

@@ -69,6 +69,12 @@ describe('a CI job with `fail-on`', function () {
   }
 
   for (const [name, run] of Object.entries({ GitHub: runOnGithub, GitLab: runOnGitlab })) {
+    it(`stops a warning on ${name} only at that level`, async () => {
+      openRequest({ 'more.yml': '- {hosts: all, tasks: [{command: a, notify: reload}]}\n' });
+      await expectExit(run(), 0);
+      expect(await expectExit(run({ 'fail-on': 'warning' }), 1)).to.include('lint/missing-handler');
+    });
+
     it(`passes a difference on ${name}, and stops a failure`, async () => {
       openRequest(harmless);
       await expectExit(run({ tasks: 'true' }), 0);

@@ -16,7 +16,7 @@ import { findFileReaders, type FileReader } from './file-readers.js';
 import { findOtherInventories, type OtherInventory } from './other-inventories.js';
 import { openProjectText, type ProjectText } from './project-text.js';
 import { nameIdlePlugins } from '../unconverted/confine.js';
-import { openProject } from '../playbooks/project.js';
+import { openProject, type ProjectRequest } from '../playbooks/project.js';
 import { readPlaySettings } from '../vars-files/play-settings.js';
 import type { Files } from '../files/files.js';
 
@@ -59,16 +59,18 @@ export interface FileUseOptions {
    * formats has them all, it is taken for the source that was replaced, and does not count.
    */
   readonly importedHosts?: readonly string[];
+  /** Set by a caller that has opened the project already, so that the same one is used. */
+  readonly opened?: Pick<ProjectRequest, 'root' | 'inventoryFiles'> | undefined;
 }
 
 /** `sources` are the absolute paths of the inventory's own files and folders. */
 export function openFileUse(
   files: Files,
   sources: readonly string[],
-  { playbooks = [], importedHosts = [] }: FileUseOptions = {},
+  { playbooks = [], importedHosts = [], opened }: FileUseOptions = {},
 ): FileUse {
   const { system } = files;
-  const project = openWholeProject(files, sources, playbooks);
+  const project = openWholeProject(files, sources, playbooks, opened);
   const text = openProjectText(project);
   const listOthers = findOtherInventories(project, sources, importedHosts);
   const findInPlays = nameFinder(() => [
@@ -138,9 +140,10 @@ function openWholeProject(
   files: Files,
   inventories: readonly string[],
   named: readonly string[],
+  opened: FileUseOptions['opened'],
 ): Project {
   const { system } = files;
-  const searched = openProject(files, { inventories });
+  const searched = openProject(files, { ...opened, inventories });
   const outside = searched.inventoryFolders
     .map((folder) => system.realPath(folder))
     .filter(
@@ -154,7 +157,7 @@ function openWholeProject(
   const added = [...others.flatMap(listPaths), ...named];
   if (added.length + outside.length === 0) return searched;
   const playbooks = added.length === 0 ? [] : [...listPaths(searched), ...added];
-  return openProject(files, { inventories, playbooks, otherRoots: outside });
+  return openProject(files, { ...opened, inventories, playbooks, otherRoots: outside });
 }
 
 /** These tools generate an inventory. */

@@ -126,6 +126,7 @@ async function openSide(side: SideToLint, reading: OpenOptions): Promise<OpenedS
   const choice = {
     playbooks: isNamed ? playbooks.map(({ path }) => path) : [],
     playbookDir: reading.playbookDir,
+    opened: { root, inventoryFiles: inventory.sourceFiles.map(({ path }) => path) },
   };
   const settings = readConfiguredLevels(files.system);
   // Stand-ins are no hosts of the project, so the rules that need hosts do not run.

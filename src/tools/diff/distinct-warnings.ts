@@ -1,6 +1,7 @@
 /** Lists one mistake once. A warning yields to a failure, or to a more exact warning, for the same task or name. */
 import type { Code } from '../../base/diagnostics/codes.js';
 import { overlapTest } from '../../base/source/ranges.js';
+import { areTwins } from '../../base/text/twins.js';
 import type { Comparison } from './comparison.js';
 import type { GateWarning } from './gate-warning.js';
 import { isNewFailure } from './verdict.js';
@@ -64,8 +65,8 @@ function createListedTest(
 ): (warning: GateWarning) => boolean {
   const overlaps = overlapTest(spans);
   const listed = new Set(names.filter((name) => name !== undefined));
-  return ({ code, span, subject = '', suggestion = '' }) =>
+  return ({ code, span, subject = '' }) =>
     overlaps(span) ||
     listed.has(subject) ||
-    (code === 'lint/unread-variable' && listed.has(suggestion));
+    (code === 'lint/unread-variable' && [...listed].some((name) => areTwins(name, subject)));
 }

@@ -3,9 +3,12 @@
  * out what the new side accepts, what is no part of the repository, and what the review says elsewhere.
  * Loads late: only `--fail-on warning` needs it.
  */
+import { join } from 'node:path';
 import type { Files } from '../../ansible/files/files.js';
+import { maxEntries } from '../../ansible/playbooks/project-files.js';
 import { walkProject } from '../../ansible/playbooks/project-walk.js';
 import { hasWord } from '../../ansible/playbooks/word-search.js';
+import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
 import { once } from '../../base/data/memo.js';
 import { byCodeUnit } from '../../base/data/order.js';
 import { summarizeCode } from '../../base/diagnostics/catalogue.js';
@@ -102,14 +105,20 @@ function createIgnoredTest(
   root: string,
 ): (finding: LintFinding) => boolean {
   const listTexts = once(() =>
-    walkProject(machine, root)
-      .files.filter((path) => isIgnored?.(path) === true && !isInstalled(path))
+    listProjectFiles(machine, root)
+      .filter((path) => isIgnored?.(path) === true && !isInstalled(path))
       .filter((path) => /\.(?:ya?ml|json|j2)$|\/(?:group|host)_vars\/[^.]+$/.test(path))
       .map((path) => machine.read(path))
       .flatMap((source) => (source.ok ? source.value.text : [])),
   );
   return ({ code, text }) =>
     aboutAbsence.has(code) && text !== '' && listTexts().some((whole) => hasWord(whole, text));
+}
+
+function listProjectFiles(machine: Files, root: string): readonly string[] {
+  const { files, varsParents } = walkProject(machine, root);
+  const varsFolders = varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)));
+  return [...files, ...machine.walk(varsFolders, { maxEntries }).files];
 }
 
 /** Beside a private source, a name of a host or group is shown only if the place of the warning has it. */

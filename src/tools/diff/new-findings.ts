@@ -2,15 +2,15 @@
  * Finds the warnings of `lint` that the old side lacks. A finding is its code, file and subject. It is not new if it
  * only has another line, or has left one file for another. A second one with the same identity is new.
  */
+import { join } from 'node:path';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from './both.js';
 import type { SideKey } from './model.js';
 import { differs } from './plays/changed-files.js';
 import { pairBy } from './plays/pair-plays.js';
 import type { PlaySide } from './plays/play-side.js';
 import type { LintedSide, LintFinding, SideLinter } from './side-linter.js';
-import { join } from 'node:path';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
 
 /** The old side is linted only as far as it takes to find each of `candidates` there. */
 export async function findNewFindings(

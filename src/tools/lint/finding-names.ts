@@ -72,7 +72,7 @@ const writtenSecretTest = oncePerObject((source: Source) =>
 
 /** `isSecret` tells the places that the caller knows to be secret. */
 export function nameFinding(
-  { diagnostic, fold }: RuleFinding,
+  { diagnostic, fold, pair }: RuleFinding,
   isSecret: (span: Span) => boolean,
 ): FindingNames {
   const { code, span, suggestions: [suggested] = [] } = diagnostic;
@@ -80,7 +80,7 @@ export function nameFinding(
   const text = ofFold ?? unquote(textAt(span)).replaceAll(/\s+/g, ' ');
   const shape = code === 'lint/missing-handler' ? handlerShape : nameShape;
   const isName = (ofFold !== undefined || pointsAtName(code, span)) && shape.test(text);
-  const meant = suggested && unquote(suggested.replacement);
+  const meant = suggested ? unquote(suggested.replacement) : pair?.meant;
   const hasSuggestion = (isName || suggestingWords.has(code)) && shape.test(meant ?? '');
   const isHidden =
     !(isName || hasSuggestion) ||

@@ -23,6 +23,8 @@ export interface Finding extends Explainable {
 export interface RuleFinding extends Foldable, Partial<Omit<Finding, keyof Explainable>> {
   /** True if it is a mistake only from ansible-core 2.19 on. */
   readonly needsNewCore?: boolean;
+  /** For a variable that nothing reads: the similar one that was probably meant. */
+  readonly pair?: { readonly meant: string } | undefined;
 }
 
 /** The codes of findings about unused or redundant configuration. */

@@ -155,6 +155,7 @@ const commandLines = [
     'hosts --where undef(w)',
   ].map((line) => `-i web ${line}`),
   'diff old web',
+  'diff old web --tasks --fail-on warning',
   'diff old net --json',
 ];
 

@@ -43,6 +43,9 @@ const families: readonly Family[] = [
   },
 ];
 
+/** The outputs for people. The gate only adds to a review, so one of them has its warnings. */
+const publicViews = [['--verbose', '--fail-on', 'warning'], ['--markdown']];
+
 type Sides = readonly Record<string, string>[];
 type Diff = (flags: readonly string[], env?: object) => Promise<CommandOutput>;
 
@@ -100,8 +103,8 @@ async function judgeReview(
   }
   if (json !== (await diff(['--tasks', '--json'], { INVENTORY_SCRIPT_COMPARE_ALL: '1' })).stdout)
     verdict.fail('skipping changes the output', edit);
-  for (const flag of ['--verbose', '--markdown']) {
-    const line = findLine(await diff(['--tasks', flag]), secretPattern);
+  for (const shown of publicViews) {
+    const line = findLine(await diff(['--tasks', ...shown]), secretPattern);
     if (line !== undefined) verdict.fail('a secret is shown', `${edit}: ${line}`);
   }
 }
@@ -188,8 +191,8 @@ async function judgeWithoutHosts(
   verdict.count(`without hosts, edits that ${differs ? 'change a' : 'change no'} call: ${answer}`);
   if (review.hosts_known !== false) fail('the hosts count as known');
   if (differs && (exitCode !== 1 || answer === 'neither')) fail('a change is missed');
-  for (const flag of ['--verbose', '--markdown']) {
-    const output = await diff([...flags, flag]);
+  for (const shown of publicViews) {
+    const output = await diff([...flags, ...shown]);
     const [secret, name] = [secretPattern, standInName].map((text) => findLine(output, text));
     if (secret !== undefined) fail('a secret is shown', secret);
     if (name !== undefined) fail('a stand-in is named', name);

@@ -3,7 +3,11 @@
  * Loads late: `validate` does not need it.
  */
 import { dirname } from 'node:path';
-import { openFileUse, type FileUse } from '../../../ansible/file-use/file-use.js';
+import {
+  openFileUse,
+  type FileUse,
+  type FileUseOptions,
+} from '../../../ansible/file-use/file-use.js';
 import { openTyped, type OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { openProject, withServices } from '../../../ansible/playbooks/project.js';
 import { isFileLayer } from '../../../ansible/file-use/other-uses.js';
@@ -25,16 +29,19 @@ import { findNearestConfig } from '../../../ansible/environments/configured-sour
 import type { PlaybookOptions } from '../../../ansible/analysis/plays/named-plays.js';
 import type { Files } from '../../../ansible/files/files.js';
 
-export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'>;
+export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'> &
+  Pick<FileUseOptions, 'opened'>;
 
 export function openLintedProject(
   files: Files,
   inventories: readonly string[],
-  { playbooks, playbookDir }: PlaybookChoice,
+  { playbooks, playbookDir, opened }: PlaybookChoice,
 ): LintedProject {
-  const use = openFileUse(files, inventories, { playbooks });
+  const use = openFileUse(files, inventories, { playbooks, opened });
   const named =
-    playbooks.length === 0 ? use.project : openProject(files, { inventories, playbooks });
+    playbooks.length === 0
+      ? use.project
+      : openProject(files, { ...opened, inventories, playbooks });
   return { use, named, playbookDir };
 }
 
