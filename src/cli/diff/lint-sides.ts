@@ -78,6 +78,8 @@ const ofUnreadableFiles: ReadonlySet<Code> = new Set<Code>([
   'lint/broken-playbook',
 ]);
 
+const sharedRules: readonly LintRule[] = lintRules.map(shareRule);
+
 /** `reading` says how Ansible has read the sources of the sides. */
 export async function openSideLinter(
   { sides, others }: LinterRequest,
@@ -88,7 +90,7 @@ export async function openSideLinter(
   const fruitful = new Set<LintRule>();
   const { warned, ...current } = lintSide(
     { ...opened, earlier: [...opened.earlier, ...others.map(asDiagnostic)] },
-    lintRules.map((rule) => watchRule(rule, () => fruitful.add(rule))),
+    sharedRules.map((rule) => watchRule(rule, () => fruitful.add(rule))),
   );
   const ownCodes = new Set(others.map(({ code }) => code));
   const openOld = once(async (): Promise<OpenedSide> => {
@@ -102,7 +104,22 @@ export async function openSideLinter(
       others: others.filter((warning) => warned.has(identify(asDiagnostic(warning)))),
     },
     lintOld: async (rules) =>
-      lintSide(await openOld(), rules === 'all' ? lintRules : [...fruitful]),
+      lintSide(await openOld(), rules === 'all' ? sharedRules : [...fruitful]),
+  };
+}
+
+/** A rule that reads only playbooks runs once for all inventories of a side. The services of one count as its own plays. */
+function shareRule(rule: LintRule): LintRule {
+  if (rule.isOfPlaybooks !== true) return rule;
+  return {
+    ...rule,
+    find(inputs) {
+      const project = inputs.files?.use.project;
+      if (project === undefined || project.plays.some(({ service }) => service))
+        return rule.find(inputs);
+      const key = [project.root, ...project.playbooks.map(({ path }) => path)].join('\n');
+      return project.files.all.keep(rule, key, () => [...rule.find(inputs)]);
+    },
   };
 }
 

@@ -112,28 +112,14 @@ export async function compare(
     ...settings.play,
     inGit: inGit.value,
   });
+  const { openLinter, play } = settings;
+  const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
+  const change = { listed: diff, names, inGit: inGit.value, forWarnings };
+  const compareAlone = (): Findings =>
+    compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.depth);
   const { value, diagnostics } = projects
-    ? await compareProjects(
-        system,
-        projects,
-        { listed: diff, names, inGit: inGit.value },
-        showEditedVariables(settings.play, withStandIns),
-        settings.openLinter && {
-          openLinter: settings.openLinter,
-          machine: analysis.files,
-          origins,
-          loaded,
-        },
-      )
-    : {
-        value: compareLoneInventory(
-          toComparison(diff, names),
-          loaded,
-          inGit.value,
-          settings.play.depth,
-        ),
-        diagnostics: [],
-      };
+    ? await compareProjects(system, projects, change, showEditedVariables(play, withStandIns))
+    : { value: compareAlone(), diagnostics: [] };
   const warnings = [
     ...diagnostics,
     ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
@@ -207,17 +193,22 @@ function listUnread(
 
 const noEntries = { files: [], tasks: [], loadFailures: [], taskNotices: [], readers: [] };
 
+interface ProjectChange {
+  /** The diff of the inventories. */
+  readonly listed: Diff;
+  readonly names: Both<SideName>;
+  /** The paths that Git shows as changed. */
+  readonly inGit: readonly string[];
+  /** Set for `--fail-on warning`. */
+  readonly forWarnings: WarningRequest | undefined;
+}
+
 /** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
 async function compareProjects(
   system: System,
   sides: Both<PlaySide>,
-  {
-    listed,
-    names,
-    inGit,
-  }: { readonly listed: Diff; readonly names: Both<SideName>; readonly inGit: readonly string[] },
+  { listed, names, inGit, forWarnings }: ProjectChange,
   options: DiffPlayOptions,
-  forWarnings: WarningRequest | undefined,
 ): Promise<Outcome<Findings>> {
   const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
   const { diff, notices, changed, claims } = value;
@@ -228,12 +219,7 @@ async function compareProjects(
       : undefined;
   if (options.depth === 'tasks') await decryptVariables(sides, options.openKeyring);
   const extent = findExtent(sides, diff, options.depth);
-  const {
-    evidence,
-    doubts,
-    warnings: ofCalls = [],
-    ...onHosts
-  }: CallFindings = extent
+  const { evidence, doubts, ...onHosts }: CallFindings = extent
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,
@@ -254,6 +240,7 @@ async function compareProjects(
   const comparison: Comparison = {
     ...diff,
     ...onHosts,
+    warnings: undefined,
     replacedTexts: (onHosts.hiding ?? diff).replacedTexts,
     names,
     depth: options.depth,
@@ -271,7 +258,12 @@ async function compareProjects(
   };
   const warnings =
     forWarnings &&
-    (await listWarnings(sides, forWarnings, { comparison, changed, inGit, ofCalls }));
+    (await listWarnings(sides, forWarnings, {
+      comparison,
+      changed,
+      inGit,
+      ofCalls: onHosts.warnings ?? [],
+    }));
   return { value: { comparison: { ...comparison, warnings }, claims, evidence }, diagnostics };
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Code } from '../../base/diagnostics/codes.js';
 import { secretsOf } from '../../base/diagnostics/conceal.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { findWrittenSecrets } from '../../base/secrecy/written-secrets.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { overlapTest } from '../../base/source/ranges.js';
@@ -82,17 +83,19 @@ export function nameFinding(
   const isName = (ofFold !== undefined || pointsAtName(code, span)) && shape.test(text);
   const meant = suggested ? unquote(suggested.replacement) : pair?.meant;
   const hasSuggestion = (isName || suggestingWords.has(code)) && shape.test(meant ?? '');
-  const isHidden =
-    !(isName || hasSuggestion) ||
-    isSecret(span) ||
-    overlapTest(secretsOf([diagnostic]))(span) ||
-    (ofFold === undefined && writtenSecretTest(span.source)(span));
+  const hidden = { text, isName, subject: undefined, suggestion: undefined };
+  if (!(isName || hasSuggestion) || isSecret(span)) return hidden;
+  if (ofFold === undefined && liesInSecret(diagnostic)) return hidden;
   return {
-    text,
-    isName,
-    subject: isName && !isHidden ? text : undefined,
-    suggestion: hasSuggestion && !isHidden ? meant : undefined,
+    ...hidden,
+    ...(isName && { subject: text }),
+    ...(hasSuggestion && { suggestion: meant }),
   };
+}
+
+function liesInSecret(finding: Diagnostic): boolean {
+  const { span } = finding;
+  return overlapTest(secretsOf([finding]))(span) || writtenSecretTest(span.source)(span);
 }
 
 /** A key within a value may be a secret, so a repeated key counts only at the start of its line. */

@@ -82,6 +82,8 @@ export interface LintRule {
   readonly needs: readonly Need[];
   /** Finds nothing if an input that it needs is absent. */
   readonly find: (inputs: LintInputs) => Findings;
+  /** True if it finds the same for all inventories that have the same playbooks. */
+  readonly isOfPlaybooks?: boolean;
 }
 
 export const lintRules: readonly LintRule[] = [
@@ -126,27 +128,27 @@ export const lintRules: readonly LintRule[] = [
   rule(['hosts'], findIgnoredJumpSettings),
   rule(['files'], findMergedGroups),
   rule(['files', 'hosts'], findPatternRanges),
-  rule(['files'], findMissingVarsFiles),
+  ofPlaybooks(rule(['files'], findMissingVarsFiles)),
   rule(['files', 'hosts'], findLosingValues),
   rule(['files', 'hosts', 'playbooks'], findOverriddenByPlay),
   rule(['files', 'playbooks'], findUnreadVariables),
   rule(['files', 'hosts'], findSelfReferences),
   rule(['files', 'hosts'], findUndefinedVariables),
-  rule(['files'], findRefusedFiles),
+  ofPlaybooks(rule(['files'], findRefusedFiles)),
   rule(['files'], findBrokenConditions),
   rule(['files'], findBrokenJinja),
   rule(['files'], findBrokenFiles),
-  rule(['files'], findUnknownWords),
+  ofPlaybooks(rule(['files'], findUnknownWords)),
   rule(['files'], findUnknownFilters),
   rule(['files'], findDecimalModes),
   rule(['files'], findDottedNames),
   rule(['files'], findListsAsText),
   rule(['files'], findWrongFactKeys),
   rule(['files'], findRetiredWords),
-  rule(['files'], findMissingHandlers),
+  ofPlaybooks(rule(['files'], findMissingHandlers)),
   rule(['files'], findNeverSet),
   rule(['files'], findOverwrittenResults),
-  rule(['files'], findMissingFiles),
+  ofPlaybooks(rule(['files'], findMissingFiles)),
   rule(['files'], findMisspelledKeys),
   rule(['files'], findHostlessReads),
   rule(['files', 'hosts'], findUnlistedHosts),
@@ -158,6 +160,10 @@ export const lintRules: readonly LintRule[] = [
   rule(['files'], findDoubtfulSettings),
   rule(['files'], findUnreadFiles),
 ];
+
+function ofPlaybooks(lintRule: LintRule): LintRule {
+  return { ...lintRule, isOfPlaybooks: true };
+}
 
 /** `find` gets the inputs in the order of `needs`, and then all that the run has. */
 function rule<const Needs extends readonly Need[]>(

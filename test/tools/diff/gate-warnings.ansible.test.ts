@@ -1,11 +1,10 @@
 /** `diff --fail-on warning` with inventories that Ansible reads: with hosts, without them, and with private ones. */
 import { expect } from 'chai';
-import { isOldCore } from '../../../src/ansible/plugin-setup/python-packages.js';
 import { importServers } from '../../support/import.js';
 import { reviewWith, setting } from '../../support/review-project.js';
 
-const [server] = await importServers(1);
-const { project } = reviewWith(server);
+const [oldest, ...newer] = await importServers();
+const { project } = reviewWith(oldest);
 
 const gate = '--fail-on warning';
 const notifying = (name: string) => ({
@@ -57,15 +56,13 @@ describe('diff --fail-on warning, for an ordinary inventory', () => {
     expect(JSON.stringify(warnings)).to.not.match(/plantedgroup|planted1|private/);
   });
 
-  it('counts a condition that is no boolean only if the installed core refuses it', async () => {
-    const { diff } = project(
-      { ...setting('hosts'), hosts: '[web]\nweb1\n' },
-      {
-        'roles/spare/tasks/main.yml': '- {command: a, when: "[1] | length"}\n',
-        'site.yml': '- {hosts: none, roles: [spare]}\n',
-      },
-    );
-    const { stdout } = await diff(gate);
-    expect(stdout.includes('lint/broken-condition')).to.equal(!isOldCore(server.ansible.version));
-  });
+  for (const server of [oldest, ...newer.slice(-1)])
+    it(`${server === oldest ? 'passes' : 'stops'} a condition that only newer cores refuse, on the ${server === oldest ? 'oldest' : 'newest'}`, async () => {
+      const { diff } = reviewWith(server).project(
+        { ...setting('hosts'), hosts: '[web]\nweb1\n' },
+        { 'roles/app/tasks/main.yml': '- {command: a, when: "ansible_mounts | length"}\n' },
+      );
+      const { exitCode, stdout } = await diff(gate);
+      expect(exitCode, stdout).to.equal(server === oldest ? 0 : 1);
+    });
 });
