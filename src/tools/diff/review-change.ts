@@ -256,14 +256,8 @@ async function compareProjects(
     ],
     idleEdits: [],
   };
-  const warnings =
-    forWarnings &&
-    (await listWarnings(sides, forWarnings, {
-      comparison,
-      changed,
-      inGit,
-      ofCalls: onHosts.warnings ?? [],
-    }));
+  const compared = { comparison, changed, inGit, ofCalls: onHosts.warnings ?? [] };
+  const warnings = forWarnings && (await listWarnings(sides, forWarnings, compared));
   return { value: { comparison: { ...comparison, warnings }, claims, evidence }, diagnostics };
 }
 
