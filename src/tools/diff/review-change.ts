@@ -59,6 +59,8 @@ import {
 import type { Machine } from './sides/snapshots.js';
 import { findBumps } from './versions/find-bumps.js';
 import { withGate } from './gate.js';
+import { listWarnings, type WarningRequest } from './list-warnings.js';
+import type { OpenLinter } from './side-linter.js';
 import { mayReachCreatedHosts } from './plays/possible-changes.js';
 
 export interface CompareSettings extends LoadOptions, StandInSettings {
@@ -67,6 +69,8 @@ export interface CompareSettings extends LoadOptions, StandInSettings {
   readonly play: DiffPlayOptions;
   /** Replaces the keyring of `play` if a side is an ordinary inventory, so that both sides read the same files. */
   readonly openOrdinaryKeyring: DiffPlayOptions['openKeyring'];
+  /** Set for `--fail-on warning`, which compares the findings of `lint`. */
+  readonly openLinter?: OpenLinter | undefined;
 }
 
 export interface ComparedSides {
@@ -108,22 +112,14 @@ export async function compare(
     ...settings.play,
     inGit: inGit.value,
   });
+  const { openLinter, play } = settings;
+  const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
+  const change = { listed: diff, names, inGit: inGit.value, forWarnings };
+  const compareAlone = (): Findings =>
+    compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.depth);
   const { value, diagnostics } = projects
-    ? await compareProjects(
-        system,
-        projects,
-        { listed: diff, names, inGit: inGit.value },
-        showEditedVariables(settings.play, withStandIns),
-      )
-    : {
-        value: compareLoneInventory(
-          toComparison(diff, names),
-          loaded,
-          inGit.value,
-          settings.play.depth,
-        ),
-        diagnostics: [],
-      };
+    ? await compareProjects(system, projects, change, showEditedVariables(play, withStandIns))
+    : { value: compareAlone(), diagnostics: [] };
   const warnings = [
     ...diagnostics,
     ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
@@ -197,15 +193,21 @@ function listUnread(
 
 const noEntries = { files: [], tasks: [], loadFailures: [], taskNotices: [], readers: [] };
 
+interface ProjectChange {
+  /** The diff of the inventories. */
+  readonly listed: Diff;
+  readonly names: Both<SideName>;
+  /** The paths that Git shows as changed. */
+  readonly inGit: readonly string[];
+  /** Set for `--fail-on warning`. */
+  readonly forWarnings: WarningRequest | undefined;
+}
+
 /** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
 async function compareProjects(
   system: System,
   sides: Both<PlaySide>,
-  {
-    listed,
-    names,
-    inGit,
-  }: { readonly listed: Diff; readonly names: Both<SideName>; readonly inGit: readonly string[] },
+  { listed, names, inGit, forWarnings }: ProjectChange,
   options: DiffPlayOptions,
 ): Promise<Outcome<Findings>> {
   const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
@@ -224,6 +226,7 @@ async function compareProjects(
         changes: [...listed.changes, ...listed.reordered],
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         extent,
+        findsWarnings: forWarnings !== undefined,
         diff,
         uncompared,
         bumps,
@@ -236,6 +239,7 @@ async function compareProjects(
   const comparison: Comparison = {
     ...diff,
     ...onHosts,
+    warnings: undefined,
     replacedTexts: (onHosts.hiding ?? diff).replacedTexts,
     names,
     depth: options.depth,
@@ -251,14 +255,16 @@ async function compareProjects(
     ],
     idleEdits: [],
   };
-  return { value: { comparison, claims, evidence }, diagnostics };
+  const compared = { comparison, changed, inGit, ofCalls: onHosts.warnings ?? [] };
+  const warnings = forWarnings && (await listWarnings(sides, forWarnings, compared));
+  return { value: { comparison: { ...comparison, warnings }, claims, evidence }, diagnostics };
 }
 
 /** For one inventory. With several, `publishSeveral` takes what `accountForChange` says about all of them. */
 export function review<Reader extends Audience>(
   system: System,
   compared: NonNullable<ComparedSides['compared']>,
-  { depth, isGate }: DiffPlayOptions,
+  { depth, failOn }: DiffPlayOptions,
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
   const { comparison, hosts } = compared;
@@ -267,7 +273,7 @@ export function review<Reader extends Audience>(
     { ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits },
     audience,
   );
-  return isGate ? withGate(shown) : shown;
+  return failOn ? withGate(shown, failOn) : shown;
 }
 
 /** With `--without-hosts`, no source runs, even if it gets no stand-ins. Without such a source, nothing changes. */

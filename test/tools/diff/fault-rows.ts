@@ -57,13 +57,19 @@ export const faultRows: readonly FaultRow[] = [
     title: 'a type error in an argument',
     task: show('port_number + 1'),
     vars: 'port_number: «1→a»',
-    reason: '',
+    reason: 'in `port_number + 1`, a string and a number cannot be added',
   },
   {
     title: 'a type error in a condition',
     task: `${greet}, when: "'search' in features"`,
     vars: 'features: «[search]→null»',
-    reason: '',
+    reason: "in `'search' in features`, null cannot be searched",
+  },
+  {
+    title: 'a bare range',
+    task: show('range(2)«| list→»'),
+    reason: 'in `range(2)`',
+    isNew: true,
   },
   {
     title: 'a syntax error in a template file',

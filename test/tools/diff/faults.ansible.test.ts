@@ -108,6 +108,7 @@ for (const ansible of await ansibleVersions()) {
         const exitCodes = {
           tasks: tasks.exitCode,
           failure: await gate('failure'),
+          warning: await gate('warning'),
         };
         const hasFault = !(row.isNew && isOldest);
         const stops = (command: 'tasks' | 'failure' | 'warning'): number =>
@@ -115,6 +116,7 @@ for (const ansible of await ansibleVersions()) {
         expect(exitCodes).to.deep.equal({
           tasks: stops('tasks'),
           failure: stops('failure'),
+          warning: row.isLinted && hasFault ? 1 : stops('warning'),
         });
         const listed = JSON.parse(tasks.stdout) as {
           tasks: { status: string; reason: string | null }[];
