@@ -11,7 +11,7 @@ import type { System } from '../../../base/platform/system.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { textAt, type Span } from '../../../base/source/source.js';
-import { isIgnoredByGit } from './ignore-files.js';
+import { isIgnoredByGit } from '../../../ansible/playbooks/ignore-files.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
 

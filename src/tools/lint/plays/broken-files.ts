@@ -9,7 +9,7 @@ import { startOf, type Source, type Span } from '../../../base/source/source.js'
 import type { LintedFiles } from '../inputs.js';
 import { listGaps } from './play-gaps.js';
 import { listUnloadableFiles } from './unloadable-files.js';
-import type { YamlFault } from './yaml-faults.js';
+import type { YamlFault } from '../../../ansible/playbooks/refusals/yaml-faults.js';
 
 export function findBrokenFiles({ use, listUnread }: LintedFiles): readonly Foldable[] {
   const { project } = use;

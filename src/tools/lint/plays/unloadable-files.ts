@@ -17,7 +17,7 @@ import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { textAt } from '../../../base/source/source.js';
 import { startsWithItem } from '../conditions/written-conditions.js';
 import { isThirdParty } from './third-party.js';
-import { findYamlFault, type YamlFault } from './yaml-faults.js';
+import { findYamlFault, type YamlFault } from '../../../ansible/playbooks/refusals/yaml-faults.js';
 
 /** Maps the real path of each file to its first fault. */
 export const listUnloadableFiles = oncePerObject((use: FileUse): ReadonlyMap<string, YamlFault> => {

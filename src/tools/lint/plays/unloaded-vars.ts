@@ -8,7 +8,7 @@ import { fileStart } from '../../../ansible/ask/log-diagnostics.js';
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { isNotForAnsible } from '../../../ansible/file-use/project-text.js';
 import { findKind, isNeverInventory } from '../../../ansible/files/file-kind.js';
-import { isIgnoredByGit } from './ignore-files.js';
+import { isIgnoredByGit } from '../../../ansible/playbooks/ignore-files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { walkProject } from '../../../ansible/playbooks/project-walk.js';
 import { findSourceFolders } from '../../../ansible/vars-files/play-settings.js';

@@ -1,7 +1,7 @@
 /** Says why Ansible cannot load a file as YAML, in words that quote none of its values. */
-import type { Files } from '../../../ansible/files/files.js';
-import { mapsOf } from '../../../ansible/playbooks/fields.js';
-import { maxLength } from '../../../ansible/playbooks/project-files.js';
+import type { Files } from '../../files/files.js';
+import { mapsOf } from '../fields.js';
+import { maxLength } from '../project-files.js';
 import type { Code } from '../../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { decodeLeniently, decodeText } from '../../../base/source/decode.js';
@@ -60,14 +60,19 @@ const wordings: Readonly<Partial<Record<Code, Wording | 'of the parser'>>> = {
 
 /** Undefined if Ansible loads the file, and if it is encrypted, too large or cannot be opened. */
 export function findYamlFault(files: Files, path: string): YamlFault | undefined {
+  const fault = findFaultInText(files, path);
+  return fault && !files.isUnlocked(path) ? fault : undefined;
+}
+
+/** The same, but also for a file that git-crypt has unlocked. Its text is a secret. */
+export function findFaultInText(files: Files, path: string): YamlFault | undefined {
   const read = files.read(path, maxLength);
   if (!read.ok)
     return read.error.failure === 'not-text' ? findEncodingFault(files, path) : undefined;
   const parsed = files.parse(read.value);
-  const fault = parsed.ok
+  return parsed.ok
     ? (findIndentedStart(parsed.value) ?? findLeadingTab(read.value))
     : describeError(parsed.error);
-  return fault && !files.isUnlocked(path) ? fault : undefined;
 }
 
 function describeError(error: Diagnostic): YamlFault | undefined {

@@ -1,8 +1,8 @@
 /** Whether the `.gitignore` files of a project cover a path. Git is not asked, so a copy without `.git` gives the same answer. */
 import { join } from 'node:path';
-import type { Files } from '../../../ansible/files/files.js';
-import { compileGlob, type Matches } from '../../../ansible/output/glob.js';
-import { relativePath } from '../../../base/source/relative-path.js';
+import type { Files } from '../files/files.js';
+import { compileGlob, type Matches } from '../output/glob.js';
+import { relativePath } from '../../base/source/relative-path.js';
 
 interface IgnoreRule {
   readonly isNegated: boolean;
