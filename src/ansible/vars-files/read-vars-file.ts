@@ -109,6 +109,11 @@ function parseVars(files: Files, source: Source): Result<MapNode> {
   return root.value.kind === 'map' ? ok(root.value) : fail('is not a map of variables');
 }
 
+/** Whether Ansible refuses this as a file of `group_vars` or `host_vars`, or as the `vars` or `defaults` of a role. */
+export function isNoMapOfVariables(root: Node): boolean {
+  return root.kind !== 'map' && !isEmpty(root);
+}
+
 /** Ansible skips a file whose value is false to Python. */
 function isEmpty(root: Node): boolean {
   if (root.kind === 'list') return root.items.length === 0;

@@ -1,5 +1,6 @@
 /**
- * Checks one playbook, file of tasks or `meta/main.yml` against the keywords of Ansible, once for each text.
+ * Checks one playbook, file of tasks or `meta/main.yml` against the keywords of Ansible, once for each text. Of a role's
+ * variables, only the shape is checked.
  * Invalid YAML and a file of tasks that is no list are gaps, which the readers of the files note.
  */
 import { pushAll } from '../../../base/data/arrays.js';
@@ -9,6 +10,7 @@ import { startOf } from '../../../base/source/source.js';
 import { shortPluginName } from '../../../base/text/ansible-names.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../../formats/yaml/node.js';
+import { isNoMapOfVariables } from '../../vars-files/read-vars-file.js';
 import { itemsOf } from '../fields.js';
 import { nameOfRoleEntry } from '../roles.js';
 import { taskSections } from '../tasks.js';
@@ -25,6 +27,7 @@ export function checkFile(root: Node, form: Form): Findings {
     if (root.kind === 'null' || isSensitive(root)) return findings;
     if (form === 'playbook') checkPlaybook(root, findings);
     else if (form === 'metadata') checkMetadata(root, findings);
+    else if (form === 'variables') checkVariables(root, findings);
     else if (root.kind === 'list') checkTaskList(root, form, findings);
     return findings;
   });
@@ -101,6 +104,15 @@ function checkMetadata(root: Node, findings: Findings): void {
   pushAll(findings.refusals, checkKeys(root.entries, 'metadata', 'key of the metadata of a role'));
   const dependencies = findEntry(root, 'dependencies');
   if (dependencies && !isEmpty(dependencies.value)) checkRoles(dependencies, findings);
+}
+
+function checkVariables(root: Node, { refusals }: Findings): void {
+  if (!isNoMapOfVariables(root)) return;
+  refusals.push({
+    span: { source: root.source, start: root.start, end: root.start + 1 },
+    message: 'the variables of a role must be a map',
+    help: `write each as \`name: value\`${root.kind === 'list' ? ', without a leading `-`' : ''}`,
+  });
 }
 
 /** Whether Python takes a value for false. */

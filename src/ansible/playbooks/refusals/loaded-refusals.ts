@@ -4,6 +4,7 @@
  */
 import { pushAll } from '../../../base/data/arrays.js';
 import { memo } from '../../../base/data/memo.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { textOf } from '../fields.js';
@@ -12,7 +13,7 @@ import type { RoleSearch } from '../locations.js';
 import type { Play, Playbook, Project, RoleUse } from '../model.js';
 import { isEvidentPlaybook } from '../play-signs.js';
 import { distinctGaps, noteWrongKind, type Gap } from '../project-files.js';
-import { findRoleFiles, readRoleTask, searchBelow } from '../roles.js';
+import { findRoleFiles, readMeta, readRoleTask, searchBelow } from '../roles.js';
 import { linksOf, locateTasks } from '../scopes.js';
 import { importsTasks, readTasks, tasksOfPlay, type Task } from '../tasks.js';
 import { checkFile } from './check-file.js';
@@ -29,6 +30,13 @@ export interface Loaded {
   readonly refusals: readonly Refusal[];
   /** The files that are no valid YAML, or no list of tasks. */
   readonly gaps: readonly Gap[];
+  /** The roles that are not found. They may only not be installed on this machine. */
+  readonly missingRoles: readonly MissingRole[];
+}
+
+export interface MissingRole {
+  readonly gap: Gap;
+  readonly play: Play;
 }
 
 const ofPlaybooks = new WeakMap<Playbook, Loaded>();
@@ -38,7 +46,7 @@ export function loadPlaybook(project: Project, playbook: Playbook): Loaded {
   return memo(ofPlaybooks, playbook, () => {
     const roots = playbook.paths.flatMap((path) => project.files.parseIf(path).root ?? []);
     if (!project.isNamed && !roots.some((root) => isEvidentPlaybook(project, root)))
-      return { refusals: [], gaps: [] };
+      return { refusals: [], gaps: [], missingRoles: [] };
     const findings = roots.map((root) => checkFile(root, 'playbook'));
     const forms = new Map(
       findings.flatMap(({ imports }) => imports.map(({ node, form }) => [node, form] as const)),
@@ -49,6 +57,7 @@ export function loadPlaybook(project: Project, playbook: Playbook): Loaded {
     return {
       refusals: [...new Set([...findings, ...parts].flatMap(({ refusals }) => refusals))],
       gaps: distinctGaps(parts.flatMap(({ gaps }) => gaps)),
+      missingRoles: parts.flatMap(({ missingRoles }) => missingRoles),
     };
   });
 }
@@ -61,13 +70,32 @@ export function listFileRefusals(play: Play, file: LoadedFile): readonly Refusal
   return collect(file.place.project, play, [file]).refusals;
 }
 
-/** Something that Ansible loads, and that may lead to more. */
-type Part = RoleUse | LoadedFile;
+/** The refusals in the `defaults` and `vars` that one use of a role loads. Those of its dependencies are left out. */
+export function listVariableRefusals(
+  { files }: Project,
+  { role, args }: RoleUse,
+): readonly Refusal[] {
+  return (['defaults', 'vars'] as const)
+    .flatMap((part) => findRoleFiles(files, role, part, args))
+    .filter((path) => files.readIf(path, mayBeNoMap))
+    .flatMap((path) => files.parseIf(path).root ?? [])
+    .flatMap((root) => checkFile(root, 'variables').refusals);
+}
+
+/** Most files of variables start with a key, which their text shows without parsing it. */
+function mayBeNoMap(text: string): boolean {
+  const [firstLine = ''] = /^(?!---|#|\s).+/m.exec(text) ?? [];
+  return !/^\w+:(?:\s|$)/.test(firstLine) && !isVaultText(text);
+}
+
+/** Something that Ansible loads, and that may lead to more. A gap is a role that was not found. */
+type Part = RoleUse | LoadedFile | Gap;
 
 function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
   const { files } = project;
   const refusals: Refusal[] = [];
   const gaps: Gap[] = [];
+  const missingRoles: MissingRole[] = [];
   const seen = new Set<string>();
   const checkLoaded = (file: LoadedFile): readonly Part[] => {
     const { place, form } = file;
@@ -82,35 +110,42 @@ function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
     const tasks = findings.imports.length === 0 ? [] : readTasks(root);
     return tasks.flatMap((task) => listImported(task, file));
   };
+  const checkRole = (use: RoleUse): readonly Part[] => {
+    pushAll(refusals, listVariableRefusals(project, use));
+    return listInRole(project, play, use);
+  };
   // The queue grows while it is read, so that a long chain of imports needs no deep stack.
   const queue = [...first];
   for (const part of queue)
-    if (seen.size < seen.add(identify(project, part)).size)
-      pushAll(queue, 'form' in part ? checkLoaded(part) : listInRole(project, play, part));
-  return { refusals, gaps };
+    if ('message' in part) missingRoles.push({ gap: part, play });
+    else if (seen.size < seen.add(identify(project, part)).size)
+      pushAll(queue, 'form' in part ? checkLoaded(part) : checkRole(part));
+  return { refusals: [...new Set(refusals)], gaps, missingRoles };
 }
 
-function identify({ files }: Project, part: Part): string {
+function identify({ files }: Project, part: RoleUse | LoadedFile): string {
   if ('form' in part)
     return [files.system.realPath(part.place.file), part.form, part.place.role?.path].join('\n');
-  const from = ['tasks_from', 'handlers_from'].map((key) => textOf(nodeAt(part.args, key)));
+  const from = ['tasks_from', 'handlers_from', 'vars_from', 'defaults_from'].map((key) =>
+    textOf(nodeAt(part.args, key)),
+  );
   return [part.role.path, ...from].join('\n');
 }
 
 /** `forms` says for each import in the play whether it is a task or a handler. */
 function listInPlay(project: Project, play: Play, forms: ReadonlyMap<Node, Form>): readonly Part[] {
-  const { entries, search } = linksOf(project, play, undefined);
+  const { entries, search, gaps } = linksOf(project, play, undefined);
   const place = { project, folder: play.folder, file: play.node.source.path };
   const imported = tasksOfPlay(play).flatMap((task) => {
     const form = forms.get(task.node);
     return form === undefined ? [] : listImported(task, { place, search, form });
   });
-  return [...entries, ...imported];
+  return [...entries, ...selectMissing(gaps, nodeAt(play.node, 'roles')), ...imported];
 }
 
 function listInRole(project: Project, play: Play, use: RoleUse): readonly Part[] {
   const { role, args } = use;
-  const { entries, search } = linksOf(project, play, use);
+  const { entries, search, gaps } = linksOf(project, play, use);
   const files = (['meta', 'tasks', 'handlers'] as const).flatMap((part) =>
     findRoleFiles(project.files, role, part, args).map((file): LoadedFile => ({
       place: { project, folder: play.folder, role, file },
@@ -118,12 +153,26 @@ function listInRole(project: Project, play: Play, use: RoleUse): readonly Part[]
       form: part === 'meta' ? 'metadata' : part,
     })),
   );
-  return [...entries, ...files];
+  const dependencies = gaps.length === 0 ? undefined : readMeta(project.files, role).dependencies;
+  return [...entries, ...selectMissing(gaps, dependencies), ...files];
+}
+
+/** The gaps of the roles in a list of `roles` or `dependencies`. */
+function selectMissing(gaps: readonly Gap[], list: Node | undefined): readonly Gap[] {
+  return gaps.filter(
+    ({ kind, span }) =>
+      kind === 'missing-role' &&
+      span.source.path === list?.source.path &&
+      list.start <= span.start &&
+      span.start < list.end,
+  );
 }
 
 function listImported(task: Task, { place, search, form }: LoadedFile): readonly Part[] {
   if (task.action === 'import_role')
-    return readRoleTask(place.project.files, task, search).filter((use) => 'role' in use);
+    return readRoleTask(place.project.files, task, search).filter(
+      (use) => 'role' in use || use.kind === 'missing-role',
+    );
   if (!importsTasks(task)) return [];
   const { paths, isGuess } = locateTasks(place, task, search.resolve);
   const below = searchBelow(search, task);

@@ -19,8 +19,14 @@ export interface Refusal {
   readonly lookup?: string | undefined;
 }
 
-/** What a file is loaded as. `tasks or handlers` allows all that either of them does. */
-export type Form = 'playbook' | 'metadata' | 'tasks' | 'handlers' | 'tasks or handlers';
+/** What a file is loaded as. `tasks or handlers` allows all that either of them does. `variables` are those of a role. */
+export type Form =
+  | 'playbook'
+  | 'metadata'
+  | 'variables'
+  | 'tasks'
+  | 'handlers'
+  | 'tasks or handlers';
 
 /** An `import_playbook`, an `import_tasks`, an `import_role`, an `include`, or an entry in a list of roles. */
 export interface Import {
