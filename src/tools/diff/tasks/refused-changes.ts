@@ -150,9 +150,10 @@ function mayChangeRefusals(catalogs: Both<Catalog>, file: EditedFile): boolean {
  * What a file may be loaded as. A file of tasks is checked as handlers too, since only its importer decides which it
  * holds.
  */
-function listForms({ kind, name }: EditedFile): readonly Form[] {
+function listForms({ kind, name, role }: EditedFile): readonly Form[] {
   if (/(?:^|[/\\])meta[/\\]main\.\w+$/.test(name)) return ['metadata'];
   if (kind === 'playbook') return ['playbook'];
+  if (kind === 'variables' && role !== undefined) return ['variables'];
   return kind === 'tasks' ? ['tasks', 'handlers'] : [];
 }
 

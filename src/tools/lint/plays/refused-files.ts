@@ -6,8 +6,12 @@ import {
   stateRefusal,
   type JudgedRefusal,
 } from '../../../ansible/playbooks/refusals/judge.js';
-import { loadPlaybook } from '../../../ansible/playbooks/refusals/loaded-refusals.js';
+import {
+  listVariableRefusals,
+  loadPlaybook,
+} from '../../../ansible/playbooks/refusals/loaded-refusals.js';
 import type { Refusal } from '../../../ansible/playbooks/refusals/model.js';
+import { listDistinctScopes } from '../../../ansible/playbooks/scope-files.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { spanOf } from '../../../base/source/source.js';
@@ -40,10 +44,14 @@ function listRefusals(project: Project): readonly Refusal[] {
     const { refusals } = checkFile(root, form);
     return refusals.length === 0 || isThirdParty(project, root.source.path) ? [] : refusals;
   });
+  const inVariables = listDistinctScopes(project)
+    .flatMap(({ use }) => (use ? listVariableRefusals(project, use) : []))
+    .filter(({ span }) => !isThirdParty(project, span.source.path));
   const all = [
     ...playbooks.flatMap((playbook) => loadPlaybook(project, playbook).refusals),
     ...brokenPlaybooks.flatMap((root) => checkFile(root, 'playbook').refusals),
     ...inOtherFiles,
+    ...inVariables,
   ];
   const keyOf = ({ span, message }: Refusal): string =>
     `${files.system.realPath(span.source.path)}:${span.start} ${message}`;
