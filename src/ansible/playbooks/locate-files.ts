@@ -81,14 +81,25 @@ export function listBases(
   callers = listCallers(place),
 ): readonly string[] {
   const { folder, role, file } = place;
-  const parents = [...new Set([role?.path ?? [], callers, dirname(file), folder.path].flat())];
-  const bases = parents.flatMap((parent) =>
-    path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent],
-  );
+  const listIn = (parent: string): readonly string[] =>
+    path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent];
+  const nearby = [role?.path ?? [], callers, dirname(file)].flat().flatMap(listIn);
+  const bases = [
+    ...new Set([...nearby, ...listInWorkingFolder(place, subfolder), ...listIn(folder.path)]),
+  ];
   // In a role, `tasks/a.yml` first means `tasks/tasks/a.yml`.
   if (role !== undefined && subfolder === 'tasks') bases.unshift(join(role.path, subfolder));
   if (role !== undefined && subfolder === 'handlers') bases.push(join(role.path, 'tasks'));
   return bases;
+}
+
+/** For the includes and imports of a role, Ansible also tries `tasks/` or `handlers/` of the folder in which it is started. */
+function listInWorkingFolder(
+  { project, folder, role }: Place,
+  subfolder: string,
+): readonly string[] {
+  if (role === undefined || (subfolder !== 'tasks' && subfolder !== 'handlers')) return [];
+  return [join(project.files.system.realPath(folder.config.start), subfolder)];
 }
 
 function listCallers({ role, parents = [] }: Place): readonly string[] {
