@@ -2,14 +2,13 @@
 import { memo } from '../data/memo.js';
 import { maxFileBytes, type System, type Unreadable } from '../platform/system.js';
 import { decodeLeniently } from '../source/decode.js';
-import { runGitNow } from './run-git.js';
+import { askStore, type ObjectStore } from './object-stores.js';
 
 /** What has been fetched, by object ID. Revisions that share it fetch an equal file once. */
 export type Blobs = Map<string, Uint8Array | Unreadable>;
 
 export interface BlobRequest {
-  /** The top folder of the repository that has the objects. */
-  readonly root: string;
+  readonly store: ObjectStore;
   readonly needed: string;
   /** These may be needed later, and are fetched too if they are small. */
   readonly likely: readonly string[];
@@ -20,13 +19,13 @@ const maxLikelyBytes = 256 * 1024;
 /** Adds the objects to `blobs`. Returns the needed one, or the reason why it cannot be read. */
 export function fetchBlobs(
   system: System,
-  { root, needed, likely }: BlobRequest,
+  { store, needed, likely }: BlobRequest,
   blobs: Blobs,
 ): Uint8Array | Unreadable {
   const ask = (option: string, ids: readonly string[]): Uint8Array =>
     ids.length === 0
       ? new Uint8Array()
-      : runGitNow(system, root, ['cat-file', option, '--buffer'], `${ids.join('\n')}\n`);
+      : askStore(system, store, ['cat-file', option, '--buffer'], `${ids.join('\n')}\n`);
   const sizes = readSizes(ask('--batch-check', [needed, ...likely]));
   const within = (ids: readonly string[], maxBytes: number): readonly string[] =>
     ids.filter((id) => (sizes.get(id) ?? Infinity) <= maxBytes);

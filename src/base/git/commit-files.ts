@@ -5,16 +5,15 @@
 import { extname, join, sep } from 'node:path';
 import { groupedBy } from '../data/grouped-by.js';
 import type { System, Unreadable } from '../platform/system.js';
-import { textFromBytes } from '../platform/raw-path.js';
 import { fetchBlobs, type Blobs } from './blobs.js';
-import { runGitNow } from './run-git.js';
+import { askForText, findKeptStore, type ObjectStore } from './object-stores.js';
 
 /** A file, a link, or the location of a submodule. */
 export interface TreeEntry {
   readonly mode: string;
   readonly id: string;
-  /** The top folder of the repository that has it. */
-  readonly root: string;
+  /** The repository that has it. */
+  readonly store: ObjectStore;
   /** The entries that are fetched along with it, and its index among them. */
   readonly batch: Batch;
   readonly index: number;
@@ -64,9 +63,9 @@ const firstAhead = 32;
 /** Links, submodules, and files that no play reads as text. */
 const keptApart = /^\d|^\.(?:png|jpe?g|gif|ico|pdf|zip|t?gz|xz|bz2|jar|rpm|deb|bin)$/;
 
-/** Adds what Git has listed for the repository at `prefix`, which is empty or ends with a slash. */
-export function addListing(tree: Tree, listing: string, prefix: string): void {
-  const root = join(tree.root, prefix, '.');
+/** Adds what Git has listed for a repository or submodule. */
+export function addListing(tree: Tree, listing: string, store: ObjectStore): void {
+  const { prefix } = store;
   const rows = listing.split('\0').flatMap((line) => {
     const tab = line.indexOf('\t');
     const [mode = '', , id = ''] = line.slice(0, tab).split(' ');
@@ -83,7 +82,7 @@ export function addListing(tree: Tree, listing: string, prefix: string): void {
   for (const alike of groupedBy(rows, batchOf).values()) {
     const batch: Batch = { entries: [], ahead: firstAhead };
     for (const [index, { mode, id, path }] of alike.entries()) {
-      const entry = { mode, id, root, batch, index };
+      const entry = { mode, id, store, batch, index };
       batch.entries.push(entry);
       tree.entries.set(path, entry);
       addToFolders(tree.folders, path);
@@ -107,7 +106,7 @@ function addToFolders(folders: Map<string, Set<string>>, path: string): void {
 
 /** The bytes of a file, or the target of a link. */
 export function readContent({ base, blobs }: Tree, entry: TreeEntry): Uint8Array | Unreadable {
-  const { id, root, batch, index } = entry;
+  const { id, store, batch, index } = entry;
   const fetched = blobs.get(id);
   if (fetched !== undefined) return fetched;
   const likely = [...batch.entries.slice(index + 1), ...batch.entries.slice(0, index)]
@@ -115,30 +114,41 @@ export function readContent({ base, blobs }: Tree, entry: TreeEntry): Uint8Array
     .slice(0, batch.ahead)
     .map((other) => other.id);
   batch.ahead *= 4;
-  return fetchBlobs(base, { root, needed: id, likely }, blobs);
+  return fetchBlobs(base, { store, needed: id, likely }, blobs);
 }
 
 /**
- * Replaces the entry of a submodule with the files of the commit that it records, which are read
- * from its checkout. False if that fails.
+ * Replaces the entry of a submodule with the files of the commit that it records. False if that fails.
+ * They are read from its checkout, or else from what Git has kept of a submodule that was removed or moved.
+ * One that is only not checked out stays unread, because the working tree lacks its files too.
  */
-export function openModule(tree: Tree, path: string, { id }: TreeEntry): boolean {
+export function openModule(tree: Tree, path: string, { id, store: parent }: TreeEntry): boolean {
   if (tree.failedModules.has(path)) return false;
+  const { base } = tree;
   const folder = join(tree.root, path);
-  const ask = (args: readonly string[]): string =>
-    textFromBytes(Buffer.from(runGitNow(tree.base, folder, args)));
-  const top = ask(['rev-parse', '--show-toplevel']).replace(/\n$/, '').replaceAll('/', sep);
-  const isCheckedOut = top === tree.base.realPath(folder);
-  if (!isCheckedOut || ask(['cat-file', '-t', id]) !== 'commit\n') {
-    const advice = isCheckedOut
-      ? `run \`git fetch origin ${id}\` there`
-      : 'run `git submodule update --init`';
-    const reason = `it is in the submodule \`${path}\`, whose commit ${id.slice(0, 10)} is missing locally; ${advice}`;
-    tree.failedModules.set(path, { reason, isCheckedOut });
-    return false;
-  }
-  tree.entries.delete(path);
-  tree.folders.set(path, new Set());
-  addListing(tree, ask(listingArguments(id)), `${path}/`);
-  return true;
+  const checkout: ObjectStore = { folder, prefix: `${path}/`, hasWorkTree: true };
+  const top = askForText(base, checkout, ['rev-parse', '--show-toplevel']);
+  const isCheckedOut = top.replace(/\n$/, '').replaceAll('/', sep) === base.realPath(folder);
+  const hasCommit = (store: ObjectStore): boolean =>
+    askForText(base, store, ['cat-file', '-t', id]) === 'commit\n';
+  const open = (store: ObjectStore): true => {
+    tree.entries.delete(path);
+    tree.folders.set(path, new Set());
+    addListing(tree, askForText(base, store, listingArguments(id)), store);
+    return true;
+  };
+  if (isCheckedOut && hasCommit(checkout)) return open(checkout);
+  const declarations = tree.entries.get(`${parent.prefix}.gitmodules`);
+  const kept = declarations && findKeptStore(base, parent, declarations.id, path);
+  const isKept = kept !== undefined && hasCommit(kept);
+  if (isKept && base.listFolder(folder)?.length !== 0) return open(kept);
+  const state = isKept
+    ? 'which is not checked out'
+    : `whose commit ${id.slice(0, 10)} is missing locally`;
+  const advice = isCheckedOut
+    ? `run \`git fetch origin ${id}\` there`
+    : 'run `git submodule update --init`';
+  const reason = `it is in the submodule \`${path}\`, ${state}; ${advice}`;
+  tree.failedModules.set(path, { reason, isCheckedOut });
+  return false;
 }

@@ -47,7 +47,7 @@ export function openListing(
     blobs,
     failedModules: new Map(),
   };
-  addListing(tree, listing, '');
+  addListing(tree, listing, { folder: root, prefix: '', hasWorkTree: true });
   return {
     system: systemOf(tree, false),
     withUntracked: systemOf(tree, true),
