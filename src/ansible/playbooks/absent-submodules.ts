@@ -22,9 +22,7 @@ export function noteRoleInSubmodule(
   const absent = listAbsentSubmodules(files, folder.path);
   if (absent.length === 0) return undefined;
   const { system } = files;
-  const places = [...listRoleFolders(system, folder), folder.path].map((parent) =>
-    system.realPath(resolve(parent, name)),
-  );
+  const places = listRolePlaces(files, folder, name);
   const collection = /^(\w+)\.(\w+)\./.exec(name)?.slice(1) ?? [];
   const ending = sep + join('ansible_collections', ...collection);
   const exact = absent.find((path) => places.includes(path) || path.endsWith(ending));
@@ -34,6 +32,17 @@ export function noteRoleInSubmodule(
   const submodule = displayName(system, path);
   const message = `the role \`${name}\` ${exact ? 'is' : 'may be'} ${describePlace(submodule)}`;
   return files.keepGap({ kind: 'missing-role', name, span, message, isRole: true, submodule });
+}
+
+/** The real paths at which the playbooks of a folder would find a role that is in no collection. */
+export function listRolePlaces(
+  { system }: ProjectFiles,
+  folder: PlaybookFolder,
+  name: string,
+): readonly string[] {
+  return [...listRoleFolders(system, folder), folder.path].map((parent) =>
+    system.realPath(resolve(parent, name)),
+  );
 }
 
 /** The gap for an imported playbook that does not exist, if its `path` leads into such a submodule. */

@@ -60,6 +60,8 @@ export interface UnconvertedRequest {
   readonly needsAllSources?: boolean;
   /** What Ansible gets in place of some files, by path. */
   readonly standIns?: Readonly<Record<string, StandIn>>;
+  /** Files of variables that Ansible would stop at. It gets empty ones in their place, and they count as unread. */
+  readonly emptiedFiles?: readonly string[];
   /** Set if the hosts in `standIns` are made up. */
   readonly unknownHosts?: UnknownHosts;
 }
@@ -116,8 +118,9 @@ export async function askAnsible(
   const answer = await withAnsible(
     machine,
     async (session) => {
-      const prefix = revision ? join(session.folder, 'revision') : '';
-      const failure = revision && copyRevision(machine, revision, { ...request, play, prefix });
+      const copied = revision?.system ?? (request.emptiedFiles && files.system);
+      const prefix = copied ? join(session.folder, 'revision') : '';
+      const failure = copied && copyRevision(machine, copied, { ...request, play, prefix });
       return failure
         ? refuse(setup, [temporaryFileFault(failure)])
         : await ask(setup, session, prefix);

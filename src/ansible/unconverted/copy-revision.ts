@@ -1,6 +1,5 @@
 /** Copies the files of a revision that Ansible will read into a private folder. Links become files. */
 import { dirname, isAbsolute, join } from 'node:path';
-import type { RevisionTree } from '../../base/git/revision-tree.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
@@ -10,6 +9,8 @@ interface CopyRequest {
   readonly sources: readonly string[];
   readonly runsSources: boolean;
   readonly play: PlaySettings;
+  /** The files whose copies are empty. */
+  readonly emptiedFiles?: readonly string[];
   /** Each file is written to this, followed by its absolute path. */
   readonly prefix: string;
 }
@@ -33,11 +34,12 @@ export function listReadable(
 
 export function copyRevision(
   system: System,
-  tree: RevisionTree,
+  files: System,
   request: CopyRequest,
 ): WriteFailure | undefined {
   const { runsSources, play, prefix } = request;
-  const [files, parents] = [tree.system, listParentFolders(play)];
+  const parents = listParentFolders(play);
+  const emptied = new Set(request.emptiedFiles);
   const paths = listReadable(files, request).filter((path) => files.kindOf(path) === 'file');
   const contents = new Map(paths.map((path) => [path, readBytes(files, path)]));
   for (const folder of new Set([
@@ -49,7 +51,7 @@ export function copyRevision(
   }
   for (const [path, read] of contents) {
     if (!read.ok) return { failure: 'io-error', detail: `${path}: ${read.error.detail}` };
-    const text = decodeLeniently(read.value);
+    const text = emptied.has(path) ? '' : decodeLeniently(read.value);
     const mode = runsSources && text.startsWith('#!') ? 0o700 : 0o600;
     const failure = system.createFile(prefix + path, text, mode);
     if (failure !== undefined) return failure;

@@ -34,8 +34,16 @@ export function digestInputs(files: Files, request: UnconvertedRequest): Inputs 
   })
     .filter(([name]) => /^(?:ANSIBLE_|PYTHON|PYENV_|LANG|LC_|HOME$|PATH$)/.test(name))
     .sort(([left], [right]) => byCodePoint(left, right));
-  const { sources, standIns = {} } = request;
-  const all = [sources, standIns, play.playbookFolder, machine.cwd, variables, entries];
+  const { sources, standIns = {}, emptiedFiles } = request;
+  const all = [
+    sources,
+    standIns,
+    emptiedFiles,
+    play.playbookFolder,
+    machine.cwd,
+    variables,
+    entries,
+  ];
   const existing = paths.filter((path) => system.kindOf(path) !== undefined);
   return {
     digest: machine.machine().sha256(JSON.stringify(all)),

@@ -4,14 +4,22 @@ import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listChain, otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { listRoleUses } from '../../../ansible/analysis/role-uses.js';
+import { findVarsParent } from '../../../ansible/files/path-kind.js';
 import { listNamedFiles } from '../../../ansible/playbooks/loaded-files.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
+import {
+  findLoadFault,
+  type Expected,
+  type LoadFault,
+} from '../../../ansible/playbooks/refusals/load-faults.js';
+import { loadPlaybook } from '../../../ansible/playbooks/refusals/loaded-refusals.js';
 import { findRequirements } from '../../../ansible/playbooks/requirements.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import { startOf } from '../../../base/source/source.js';
+import { relativePath } from '../../../base/source/relative-path.js';
 import type { Both } from '../both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { listReachedHosts } from '../plays/side-users.js';
+import { listRemovedSubmodules } from './removed-submodules.js';
 import type { LoadFailure } from '../task-changes.js';
 import type { Difference } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/edits.js';
@@ -32,30 +40,54 @@ export function listLoadFailures(
     ...listUnparsed(sides, files),
     ...listLostPlaybooks(sides),
     ...listLostParts(sides, differences),
+    ...listRemovedSubmodules(sides),
   ];
 }
 
-type ParsedFile = Pick<EditedFile, 'kind' | 'paths' | 'listHosts'>;
+interface ParsedFile extends Pick<EditedFile, 'paths' | 'listHosts'> {
+  readonly expected: Expected;
+}
 
 function listUnparsed(
   sides: Both<PlaySide>,
   edited: readonly EditedFile[],
 ): readonly LoadFailure[] {
-  const { gaps, files } = sides.new.plays().project;
+  const plays = sides.new.plays();
+  const { project } = plays;
+  const { system } = project.files;
   // No play uses a playbook that cannot be read, so it need not be among the edited files.
-  const playbooks = gaps.flatMap(({ kind, span }): ParsedFile | [] => {
+  const playbooks = project.gaps.flatMap(({ kind, span }): ParsedFile | [] => {
     if (kind !== 'invalid') return [];
-    const path = files.system.realPath(span.source.path);
+    const path = system.realPath(span.source.path);
     const paths = { old: resolve(sides.old.root, sides.new.identify(path)), new: path };
-    return { kind: 'playbook', paths, listHosts: () => [] };
+    return { expected: 'yaml', paths, listHosts: () => [] };
   });
-  const byPath = new Map(
-    [...playbooks, ...edited.filter(isParsed)].map((file) => [file.paths.new, file]),
+  // Neither need a file to which a link in `group_vars` or `host_vars` leads.
+  const ofInventory = [...sides.new.inventory.varsFiles].flatMap(
+    ([path, file]): ParsedFile | [] => {
+      if (file.unread === undefined || file.isEncrypted) return [];
+      const old = resolve(sides.old.root, relativePath(sides.new.root, path));
+      const paths = { old, new: system.realPath(path) };
+      return { expected: 'map', paths, listHosts: () => listReachedHosts(sides.new, plays, file) };
+    },
   );
-  return [...byPath.values()].flatMap(({ kind, paths, listHosts }) => {
-    const error = findError(sides.new, paths.new, kind);
-    if (error === undefined || findError(sides.old, paths.old, kind) !== undefined) return [];
-    return { ...error, hosts: inHostOrder(sides.new, listHosts()) };
+  const ofOwners = new Set(ofInventory.map(({ paths }) => paths.new));
+  const ofEdits = edited
+    .filter((file) => isParsed(file) && project.files.admits(file.paths.new))
+    .map((file): ParsedFile => {
+      const isOfOwner = ofOwners.has(file.paths.new) || findVarsParent(project, file.paths.new);
+      const ofVariables = isOfOwner ? 'map' : 'data';
+      return { ...file, expected: file.kind === 'variables' ? ofVariables : 'yaml' };
+    });
+  const byPath = new Map(
+    [...playbooks, ...ofInventory, ...ofEdits].map((file) => [file.paths.new, file]),
+  );
+  return [...byPath.values()].flatMap(({ expected, paths, listHosts }) => {
+    const fault = findFault(sides.new, paths.new, expected);
+    if (fault === undefined || findFault(sides.old, paths.old, expected) !== undefined) return [];
+    if (expected === 'data' && isRefusedWithPlaybook(sides.new, fault)) return [];
+    const { span, reason } = fault;
+    return { name: span.source.name, span, reason, hosts: inHostOrder(sides.new, listHosts()) };
   });
 }
 
@@ -65,29 +97,25 @@ function isParsed({ kind, paths, role }: EditedFile): boolean {
   return role === undefined || /\.(?:ya?ml|json)$|[/\\]main$/.test(paths.new);
 }
 
-/** Ansible may read a file that exceeds these limits. */
-const ourLimits = new Set<Diagnostic['code']>([
-  'syntax/too-many-aliases',
-  'syntax/too-deep',
-  'syntax/number-too-large',
-]);
-
-function findError(
-  side: PlaySide,
+function findFault(
+  { inventory }: PlaySide,
   path: string,
-  kind: ParsedFile['kind'],
-): Omit<LoadFailure, 'hosts'> | undefined {
-  const { files } = side.plays().project;
-  const source = path === '' ? undefined : files.readIf(path, () => true);
-  if (source === undefined) return undefined;
-  const { name } = source;
-  const { root, gap } = files.parseIf(path);
-  if (kind === 'variables' && root?.kind === 'string')
-    return { name, span: startOf(source), reason: `\`${name}\` is not a map of variables` };
-  if (gap?.kind !== 'invalid') return undefined;
-  const parsed = files.all.parse(source);
-  if (parsed.ok || ourLimits.has(parsed.error.code)) return undefined;
-  return { name, span: parsed.error.span, reason: gap.message };
+  expected: Expected,
+): LoadFault | undefined {
+  return path === '' ? undefined : findLoadFault(inventory.files, path, expected);
+}
+
+/** Whether Ansible refuses a playbook for this file, which has its own entry. */
+function isRefusedWithPlaybook(side: PlaySide, { kind, span }: LoadFault): boolean {
+  const { project } = side.plays();
+  return (
+    kind === 'no map' &&
+    project.playbooks.some((playbook) =>
+      loadPlaybook(project, playbook).refusals.some(
+        (refusal) => refusal.span.source.path === span.source.path,
+      ),
+    )
+  );
 }
 
 /** A name without an extension is that of a playbook in a collection, which may only not be installed. */

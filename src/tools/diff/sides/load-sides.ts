@@ -6,6 +6,8 @@ import { formatLocation } from '../../../base/source/position.js';
 import { startOf } from '../../../base/source/source.js';
 import { awaitBoth, type Both } from '../both.js';
 import type { Doubt } from '../comparison.js';
+import type { SideKey } from '../model.js';
+import { listBrokenOnOneSide } from './broken-vars.js';
 import type { Origins } from './side-environments.js';
 import { loadSide, type LoadedSide, type LoadOptions, type SideOrigin } from './side.js';
 
@@ -17,7 +19,7 @@ export async function loadSides(
   origins: Both<SideOrigin>,
   options: LoadOptions,
 ): Promise<Both<LoadedSide>> {
-  const sides = await awaitBoth(origins, (origin) => loadSide(system, origin, options));
+  const sides = await loadBoth(system, origins, options);
   const [old, current] = [origins.old.environment, origins.new.environment];
   const isOptional = old?.typed.length === 0 && old.origin !== 'named';
   const successor = current?.typed[0];
@@ -29,6 +31,23 @@ export async function loadSides(
   const warnings = [diagnostic('ansible/uncertain-value', span, message)];
   const empty = await loadSide(system, absent, options);
   return { ...sides, old: { ...empty, diagnostics: warnings, unreadSources: warnings } };
+}
+
+/** For the gate, a file of variables that only one side cannot load is a finding of the review, and no error of that side. */
+async function loadBoth(
+  system: System,
+  origins: Both<SideOrigin>,
+  options: LoadOptions,
+): Promise<Both<LoadedSide>> {
+  const sides = await awaitBoth(origins, (origin) => loadSide(system, origin, options));
+  if (options.play.isGate !== true || (sides.old.valid && sides.new.valid)) return sides;
+  const broken = listBrokenOnOneSide(origins, options);
+  const loadAgain = async (key: SideKey): Promise<LoadedSide> => {
+    if (sides[key].valid || broken[key].length === 0) return sides[key];
+    const open = { ...options.open, emptiedFiles: broken[key] };
+    return await loadSide(system, origins[key], { ...options, open });
+  };
+  return await awaitBoth<SideKey, LoadedSide>({ old: 'old', new: 'new' }, loadAgain);
 }
 
 /** Gives each warning once, even if both sides are affected. */

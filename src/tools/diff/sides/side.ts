@@ -60,7 +60,8 @@ export interface SideOrigin extends Snapshot {
 
 export interface LoadOptions {
   readonly open: OpenOptions;
-  readonly play: PlayOptions;
+  /** `isGate` is true for `--fail-on`. */
+  readonly play: PlayOptions & { readonly isGate?: boolean };
   /** The groups of the stand-ins in `open`. Ansible reads them first, from a made-up source. */
   readonly firstSource?: StandIn;
 }
