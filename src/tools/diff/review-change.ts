@@ -36,6 +36,7 @@ import { findUses } from './inventory/consumers.js';
 import type { Diff, SideName } from './model.js';
 import { openLoadedSides } from './plays/open-sides.js';
 import type { PlaySide } from './plays/play-side.js';
+import { findUntrackedFiles, type UntrackedFiles } from './plays/untracked-files.js';
 import { publish, type ChangesFor } from './publish/publish.js';
 import type { Review } from './review.js';
 import { findLabelledVariables } from './secrets/find-labelled.js';
@@ -80,12 +81,16 @@ export interface ComparedSides {
 
 type Findings = Pick<Claimant, 'claims' | 'evidence'> & { readonly comparison: Comparison };
 
-/** Undefined if the inventory does not exist on either side. `changed` is what Git says, as soon as it knows. */
+/**
+ * Undefined if the inventory does not exist on either side. `changed` is what Git says, as soon as it knows.
+ * If files have left Git for `.gitignore`, it starts again with them, and `untracked` is set.
+ */
 export async function compare(
   { system, analysis }: Machine,
   origins: Origins,
   given: CompareSettings,
   changed: Promise<Result<readonly string[], GitFailure>>,
+  untracked?: UntrackedFiles,
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) return undefined;
@@ -108,6 +113,18 @@ export async function compare(
     ...settings.play,
     inGit: inGit.value,
   });
+  const found =
+    projects && untracked === undefined && settings.play.depth !== 'values'
+      ? findUntrackedFiles(system, projects, origins, inGit.value)
+      : undefined;
+  if (found !== undefined)
+    return await compare(
+      { system, analysis },
+      { ...origins, new: found.origin },
+      given,
+      changed,
+      found,
+    );
   const { value, diagnostics } = projects
     ? await compareProjects(
         system,
@@ -134,7 +151,12 @@ export async function compare(
     { name: loaded.new.name, valid: true, diagnostics: warnings, unreadSources: [] },
   ];
   const unread = listUnread(system, { origins, projects }, sides, settings.play);
-  const doubts = [...value.comparison.doubts, ...unread, ...(withStandIns?.doubts ?? [])];
+  const doubts = [
+    ...value.comparison.doubts,
+    ...doubtUncompared(untracked?.uncompared ?? []),
+    ...unread,
+    ...(withStandIns?.doubts ?? []),
+  ];
   const { comparison, hosts } = listHosts({ ...value.comparison, doubts }, loaded.new.inventory);
   return ok({ compared: { ...value, comparison, origins, hosts }, sides });
 }
