@@ -6,6 +6,7 @@ import { useConfirmations } from '../../support/confirmed.js';
 import { testRepository } from '../../support/repository.js';
 import { filesOf, type GateRow } from './gate-projects.js';
 import { fileRows } from './gate-file-rows.js';
+import { loadingRows } from './gate-loading-rows.js';
 import { nameRows } from './gate-name-rows.js';
 
 const ansible = (await ansibleVersions()).at(-1) ?? expect.fail('no Ansible');
@@ -28,7 +29,7 @@ async function play(
 describe('the commits that test the gate, with real Ansible', function () {
   this.timeout(60_000);
   const confirm = useConfirmations('gate', [fileURLToPath(import.meta.url)]);
-  for (const row of [...nameRows, ...fileRows])
+  for (const row of [...nameRows, ...fileRows, ...loadingRows])
     it(row.title, () =>
       confirm(ansible, [{ ...row, error: row.error?.source }], async () => {
         const old = await play(row, 'old');

@@ -5,6 +5,7 @@ import { diffFolders, diffWorkingTree } from '../../support/diff-edits.js';
 import { testRepository } from '../../support/repository.js';
 import { filesOf } from './gate-projects.js';
 import { fileRows } from './gate-file-rows.js';
+import { loadingRows } from './gate-loading-rows.js';
 import { nameRows } from './gate-name-rows.js';
 
 interface Gated {
@@ -20,7 +21,7 @@ const flags = ['--tasks', '--fail-on', 'failure'];
 const parse = ({ stdout }: { stdout: string }): Gated => JSON.parse(stdout) as Gated;
 
 describe('diff --fail-on failure, with Git', () => {
-  for (const row of [...nameRows, ...fileRows])
+  for (const row of [...nameRows, ...fileRows, ...loadingRows])
     it(`${row.gate} for ${row.title}`, async () => {
       const old = filesOf(row, 'old');
       const { commit, git, system } = testRepository(old);
