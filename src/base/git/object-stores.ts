@@ -45,7 +45,7 @@ export function findKeptStore(
   const name = settings
     .split('\0')
     .map((setting) => /^submodule\.(.+)\.path\n(.*)$/.exec(setting))
-    .find((match) => match !== null && parent.prefix + match[2] === path)?.[1];
+    .find((match) => match !== null && `${parent.prefix}${match[2] ?? ''}` === path)?.[1];
   // Git refuses such a name too, since it leads out of `.git/modules`.
   if (name === undefined || name.split(/[/\\]/).includes('..')) return undefined;
   const folder = join(home, name);

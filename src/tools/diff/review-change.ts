@@ -36,7 +36,7 @@ import { findUses } from './inventory/consumers.js';
 import type { Diff, SideName } from './model.js';
 import { openLoadedSides } from './plays/open-sides.js';
 import type { PlaySide } from './plays/play-side.js';
-import { findUntrackedFiles, type UntrackedFiles } from './plays/untracked-files.js';
+import { addUntrackedFiles } from './plays/untracked-files.js';
 import { publish, type ChangesFor } from './publish/publish.js';
 import type { Review } from './review.js';
 import { findLabelledVariables } from './secrets/find-labelled.js';
@@ -81,16 +81,12 @@ export interface ComparedSides {
 
 type Findings = Pick<Claimant, 'claims' | 'evidence'> & { readonly comparison: Comparison };
 
-/**
- * Undefined if the inventory does not exist on either side. `changed` is what Git says, as soon as it knows.
- * If files have left Git for `.gitignore`, it starts again with them, and `untracked` is set.
- */
+/** Undefined if the inventory does not exist on either side. `changed` is what Git says, as soon as it knows. */
 export async function compare(
   { system, analysis }: Machine,
   origins: Origins,
   given: CompareSettings,
   changed: Promise<Result<readonly string[], GitFailure>>,
-  untracked?: UntrackedFiles,
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) return undefined;
@@ -109,22 +105,10 @@ export async function compare(
   if (!inGit.ok) return inGit;
   const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
-  const projects = openLoadedSides(system, loaded, origins, {
-    ...settings.play,
-    inGit: inGit.value,
-  });
-  const found =
-    projects && untracked === undefined && settings.play.depth !== 'values'
-      ? findUntrackedFiles(system, projects, origins, inGit.value)
-      : undefined;
-  if (found !== undefined)
-    return await compare(
-      { system, analysis },
-      { ...origins, new: found.origin },
-      given,
-      changed,
-      found,
-    );
+  const change = { ...settings.play, inGit: inGit.value };
+  const projects = openLoadedSides(system, loaded, origins, change);
+  const completed = addUntrackedFiles(system, projects, origins, change);
+  if (completed) return await compare({ system, analysis }, completed, given, changed);
   const { value, diagnostics } = projects
     ? await compareProjects(
         system,
@@ -151,12 +135,7 @@ export async function compare(
     { name: loaded.new.name, valid: true, diagnostics: warnings, unreadSources: [] },
   ];
   const unread = listUnread(system, { origins, projects }, sides, settings.play);
-  const doubts = [
-    ...value.comparison.doubts,
-    ...doubtUncompared(untracked?.uncompared ?? []),
-    ...unread,
-    ...(withStandIns?.doubts ?? []),
-  ];
+  const doubts = [...value.comparison.doubts, ...unread, ...(withStandIns?.doubts ?? [])];
   const { comparison, hosts } = listHosts({ ...value.comparison, doubts }, loaded.new.inventory);
   return ok({ compared: { ...value, comparison, origins, hosts }, sides });
 }
@@ -210,6 +189,7 @@ function listUnread(
     (warning) => listLocked(warning).length === 0 && !ofSources.has(warning.message),
   );
   return [
+    ...doubtUncompared(origins.untracked ?? []),
     ...listLeftOut(system, origins, all),
     ...listPrivate(system, origins.new),
     ...distinctWarnings(all).flatMap(listLocked),

@@ -9,40 +9,44 @@ import { overlay, type System } from '../../../base/platform/system.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { mapBoth, type Both } from '../both.js';
+import type { Depth } from '../comparison.js';
 import type { UncomparedFile } from '../model.js';
+import type { Origins } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
 import { onBothSides } from './changed-files.js';
 import type { PlaySide } from './play-side.js';
 import { findReaches, listReachedHosts, sortHosts } from './side-users.js';
 
-export interface UntrackedFiles {
-  /** The new side, with these files. */
-  readonly origin: SideOrigin;
-  readonly uncompared: readonly UncomparedFile[];
-}
-
 const reason =
   'it has left Git for `.gitignore`; this review assumes that Ansible still finds it where it runs';
 
-/** Undefined if there is none that a play used. `system` is this machine, and `inGit` has the paths that Git shows as changed. */
-export function findUntrackedFiles(
+/**
+ * Gives these files to the new side. Undefined if a play used none of them, or if that is done already.
+ * `system` is this machine, and `inGit` has the paths that Git shows as changed.
+ */
+export function addUntrackedFiles(
   system: System,
-  sides: Both<PlaySide>,
-  origins: Both<SideOrigin>,
-  inGit: readonly string[],
-): UntrackedFiles | undefined {
-  const found = inGit
+  sides: Both<PlaySide> | undefined,
+  origins: Origins,
+  { inGit, depth }: { readonly inGit: readonly string[]; readonly depth: Depth },
+): Origins | undefined {
+  if (sides === undefined || depth === 'values' || origins.untracked !== undefined)
+    return undefined;
+  const untracked = inGit
     .filter((path) => hasLeftGit(system, origins, path) && !isSource(sides.old, path))
     .flatMap((path) => {
       const uncompared = describe(sides, path);
       return uncompared ? { path, uncompared } : [];
     });
-  if (found.length === 0) return undefined;
+  if (untracked.length === 0) return undefined;
   // A role that is installed in its place is compared as it is.
-  const lacking = found.map(({ path }) => path).filter((path) => !origins.new.isInstalled(path));
+  const lacking = untracked
+    .map(({ path }) => path)
+    .filter((path) => !origins.new.isInstalled(path));
   return {
-    origin: withOldFiles(system, origins, lacking),
-    uncompared: found.map(({ uncompared }) => uncompared),
+    ...origins,
+    new: withOldFiles(system, origins, lacking),
+    untracked: untracked.map(({ uncompared }) => uncompared),
   };
 }
 

@@ -10,6 +10,7 @@ import { displayName } from '../../../base/source/display-name.js';
 import { inventoryNames } from '../../../base/text/inventory-names.js';
 import { findEnvironment } from '../../../ansible/environments/find-environment.js';
 import { mapBoth, type Both } from '../both.js';
+import type { UncomparedFile } from '../model.js';
 import type { SideOrigin } from './side.js';
 
 export interface SideRequest {
@@ -22,6 +23,8 @@ export interface SideRequest {
 export interface Origins extends Both<SideOrigin> {
   /** The sources of Ansible's settings that neither side has. */
   readonly missing: readonly string[];
+  /** Set once the new side has been given the files that the change moves into `.gitignore`. */
+  readonly untracked?: readonly UncomparedFile[];
 }
 
 /** Whether neither side has the inventory. */
