@@ -36,6 +36,7 @@ import { findUses } from './inventory/consumers.js';
 import type { Diff, SideName } from './model.js';
 import { openLoadedSides } from './plays/open-sides.js';
 import type { PlaySide } from './plays/play-side.js';
+import { addUntrackedFiles } from './plays/untracked-files.js';
 import { publish, type ChangesFor } from './publish/publish.js';
 import type { Review } from './review.js';
 import { findLabelledVariables } from './secrets/find-labelled.js';
@@ -108,11 +109,11 @@ export async function compare(
   if (!inGit.ok) return inGit;
   const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
-  const projects = openLoadedSides(system, loaded, origins, {
-    ...settings.play,
-    inGit: inGit.value,
-  });
   const { openLinter, play } = settings;
+  const playOptions = { ...play, inGit: inGit.value };
+  const projects = openLoadedSides(system, loaded, origins, playOptions);
+  const completed = addUntrackedFiles(system, projects, origins, playOptions);
+  if (completed) return await compare({ system, analysis }, completed, given, changed);
   const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
   const change = { listed: diff, names, inGit: inGit.value, forWarnings };
   const compareAlone = (): Findings =>
@@ -184,6 +185,7 @@ function listUnread(
     (warning) => listLocked(warning).length === 0 && !ofSources.has(warning.message),
   );
   return [
+    ...doubtUncompared(origins.untracked ?? []),
     ...listLeftOut(system, origins, all),
     ...listPrivate(system, origins.new),
     ...distinctWarnings(all).flatMap(listLocked),

@@ -60,7 +60,8 @@ export interface SideOrigin extends Snapshot {
 
 export interface LoadOptions {
   readonly open: OpenOptions;
-  readonly play: PlayOptions;
+  /** `failOn` is the level of the gate, if there is one. */
+  readonly play: PlayOptions & { readonly failOn?: string | undefined };
   /** The groups of the stand-ins in `open`. Ansible reads them first, from a made-up source. */
   readonly firstSource?: StandIn;
 }
