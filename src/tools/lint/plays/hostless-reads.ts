@@ -2,6 +2,7 @@
  * Finds a variable of the inventory that is read where Ansible has no host: in `hosts`, `serial`, and the name of
  * a role or import. With a `default`, nothing fails, and a rollout that is meant for one host at a time runs on all.
  */
+import { isGiven } from '../../../ansible/analysis/given-names.js';
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 import { isPassed } from '../../../ansible/analysis/mentions.js';
 import { listHostless } from '../../../ansible/analysis/plays/hostless-values.js';
@@ -10,7 +11,6 @@ import { memo, once } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { isGiven } from '../templates/undefined-variables.js';
 import { listVariables } from './inventory-variables.js';
 import { isThirdParty } from './third-party.js';
 

@@ -6,6 +6,7 @@
  */
 import { basename } from 'node:path';
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
+import { hasDefault, isTested, textBefore } from '../../../ansible/analysis/guards.js';
 import { isPassed, listMentions } from '../../../ansible/analysis/mentions.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
 import { findWrittenUses } from '../../../ansible/analysis/uses.js';
@@ -23,17 +24,6 @@ import { asHint } from '../seriousness.js';
 import { listSuspects, type Suspect } from './suspect-names.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
-
-const keys = String.raw`^(?:\.\w+|\[[^\]]*\])*[\s)]*`;
-const isGuard = new RegExp(
-  String.raw`${keys}(?:is +(?:not +)?(?:un)?defined|\| *(?:[\w.]+\.)?mandatory)\b`,
-);
-const isDefault = new RegExp(String.raw`${keys}(?:\| *\w+ *)*\| *(?:[\w.]+\.)?d(?:efault)?\b`);
-const maxContext = 200;
-
-const textAfter = ({ source, end }: Span): string => source.text.slice(end, end + maxContext);
-const textBefore = ({ source, start }: Span): string =>
-  source.text.slice(Math.max(0, start - maxContext), start);
 
 export function findNeverSet(files: LintedFiles): readonly Foldable[] {
   return [...listNeverSet(files).values()];
@@ -53,7 +43,7 @@ export const listNeverSet = oncePerObject(
 function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldable | undefined {
   const { project } = files.use;
   const { reads = [], misplaced } = findOnlyReads(files, name) ?? {};
-  const defaults = reads.filter((span) => isDefault.test(textAfter(span))).length;
+  const defaults = reads.filter(hasDefault).length;
   if (defaults > 0 && defaults < reads.length) return undefined;
   const listSet = (own: string): readonly Definition[] =>
     findDefinitions(project, own, files.sources).definitions.filter((definition) =>
@@ -141,7 +131,7 @@ function advise(
 /** A guard, a document, a comment, or a name that a template binds itself. */
 function showsIntent(mention: Span): boolean {
   return (
-    isGuard.test(textAfter(mention)) ||
+    isTested(mention) ||
     mention.source.path.endsWith('.md') ||
     /(?:(?:^|\n) *#.*|\{%[^%]*\b(?:import|(?:end)?block|filter)\b[^%]*)$/.test(textBefore(mention))
   );

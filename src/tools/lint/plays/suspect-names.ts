@@ -2,6 +2,7 @@
  * The names that the plays seem to read by mistake. This looks mostly at text, so that `never-set.ts` has to ask the
  * analysis about only a few names.
  */
+import { isGiven, isModuleFact } from '../../../ansible/analysis/given-names.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
 import { stringsIn } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
@@ -12,7 +13,6 @@ import { classifyName } from '../../../base/secrecy/secret-names.js';
 import { differInLetters, findTwins } from '../../../base/text/twins.js';
 import { listConditions } from '../conditions/written-conditions.js';
 import type { LintedFiles } from '../inputs.js';
-import { isGiven } from '../templates/undefined-variables.js';
 import { listWrittenTasks } from './written-tasks.js';
 import { findVarsParent } from '../../../ansible/files/path-kind.js';
 
@@ -30,9 +30,6 @@ const [minLength, maxWords] = [5, 12];
 const read =
   /(?<![\w.'"|-]|\| |\bis |\bis not )([A-Za-z_]\w*)\b(?![(=])(\.(?:changed|failed|skipped|rc|stat|std(?:out|err)(?:_lines)?)\b| is (?:not )?(?:changed|failed|skipped|succeeded)\b)?/g;
 
-/** Facts of modules that have no prefix. */
-const facts = /^(?:services|packages|ec2_\w+)$/;
-
 export function listSuspects({ use: { project }, sources }: LintedFiles): readonly Suspect[] {
   if (project.plays.length === 0) return [];
   const set = listSetNames(
@@ -43,7 +40,7 @@ export function listSuspects({ use: { project }, sources }: LintedFiles): readon
   for (const [, name = '', asResult] of listCode(project).join('\n').matchAll(read))
     if (!set.has(name))
       isResultByName.set(name, isResultByName.get(name) === true || asResult !== undefined);
-  const names = [...isResultByName.keys()].filter((name) => !isGiven(name) && !facts.test(name));
+  const names = [...isResultByName.keys()].filter((name) => !isGiven(name) && !isModuleFact(name));
   const twins = findTwins(
     names.filter(({ length }) => length >= minLength),
     set,

@@ -5,17 +5,15 @@
  * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
  */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
+import { isGiven } from '../../../ansible/analysis/given-names.js';
 import { isPassed } from '../../../ansible/analysis/mentions.js';
-import { isOwnName } from '../../../ansible/layers/own-names.js';
 import { findFirstRead } from '../../../ansible/playbooks/reads.js';
 import { listNeeded, type NeededVariable } from '../../../ansible/templates/needed-variables.js';
-import { findRunTimeObstacle } from '../../../ansible/templates/run-time-names.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { once } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { someNames } from '../../../base/text/some-names.js';
-import { builtInVariables } from '../../../inventory/expr/built-in-variables.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { scopeViewer } from '../plays/scope-views.js';
@@ -83,16 +81,6 @@ export function findUndefinedVariables(
   const open = needs.filter(({ name }) => !isGiven(name) && !isSetForAll(name));
   return [...groupedBy(open.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
     check(name, lacks),
-  );
-}
-
-/** Ansible's own variables, facts, and the functions of templates. Connection settings have many aliases. */
-export function isGiven(name: string): boolean {
-  return (
-    isOwnName(name) ||
-    builtInVariables.has(name) ||
-    /^(?:ansible_\w*|vars|lookup|query|q|range|dict|now|undef|template_\w+)$/.test(name) ||
-    findRunTimeObstacle(name, undefined) !== undefined
   );
 }
 
