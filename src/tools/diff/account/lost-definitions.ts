@@ -94,8 +94,8 @@ export function findLostDefinitions(
   });
 }
 
-/** Those of other inventories, and of roles that no play uses, give these plays nothing. */
-function listInUse(
+/** The definitions of a name, without those of other inventories and of roles that no play uses. */
+export function listInUse(
   side: PlaySide,
   name: string,
 ): { readonly definitions: readonly Definition[]; readonly hasGaps: () => boolean } {

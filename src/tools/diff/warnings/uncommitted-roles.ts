@@ -1,0 +1,87 @@
+/**
+ * Finds a newly used role that nothing can supply: it is not in Git, not installed, and not in the requirements.
+ * Its author has probably forgotten `git add`, or misspelled it. A project that had such a role before gets
+ * its roles in a way that we cannot see, and so gets no warning.
+ */
+import { basename, join } from 'node:path';
+import { listMissing } from '../../../ansible/analysis/project-gaps.js';
+import { listProjectFiles, listRoles } from '../../../ansible/playbooks/all-files.js';
+import { listRoleFolders } from '../../../ansible/playbooks/locations.js';
+import type { Play, Project } from '../../../ansible/playbooks/model.js';
+import type { Gap } from '../../../ansible/playbooks/project-files.js';
+import { isRequirements, listRequirements } from '../../../ansible/playbooks/requirements.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { listNamesakes } from '../../../ansible/playbooks/tracked-roles.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { spanOf } from '../../../base/source/source.js';
+import { nearest } from '../../../base/text/suggest.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Both } from '../both.js';
+import type { GateWarning } from '../gate-warning.js';
+import type { PlaySide } from '../plays/play-side.js';
+
+export function listUncommittedRoles(sides: Both<PlaySide>): readonly GateWarning[] {
+  const gaps = listUnsupplied(sides.new, sides.new.plays().project);
+  if (gaps.length === 0) return [];
+  const old = sides.old.allPlays().project;
+  if (listUnsupplied(sides.old, old).length > 0) return [];
+  // To remove a role that a play still uses is a failure, and is reported as one.
+  const known = new Set([
+    ...listRoles(old).installed.map(({ name }) => name),
+    ...listMissing(old).map(({ name }) => name),
+  ]);
+  const present = listRoles(sides.new.plays().project).installed.map(({ name }) => name);
+  return gaps
+    .filter(({ name }) => !known.has(name))
+    .map(({ name, span }) => ({
+      code: 'lint/uncommitted-role',
+      span: spanOf(span),
+      subject: name,
+      suggestion: nearest(name, present),
+    }));
+}
+
+/** The first use of each missing role that nothing can supply. */
+function listUnsupplied(side: PlaySide, project: Project): readonly Gap[] {
+  const byName = new Map<string, Gap>();
+  for (const play of project.plays)
+    for (const gap of contentsOf(project, play).gaps) {
+      if (gap.kind !== 'missing-role' || byName.has(gap.name)) continue;
+      if (!mayBeSupplied(side, project, play, gap)) byName.set(gap.name, gap);
+    }
+  return [...byName.values()];
+}
+
+/** A name with a dot is one of Galaxy or of a collection, and an absolute path is outside the project. */
+const plainName = /^\w[\w/-]*$/;
+
+function mayBeSupplied({ tree }: PlaySide, project: Project, play: Play, gap: Gap): boolean {
+  const { files } = project;
+  const { name, span, submodule } = gap;
+  if (!plainName.test(name) || submodule !== undefined) return true;
+  const searchesCollections =
+    nodeAt(play.node, 'collections') !== undefined || /^[ -]*collections:/m.test(span.source.text);
+  // Also as a part of `src`, such as `https://example.org/ansible-role-NAME.git`.
+  const asWord = new RegExp(`(?<![a-z\\d])${basename(name)}(?![a-z\\d])`, 'i');
+  return (
+    searchesCollections ||
+    readSupplyLists(project).some((text) => asWord.test(text)) ||
+    listNamesakes(files, gap, play.folder).length > 0 ||
+    listRoleFolders(files.system, play.folder).some(
+      (folder) => tree?.findAbsentSubmodule?.(join(folder, name)) !== undefined,
+    )
+  );
+}
+
+/** The texts of the files of requirements and of `.gitmodules`, without their comments. */
+const readSupplyLists = oncePerObject((project: Project): readonly string[] => {
+  const { files, root, plays } = project;
+  const paths = new Set([
+    ...plays.flatMap(({ folder }) => listRequirements(files, folder)),
+    ...listProjectFiles(project).filter((path) => isRequirements(files, root, path)),
+    join(root, '.gitmodules'),
+  ]);
+  return [...paths].flatMap(
+    (path) => files.readIf(path, () => true)?.text.replaceAll(/^[ \t]*#.*/gm, '') ?? [],
+  );
+});

@@ -1,0 +1,144 @@
+/**
+ * Finds the names that a change leaves undefined: a play reads them, nothing visible sets them, and that is new.
+ * It needs no hosts. A vault, a missing role or the inventory may set a name unseen, so it takes a sign of a mistake:
+ *
+ * - the name has lost its last definition, or
+ * - it is one slip from a known name, or
+ * - nothing suggests such a source: it looks like no secret, and like no variable of a missing role.
+ */
+import { isPlay } from '../../../ansible/analysis/file-users.js';
+import { isGiven, isModuleFact } from '../../../ansible/analysis/given-names.js';
+import { textAfter, textBefore } from '../../../ansible/analysis/guards.js';
+import { indexNames } from '../../../ansible/analysis/name-index.js';
+import { findComputedSetting } from '../../../ansible/analysis/plays/computed-setters.js';
+import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
+import { isEncrypted } from '../../../ansible/playbooks/project-files.js';
+import { hasWord } from '../../../ansible/playbooks/word-search.js';
+import { magicVariables } from '../../../ansible/templates/magic-variables.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { classifyName } from '../../../base/secrecy/secret-names.js';
+import { textAt, type Span } from '../../../base/source/source.js';
+import { differInLetters, findTwins } from '../../../base/text/twins.js';
+import { listInUse } from '../account/lost-definitions.js';
+import type { Both } from '../both.js';
+import type { GateWarning } from '../gate-warning.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { listAffectedNames } from './affected-names.js';
+import { isIntended } from './intended-names.js';
+import {
+  belongsToMissingRole,
+  changesUnseenSetters,
+  describeUnseenSetters,
+  showsInventoryVariables,
+} from './unseen-setters.js';
+import { listUnsetReads, listUsers } from './unset-reads.js';
+
+interface UnsetName {
+  readonly name: string;
+  readonly read: Span;
+  /** True if the old side both read and defined it. */
+  readonly isLost: boolean;
+}
+
+export function listUndefinedNames(
+  sides: Both<PlaySide>,
+  edited: readonly ChangedFile[],
+): readonly GateWarning[] {
+  if (changesUnseenSetters(sides, edited)) return [];
+  const side = sides.new;
+  const editedPaths = new Set(edited.map((file) => file.new));
+  const unset = [...listAffectedNames(sides, edited)].flatMap(
+    (name) => findNewlyUnset(sides, name, editedPaths) ?? [],
+  );
+  if (unset.length === 0) return [];
+  const findMeant = openSlips(
+    side,
+    unset.map(({ name }) => name),
+  );
+  return unset.flatMap(({ name, read, isLost }): GateWarning | [] => {
+    const suggestion = findMeant(name);
+    if (!isLost && suggestion === undefined && mayBeSetUnseen(side, name)) return [];
+    const remark = describeUnseenSetters(side, name);
+    return { code: 'lint/left-undefined', span: read, subject: name, suggestion, remark };
+  });
+}
+
+/** The cheap questions come first. A read in an edited file is preferred. */
+function findNewlyUnset(
+  sides: Both<PlaySide>,
+  name: string,
+  editedPaths: ReadonlySet<string>,
+): UnsetName | undefined {
+  if (isGiven(name) || isModuleFact(name)) return undefined;
+  const side = sides.new;
+  const reads = listUnsetReads(side, name);
+  if (reads.length === 0 || listUnsetReads(sides.old, name).length > 0) return undefined;
+  const former = listInUse(sides.old, name).definitions;
+  const formerHomes = new Set(former.map(({ span }) => sides.old.identify(span.source.path)));
+  if (isIntended(side, name, formerHomes) || isSetByInventory(side, name)) return undefined;
+  const isInEdited = ({ source }: Span): boolean => editedPaths.has(source.path);
+  const read = [...reads.filter(isInEdited), ...reads].find((span) => isReportable(side, span));
+  if (read === undefined) return undefined;
+  const plays = listUsers(side, read).filter(isPlay);
+  if (findComputedSetting(side.plays(), plays, name) !== 'no') return undefined;
+  return { name, read, isLost: former.length > 0 };
+}
+
+/** Also by `compose`, a host source or a service, which no search of the text finds. */
+function isSetByInventory({ side }: PlaySide, name: string): boolean {
+  return [...side.resolved.names].includes(name);
+}
+
+/** False if the read is probably never evaluated, or if its name may be a part of a secret. */
+function isReportable(side: PlaySide, read: Span): boolean {
+  const { project } = side.plays();
+  const { path, text } = read.source;
+  if (isEncrypted(project.files, path) || isInsideSecret(read)) return false;
+  const hasOtherDelimiters = /^#jinja2:.*(?:variable|block)_start/.test(text);
+  const isFallback = /\|\s*d(?:efault)?\(\s*$/.test(textBefore(read));
+  if (hasOtherDelimiters || isFallback) return false;
+  // A role may have templates that no task names, and files of tasks that nothing includes.
+  const { role, kind } = classifyPath(project, path);
+  const mayBeUnused = role !== undefined && (kind === 'templates' || kind === 'tasks');
+  return !mayBeUnused || listReaching(project, path).length > 0;
+}
+
+/** A password such as `x7{{kq}}2` has its braces by chance. */
+function isInsideSecret(read: Span): boolean {
+  const [, key = '', lead = ''] =
+    /(\w+)["']? *[:=] *["']?(\S*?)\{[{%].*$/.exec(textBefore(read)) ?? [];
+  const isWholeValue = lead === '' && /^.*\}\}["']?(?:\s|$)/.test(textAfter(read));
+  return classifyName(key) !== undefined && !isWholeValue;
+}
+
+function mayBeSetUnseen(side: PlaySide, name: string): boolean {
+  return (
+    classifyName(name) !== undefined ||
+    name.includes('vault') ||
+    belongsToMissingRole(side, name) ||
+    !showsInventoryVariables(side)
+  );
+}
+
+/** Shorter names are one edit apart by chance. */
+const minLength = 5;
+
+/** Returns a function that gives the known name which differs from one of `names` by one edit, or by case. */
+function openSlips(side: PlaySide, names: readonly string[]): (name: string) => string | undefined {
+  const words = [...indexNames(side.plays().project).listWords(), ...magicVariables.keys()];
+  const twins = findTwins(names, words);
+  const byCase = groupedBy(words, (word) => word.toLowerCase());
+  return (name) => {
+    const isKnown = (other: string): boolean => {
+      const { definitions } = listInUse(side, other);
+      // `email: "{{ mail }}"` passes on a value that comes from elsewhere.
+      const passesOn = definitions.some(({ span }) => hasWord(textAt(span), name));
+      return magicVariables.has(other) || (definitions.length > 0 && !passesOn);
+    };
+    const similar = [...(twins.get(name) ?? []), ...(byCase.get(name.toLowerCase()) ?? [])];
+    if (name.length < minLength) return undefined;
+    return similar.find((other) => differInLetters(name, other) && isKnown(other));
+  };
+}

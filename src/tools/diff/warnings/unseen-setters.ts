@@ -1,0 +1,96 @@
+/** What may set a variable without our seeing it: vaults, missing roles, and an inventory that was not read. */
+import { basename, join } from 'node:path';
+import { findDefinitions } from '../../../ansible/analysis/definitions.js';
+import { listMissing } from '../../../ansible/analysis/project-gaps.js';
+import { findKind } from '../../../ansible/files/file-kind.js';
+import { listRoles } from '../../../ansible/playbooks/all-files.js';
+import { listNamedFiles } from '../../../ansible/playbooks/loaded-files.js';
+import { isEncrypted } from '../../../ansible/playbooks/project-files.js';
+import { isRequirements } from '../../../ansible/playbooks/requirements.js';
+import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { mapBoth, type Both } from '../both.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { isReached } from '../plays/side-users.js';
+
+/** Whether the change edits or adds something of that kind. Any name may then have moved into it. */
+export function changesUnseenSetters(
+  sides: Both<PlaySide>,
+  edited: readonly ChangedFile[],
+): boolean {
+  const isEdited = edited.some(
+    (file) => isUnseenSetter(sides.old, file.old) || isUnseenSetter(sides.new, file.new),
+  );
+  if (isEdited) return true;
+  const absent = mapBoth(sides, listAbsent);
+  return [...absent.new].some((name) => !absent.old.has(name));
+}
+
+const inventoryCode = /[/\\](?:(?:inventory|vars)_plugins|plugins[/\\](?:inventory|vars))[/\\]/;
+
+function isUnseenSetter(side: PlaySide, path: string): boolean {
+  const { files, root } = side.plays().project;
+  const source = files.readIf(path, () => true);
+  return (
+    // Git shows a submodule as a changed folder.
+    files.system.kindOf(path) === 'folder' ||
+    isEncrypted(files, path) ||
+    (source === undefined && files.parseIf(path).gap?.kind === 'encrypted') ||
+    isRequirements(files, root, path) ||
+    inventoryCode.test(path) ||
+    (source !== undefined && (side.unreadSources.includes(path) || findKind(source) === 'dynamic'))
+  );
+}
+
+/** The roles and files that plays name, and that the side lacks. */
+function listAbsent(side: PlaySide): ReadonlySet<string> {
+  const { project } = side.plays();
+  const named = listNamedFiles(project);
+  const served = new Set(named.flatMap(({ paths, span }) => (paths.length > 0 ? span : [])));
+  return new Set([
+    ...listMissing(project).map(({ name }) => name),
+    ...named.flatMap(({ span, text }) => (served.has(span) ? [] : text)),
+  ]);
+}
+
+/** Whether a name starts like the variables of a missing role, as `ntp_servers` does for `acme.ansible-role-ntp`. */
+export function belongsToMissingRole(side: PlaySide, name: string): boolean {
+  const [prefix] = name.toLowerCase().split('_').filter(Boolean);
+  return listRoles(side.plays().project).missing.some((role) =>
+    role
+      .toLowerCase()
+      .split(/[^a-z\d]+/)
+      .includes(prefix ?? ''),
+  );
+}
+
+function isInventoryRead({ inventory }: PlaySide): boolean {
+  return inventory.unknownHosts === undefined && inventory.unreadSources.length === 0;
+}
+
+/** False for a project whose users bring their own inventory: it has neither hosts nor `group_vars` or `host_vars`. */
+export const showsInventoryVariables = oncePerObject((side: PlaySide): boolean => {
+  if (isInventoryRead(side)) return true;
+  const { files, inventoryFolders, plays } = side.plays().project;
+  return [...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)])]
+    .flatMap((folder) => varsKinds.flatMap((kind) => files.listFiles(join(folder, kind))))
+    .some((path) => /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path)));
+});
+
+/** Such as "A vault or `-e` may still set it." */
+export function describeUnseenSetters(side: PlaySide, name: string): string {
+  const plays = side.plays();
+  const { gaps } = findDefinitions(plays.project, name, side.inventory.sourceFiles);
+  const kinds = new Set(
+    gaps.flatMap(({ kind, span }) => (isReached(plays, span.source.path) ? kind : [])),
+  );
+  const setters = [
+    ...(kinds.has('encrypted') ? ['a vault'] : []),
+    ...(kinds.has('missing-role') ? ['a missing role'] : []),
+    ...(kinds.has('missing-file') || kinds.has('templated') ? ['a file that was not found'] : []),
+    ...(isInventoryRead(side) ? [] : ['the unknown inventory']),
+  ].join(', ');
+  if (setters === '') return 'Only `-e` may still set it.';
+  return `${setters.charAt(0).toUpperCase()}${setters.slice(1)} or \`-e\` may still set it.`;
+}
