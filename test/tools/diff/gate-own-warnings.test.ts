@@ -17,7 +17,8 @@ interface Warning {
 async function listWarnings({ title, files }: WarningRow): Promise<readonly Warning[]> {
   const old = filesOf({ title, files, gate: 'passes' }, 'old');
   const { commit, system } = testRepository(old);
-  commit(filesOf({ title, files, gate: 'passes' }, 'new'));
+  const deleted = Object.fromEntries(Object.keys(old).map((path) => [path, undefined]));
+  commit({ ...deleted, ...filesOf({ title, files, gate: 'passes' }, 'new') });
   const flags = ['--tasks', '--fail-on', 'warning', '--json'];
   const { stdout, stderr } = await runCommandLine(system(), ['diff', 'HEAD~1', 'HEAD', ...flags]);
   expect(stdout, stderr).not.to.equal('');

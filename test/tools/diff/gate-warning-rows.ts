@@ -164,6 +164,19 @@ export const nameRows: readonly WarningRow[] = [
     ...losesDepot,
     'site.yml': play(says('depot'), '«→vars_files: [local.yml],»'),
   }),
+  quiet('a file that moves into `.gitignore`', {
+    ...readsDepot,
+    '«group_vars/web.yml→»': 'depot: a',
+    '.gitignore': '«→group_vars»',
+  }),
+  quiet('the variables of a file that no longer parses', {
+    ...depotRoles,
+    'site.yml': uses('base, app'),
+    'roles/base/defaults/main.yml': 'depot: «→[»a',
+  }),
+  quiet('a new name in a play that loads an absent file', {
+    'site.yml': play(says('«1→depot»'), 'vars_files: [local.yml],'),
+  }),
   quiet('a new secret', newlyReads('db_password')),
   quiet('a new variable of a missing role', {
     'site.yml': play(says('«1→clock_zone»'), 'roles: [acme.clock],'),

@@ -4,8 +4,11 @@ import { hasDefault, isTested, textAfter, textBefore } from '../../../ansible/an
 import { isPassed, listMentions } from '../../../ansible/analysis/mentions.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import type { Span } from '../../../base/source/source.js';
 import { shortPluginName } from '../../../base/text/ansible-names.js';
+import { entriesOf } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { isEvaluated, isTemplate } from './unset-reads.js';
@@ -49,15 +52,16 @@ function isBoundByTemplate(mention: Span): boolean {
 function isAsserted({ files }: Project, { source, start }: Span): boolean {
   if (!/\.ya?ml$/.test(source.path)) return false;
   const { root } = files.parseIf(source.path, (text) => text.includes('assert'));
-  return collectFromNodes(root ? [root] : [], (node) => [
-    node.kind === 'map' &&
-      node.start <= start &&
-      start < node.end &&
-      node.entries.some(({ key }) => shortPluginName(key) === 'assert'),
-  ])
-    .flat()
-    .includes(true);
+  return (
+    root !== undefined && listAsserts(root).some((task) => task.start <= start && start < task.end)
+  );
 }
+
+const listAsserts = oncePerObject((root: Node): readonly Node[] =>
+  collectFromNodes([root], (node) =>
+    entriesOf(node).some(({ key }) => shortPluginName(key) === 'assert') ? [node] : [],
+  ).flat(),
+);
 
 /**
  * Whether a document, script, plugin or example gives the name a value. Another environment is an example

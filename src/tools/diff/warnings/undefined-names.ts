@@ -4,7 +4,8 @@
  *
  * - the name has lost its last definition, or
  * - it is one slip from a known name, or
- * - nothing suggests such a source: it looks like no secret, and like no variable of a missing role.
+ * - nothing suggests such a source: it looks like no secret and like no variable of a missing role, and
+ *   the variables of the inventory and of the play are in Git.
  */
 import { isPlay } from '../../../ansible/analysis/file-users.js';
 import { isGiven, isModuleFact } from '../../../ansible/analysis/given-names.js';
@@ -12,6 +13,7 @@ import { textAfter, textBefore } from '../../../ansible/analysis/guards.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
 import { findComputedSetting } from '../../../ansible/analysis/plays/computed-setters.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
+import { findWrittenUses } from '../../../ansible/analysis/uses.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
 import { isEncrypted } from '../../../ansible/playbooks/project-files.js';
 import { hasWord } from '../../../ansible/playbooks/word-search.js';
@@ -31,14 +33,15 @@ import {
   belongsToMissingRole,
   changesUnseenSetters,
   describeUnseenSetters,
+  loadsAbsentVariables,
   showsInventoryVariables,
 } from './unseen-setters.js';
-import { listUnsetReads, listUsers } from './unset-reads.js';
+import { isEvaluated, listUnsetReads, listUsers } from './unset-reads.js';
 
 interface UnsetName {
   readonly name: string;
   readonly read: Span;
-  /** True if the old side both read and defined it. */
+  /** True if the old side had a definition for it. */
   readonly isLost: boolean;
 }
 
@@ -59,7 +62,7 @@ export function listUndefinedNames(
   );
   return unset.flatMap(({ name, read, isLost }): GateWarning | [] => {
     const suggestion = findMeant(name);
-    if (!isLost && suggestion === undefined && mayBeSetUnseen(side, name)) return [];
+    if (!isLost && suggestion === undefined && mayBeSetUnseen(side, name, read)) return [];
     const remark = describeUnseenSetters(side, name);
     return { code: 'lint/left-undefined', span: read, subject: name, suggestion, remark };
   });
@@ -83,12 +86,23 @@ function findNewlyUnset(
   if (read === undefined) return undefined;
   const plays = listUsers(side, read).filter(isPlay);
   if (findComputedSetting(side.plays(), plays, name) !== 'no') return undefined;
-  return { name, read, isLost: former.length > 0 };
+  const isLost =
+    former.length > listInUse(side, name).definitions.length || wasRead(sides, name, read);
+  return { name, read, isLost };
+}
+
+/** Whether the same file read the name on the old side, where a play reached it. */
+function wasRead({ old, new: current }: Both<PlaySide>, name: string, read: Span): boolean {
+  const file = current.identify(read.source.path);
+  return findWrittenUses(old.plays().project, name, old.inventory.sourceFiles).some(
+    ({ how, span: { source } }) =>
+      how === 'name' && old.identify(source.path) === file && isEvaluated(old, source.path),
+  );
 }
 
 /** Also by `compose`, a host source or a service, which no search of the text finds. */
 function isSetByInventory({ side }: PlaySide, name: string): boolean {
-  return [...side.resolved.names].includes(name);
+  return side.resolved.names.includes(name);
 }
 
 /** False if the read is probably never evaluated, or if its name may be a part of a secret. */
@@ -113,11 +127,12 @@ function isInsideSecret(read: Span): boolean {
   return classifyName(key) !== undefined && !isWholeValue;
 }
 
-function mayBeSetUnseen(side: PlaySide, name: string): boolean {
+function mayBeSetUnseen(side: PlaySide, name: string, read: Span): boolean {
   return (
     classifyName(name) !== undefined ||
     name.includes('vault') ||
     belongsToMissingRole(side, name) ||
+    loadsAbsentVariables(side, read) ||
     !showsInventoryVariables(side)
   );
 }

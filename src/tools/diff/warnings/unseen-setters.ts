@@ -1,18 +1,22 @@
-/** What may set a variable without our seeing it: vaults, missing roles, and an inventory that was not read. */
+/** What may set a variable without our seeing it: vaults, missing roles and files, and an inventory that was not read. */
 import { basename, join } from 'node:path';
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
+import { isPlay } from '../../../ansible/analysis/file-users.js';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { findKind } from '../../../ansible/files/file-kind.js';
 import { listRoles } from '../../../ansible/playbooks/all-files.js';
-import { listNamedFiles } from '../../../ansible/playbooks/loaded-files.js';
+import { listNamedFiles, type FileReference } from '../../../ansible/playbooks/loaded-files.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
 import { isEncrypted } from '../../../ansible/playbooks/project-files.js';
 import { isRequirements } from '../../../ansible/playbooks/requirements.js';
 import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 import { oncePerObject } from '../../../base/data/memo.js';
+import type { Span } from '../../../base/source/source.js';
 import { mapBoth, type Both } from '../both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { isReached } from '../plays/side-users.js';
+import { findUse, isReached } from '../plays/side-users.js';
+import { isEvaluated, isTemplate, listUsers } from './unset-reads.js';
 
 /** Whether the change edits or adds something of that kind. Any name may then have moved into it. */
 export function changesUnseenSetters(
@@ -22,9 +26,28 @@ export function changesUnseenSetters(
   const isEdited = edited.some(
     (file) => isUnseenSetter(sides.old, file.old) || isUnseenSetter(sides.new, file.new),
   );
-  if (isEdited) return true;
+  if (isEdited || mayIgnoreVariables(sides, edited)) return true;
   const absent = mapBoth(sides, listAbsent);
   return [...absent.new].some((name) => !absent.old.has(name));
+}
+
+/** Whether the change edits a `.gitignore` and deletes a file of variables, which may then stay on the disk. */
+function mayIgnoreVariables(sides: Both<PlaySide>, edited: readonly ChangedFile[]): boolean {
+  return (
+    edited.some((file) => basename(file.new) === '.gitignore') &&
+    edited.some(
+      (file) =>
+        sides.new.inventory.files.system.kindOf(file.new) === undefined &&
+        findUse(sides.old.plays(), file.old)?.kind === 'variables',
+    )
+  );
+}
+
+/** Whether a play loads a file of YAML that cannot be parsed. That is a fault of its own. */
+function isBroken(side: PlaySide, path: string): boolean {
+  const { project } = side.plays();
+  if (!/\.ya?ml$/.test(path) || isTemplate(project, path) || !isEvaluated(side, path)) return false;
+  return project.files.parseIf(path).gap?.kind === 'invalid';
 }
 
 const inventoryCode = /[/\\](?:(?:inventory|vars)_plugins|plugins[/\\](?:inventory|vars))[/\\]/;
@@ -37,6 +60,7 @@ function isUnseenSetter(side: PlaySide, path: string): boolean {
     files.system.kindOf(path) === 'folder' ||
     isEncrypted(files, path) ||
     (source === undefined && files.parseIf(path).gap?.kind === 'encrypted') ||
+    isBroken(side, path) ||
     isRequirements(files, root, path) ||
     inventoryCode.test(path) ||
     (source !== undefined && (side.unreadSources.includes(path) || findKind(source) === 'dynamic'))
@@ -46,12 +70,30 @@ function isUnseenSetter(side: PlaySide, path: string): boolean {
 /** The roles and files that plays name, and that the side lacks. */
 function listAbsent(side: PlaySide): ReadonlySet<string> {
   const { project } = side.plays();
-  const named = listNamedFiles(project);
-  const served = new Set(named.flatMap(({ paths, span }) => (paths.length > 0 ? span : [])));
   return new Set([
     ...listMissing(project).map(({ name }) => name),
-    ...named.flatMap(({ span, text }) => (served.has(span) ? [] : text)),
+    ...listAbsentVariables(project).map(({ text }) => text),
   ]);
+}
+
+/** The entries of `vars_files` and `include_vars` that lead to no file of the project, under any of their names. */
+const listAbsentVariables = oncePerObject((project: Project): readonly FileReference[] => {
+  const named = listNamedFiles(project);
+  const served = new Set(
+    named.flatMap(({ paths, span }) =>
+      paths.some((path) => project.files.admits(path)) ? span : [],
+    ),
+  );
+  return named.filter(({ span }) => !served.has(span));
+});
+
+/** Whether a play that reaches a place loads variables which are kept out of Git. No commit shows a new name in those. */
+export function loadsAbsentVariables(side: PlaySide, read: Span): boolean {
+  const users = new Set(listUsers(side, read));
+  const isOfInventory = ![...users].every(isPlay);
+  return listAbsentVariables(side.plays().project).some(
+    ({ plays }) => isOfInventory || plays.some((play) => users.has(play)),
+  );
 }
 
 /** Whether a name starts like the variables of a missing role, as `ntp_servers` does for `acme.ansible-role-ntp`. */
