@@ -23,6 +23,7 @@ const depotRoles = {
   'roles/app/tasks/main.yml': `- ${says('depot')}`,
 };
 const unknownHosts = {
+  'inventory.yaml': '',
   'ansible.cfg': '[defaults]\ninventory = private.ini',
 };
 const atSite = ['depot site.yml:1'];

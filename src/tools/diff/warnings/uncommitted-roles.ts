@@ -26,13 +26,13 @@ export function listUncommittedRoles(sides: Both<PlaySide>): readonly GateWarnin
   const old = sides.old.allPlays().project;
   if (listUnsupplied(sides.old, old).length > 0) return [];
   // To remove a role that a play still uses is a failure, and is reported as one.
-  const known = new Set([
+  const earlier = new Set([
     ...listRoles(old).installed.map(({ name }) => name),
     ...listMissing(old).map(({ name }) => name),
   ]);
   const present = listRoles(sides.new.plays().project).installed.map(({ name }) => name);
   return gaps
-    .filter(({ name }) => !known.has(name))
+    .filter(({ name }) => !earlier.has(name))
     .map(({ name, span }) => ({
       code: 'lint/uncommitted-role',
       span: spanOf(span),

@@ -1,9 +1,13 @@
 /** The warnings of `diff --fail-on warning` that `lint` cannot find, because they compare two sides. */
+import { delimiter } from 'node:path';
 import { expect } from 'chai';
+import { ansibleVersions } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { testRepository } from '../../support/repository.js';
 import { filesOf } from './gate-projects.js';
 import { nameRows, outputRows, roleRows, type WarningRow } from './gate-warning-rows.js';
+
+const newest = (await ansibleVersions()).at(-1);
 
 interface Warning {
   readonly code: string;
@@ -14,13 +18,29 @@ interface Warning {
   readonly remark?: string | null;
 }
 
-async function listWarnings({ title, files }: WarningRow): Promise<readonly Warning[]> {
-  const old = filesOf({ title, files, gate: 'passes' }, 'old');
+/** An empty `inventory.yaml` in a row stands for none. */
+function filesAt({ title, files }: WarningRow, side: 'old' | 'new'): Record<string, string> {
+  const all = Object.entries(filesOf({ title, files, gate: 'passes' }, side));
+  return Object.fromEntries(
+    all.filter(([path]) => path !== 'inventory.yaml' || files[path] !== ''),
+  );
+}
+
+async function listWarnings(row: WarningRow): Promise<readonly Warning[]> {
+  const old = filesAt(row, 'old');
   const { commit, system } = testRepository(old);
   const deleted = Object.fromEntries(Object.keys(old).map((path) => [path, undefined]));
-  commit({ ...deleted, ...filesOf({ title, files, gate: 'passes' }, 'new') });
+  commit({ ...deleted, ...filesAt(row, 'new') });
+  // Only an inventory that is not typed needs Ansible.
+  const programs = 'inventory.yaml' in old ? [] : [newest?.programs];
+  const env = { ...system().env, PATH: [...programs, process.env.PATH].join(delimiter) };
   const flags = ['--tasks', '--fail-on', 'warning', '--json'];
-  const { stdout, stderr } = await runCommandLine(system(), ['diff', 'HEAD~1', 'HEAD', ...flags]);
+  const { stdout, stderr } = await runCommandLine({ ...system(), env }, [
+    'diff',
+    'HEAD~1',
+    'HEAD',
+    ...flags,
+  ]);
   expect(stdout, stderr).not.to.equal('');
   return (JSON.parse(stdout) as { warnings: readonly Warning[] }).warnings;
 }
