@@ -39,8 +39,6 @@ export interface WarningRequest {
 interface ComparedChange {
   readonly comparison: Comparison;
   readonly changed: ChangedFiles & { readonly sources: readonly ChangedFile[] };
-  /** The paths that Git shows as changed. */
-  readonly inGit: readonly string[];
   /** The warnings from the comparison of calls. */
   readonly ofCalls: readonly GateWarning[];
 }
@@ -48,9 +46,9 @@ interface ComparedChange {
 export async function listWarnings(
   sides: Both<PlaySide>,
   { openLinter, machine, origins, loaded }: WarningRequest,
-  { comparison, changed, inGit, ofCalls }: ComparedChange,
+  { comparison, changed, ofCalls }: ComparedChange,
 ): Promise<readonly DescribedWarning[]> {
-  const others = [...listProjectWarnings(sides, { changed, inGit }), ...ofCalls];
+  const others = [...listProjectWarnings(sides, { changed }), ...ofCalls];
   const causes = [changed.reachable, changed.owners, changed.sources, comparison.changes, others];
   if (causes.every(({ length }) => length === 0)) return [];
   const linter = await openLinter({

@@ -257,7 +257,7 @@ async function compareProjects(
     ],
     idleEdits: [],
   };
-  const compared = { comparison, changed, inGit, ofCalls: onHosts.warnings ?? [] };
+  const compared = { comparison, changed, ofCalls: onHosts.warnings ?? [] };
   const warnings = forWarnings && (await listWarnings(sides, forWarnings, compared));
   return { value: { comparison: { ...comparison, warnings }, claims, evidence }, diagnostics };
 }
