@@ -64,7 +64,9 @@ export async function listWarnings(
   const isExcused = createIgnoredTest(machine, origins.new, sides.new.root);
   const warnings = [
     ...added.filter((finding) => !isExcused(finding)),
-    ...linter.current.others.filter(isOwn),
+    ...linter.current.others
+      .filter(isOwn)
+      .filter(({ code, subject = '' }) => !isExcused({ code, text: subject })),
   ];
   const hide = createNameHider(origins.new, sides.new);
   return keepDistinct(warnings, comparison)
@@ -89,6 +91,7 @@ function isInRepository(origin: SideOrigin, { span }: GateWarning): boolean {
 
 /** The findings that say that nothing sets, reads or has a name. */
 const aboutAbsence: ReadonlySet<Code> = new Set<Code>([
+  'lint/left-undefined',
   'lint/never-set',
   'lint/undefined-variable',
   'lint/unread-variable',
@@ -101,7 +104,7 @@ function createIgnoredTest(
   machine: Files,
   { isIgnored, isInstalled }: SideOrigin,
   root: string,
-): (finding: LintFinding) => boolean {
+): (finding: Pick<LintFinding, 'code' | 'text'>) => boolean {
   const listTexts = once(() =>
     listProjectFiles(machine, root)
       .filter((path) => isIgnored?.(path) === true && !isInstalled(path))

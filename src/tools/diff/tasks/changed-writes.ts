@@ -177,38 +177,21 @@ export function describeWrites(
   }: { readonly details: Details | undefined; readonly differences: readonly Difference[] },
 ): { readonly files: readonly FileChange[]; readonly shownFailures: ReadonlySet<Failure> } {
   const { system } = sides.new.inventory.files;
-  const described = new Map<
-    FileWrite | undefined,
-    Map<FileWrite | undefined, Description | undefined>
-  >();
+  const describe = createDescriber(tools);
   const findFailure = indexFailures(sides, differences);
   const shownFailures = new Set<Failure>();
   const changes = new Map<string, FileChange & { readonly hosts: string[] }>();
-  for (const { host, writes, hasRivals, doubt } of pairs) {
-    const byNew = memo(
-      described,
-      writes.old,
-      () => new Map<FileWrite | undefined, Description | undefined>(),
-    );
-    const own = doubt
-      ? { status: 'may change' as const, remarks: [doubt], lines: [] }
-      : memo(byNew, writes.new, () => describeChange(writes, tools));
+  for (const pair of pairs) {
+    const { host, writes } = pair;
+    const description = describe(pair);
     const write = writes.new ?? writes.old;
-    if (own === undefined || write === undefined) continue;
+    if (description === undefined || write === undefined) continue;
     const { span, source, notifies } = write;
-    const status = hasRivals && own.status !== 'fails' ? 'may change' : own.status;
-    const isLone = status !== own.status && own.status !== 'changed';
-    const remarks = isLone
-      ? [`this task ${writes.new ? 'now' : 'no longer'} writes it, beside another`]
-      : own.remarks;
-    const failures = status === 'fails' ? findFailure(host, write) : [];
+    const failures = description.status === 'fails' ? findFailure(host, write) : [];
     for (const failure of failures) shownFailures.add(failure);
     const failure = failures.find(({ isNewFailure }) => isNewFailure) ?? failures[0];
     const change = {
-      ...own,
-      status,
-      remarks,
-      isHidden: !isLone && 'isHidden' in own && own.isHidden,
+      ...description,
       path: tools.showPath(write),
       notifies,
       conditions: write.conditions.map(({ written }) => showCondition(written)),
@@ -235,6 +218,32 @@ export function describeWrites(
     hosts: inHostOrder(sides.new, change.hosts),
   })).sort((left, right) => byCodePoint(left.path, right.path));
   return { files, shownFailures };
+}
+
+/** Returns a function that words a pair of writes. Many hosts have the same pair. */
+function createDescriber(
+  tools: Parameters<typeof describeChange>[1],
+): (pair: WritePair) => Description | undefined {
+  const described = new Map<
+    FileWrite | undefined,
+    Map<FileWrite | undefined, Description | undefined>
+  >();
+  return ({ writes, hasRivals, doubt }) => {
+    const byNew = memo(
+      described,
+      writes.old,
+      () => new Map<FileWrite | undefined, Description | undefined>(),
+    );
+    const description: Description | undefined = doubt
+      ? { status: 'may change', remarks: [doubt], lines: [] }
+      : memo(byNew, writes.new, () => describeChange(writes, tools));
+    if (description === undefined) return undefined;
+    const status = hasRivals && description.status !== 'fails' ? 'may change' : description.status;
+    if (status === description.status || description.status === 'changed')
+      return { ...description, status, isHidden: description.isHidden === true };
+    const remarks = [`this task ${writes.new ? 'now' : 'no longer'} writes it, beside another`];
+    return { ...description, status, remarks, isHidden: false };
+  };
 }
 
 /** Returns a function that gives the failures of the calls behind a write. The items of a loop have one task, but each its own source. */
