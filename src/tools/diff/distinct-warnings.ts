@@ -1,6 +1,7 @@
 /** Lists one mistake once. A warning yields to a failure, or to a more exact warning, for the same task or name. */
 import type { Code } from '../../base/diagnostics/codes.js';
 import { overlapTest } from '../../base/source/ranges.js';
+import type { Span } from '../../base/source/source.js';
 import { areTwins } from '../../base/text/twins.js';
 import type { Comparison } from './comparison.js';
 import type { GateWarning } from './gate-warning.js';
@@ -27,12 +28,22 @@ export function keepDistinct(
   let kept = remaining.filter(({ code }) => !ofEffects.includes(code));
   for (const code of ofEffects) {
     const isListed = createListedTest(
-      kept.map(({ span }) => span),
+      kept.map(({ span }) => widenToLines(span)),
       kept.flatMap(({ subject, suggestion }) => [subject, suggestion]),
     );
     kept = [...kept, ...remaining.filter((warning) => warning.code === code && !isListed(warning))];
   }
   return kept;
+}
+
+/** Two findings in one line are most likely one mistake, such as a syntax error and a word of it that looks like a name. */
+function widenToLines({ source, start, end }: Span): Span {
+  const lineEnd = source.text.indexOf('\n', end);
+  return {
+    source,
+    start: source.text.lastIndexOf('\n', start - 1) + 1,
+    end: lineEnd < 0 ? source.text.length : lineEnd,
+  };
 }
 
 /** Only a failure that stops the gate takes the place of a warning. */
@@ -60,13 +71,14 @@ function createFailureTest({
 
 /** A misspelled definition is the same mistake as the name that it should have set. */
 function createListedTest(
-  spans: readonly GateWarning['span'][],
+  spans: readonly Span[],
   names: readonly (string | undefined)[],
 ): (warning: GateWarning) => boolean {
   const overlaps = overlapTest(spans);
   const listed = new Set(names.filter((name) => name !== undefined));
-  return ({ code, span, subject = '' }) =>
+  return ({ code, span, cause, subject = '' }) =>
     overlaps(span) ||
+    (cause !== undefined && overlaps(widenToLines(cause))) ||
     listed.has(subject) ||
     (code === 'lint/unread-variable' && [...listed].some((name) => areTwins(name, subject)));
 }

@@ -7,6 +7,8 @@ export interface GateWarning {
   readonly code: Code;
   /** Its place on the new side. */
   readonly span: Span;
+  /** Set if the mistake lies elsewhere, such as in the template of the task at `span`. */
+  readonly cause?: Span | undefined;
   /** The name that it is about, such as that of a variable, a role or a written file. */
   readonly subject: string | undefined;
   /** The name that was probably meant. */

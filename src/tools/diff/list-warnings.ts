@@ -91,6 +91,7 @@ function isInRepository(origin: SideOrigin, { span }: GateWarning): boolean {
 
 /** The findings that say that nothing sets, reads or has a name. */
 const aboutAbsence: ReadonlySet<Code> = new Set<Code>([
+  'lint/conditional-failure',
   'lint/left-undefined',
   'lint/never-set',
   'lint/undefined-variable',

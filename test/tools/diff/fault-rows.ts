@@ -17,10 +17,11 @@ export interface FaultRow {
   readonly isAtLoad?: true;
   /** The commands that exit with 1 where Ansible fails. By default, all three do. */
   readonly stops?: readonly ('tasks' | 'failure' | 'warning')[];
-  /** Set if `lint` warns of it, so that the level `warning` stops it even if the host goes on. */
-  readonly isLinted?: true;
+  /** The guards under which the text alone shows the mistake, so that the level `warning` stops it even if the host goes on. */
+  readonly warnsUnder?: readonly Guard[];
 }
 
+const anyGuard = ['plain', 'ignore_errors', 'failed_when', 'rescue'] as const;
 const show = (code: string): string => `debug: {msg: "{{ ${code} }}"}`;
 const render = 'template: {src: ROW.j2, dest: ./ROW.out}';
 const greet = 'debug: {msg: hello}';
@@ -31,6 +32,7 @@ export const faultRows: readonly FaultRow[] = [
     task: show('depot'),
     vars: '«depot: a→»',
     reason: '`depot` is not defined',
+    warnsUnder: anyGuard,
   },
   {
     title: 'a deleted variable in the argument of a template',
@@ -38,6 +40,7 @@ export const faultRows: readonly FaultRow[] = [
     vars: '«depot: a→»',
     files: { 'ROW.j2': 'x' },
     reason: '`depot` is not defined',
+    warnsUnder: anyGuard,
   },
   {
     title: 'a deleted variable in a template file',
@@ -45,6 +48,7 @@ export const faultRows: readonly FaultRow[] = [
     vars: '«depot: a→»',
     files: { 'ROW.j2': '{{ depot }}' },
     reason: '`depot` is not defined',
+    warnsUnder: anyGuard,
     excusedOn: 'oldest',
   },
   {
@@ -52,6 +56,7 @@ export const faultRows: readonly FaultRow[] = [
     task: `${greet}, loop: "{{ depots }}"`,
     vars: '«depots: [a]→»',
     reason: '`depots` is not defined',
+    warnsUnder: anyGuard,
   },
   {
     title: 'a type error in an argument',
@@ -77,14 +82,14 @@ export const faultRows: readonly FaultRow[] = [
     files: { 'ROW.j2': '«x→{% if %}»' },
     reason: 'syntax error',
     excusedOn: 'oldest',
-    isLinted: true,
+    warnsUnder: anyGuard,
   },
   {
     title: 'a variable that Jinja cannot parse',
     task: show('url'),
     vars: 'url: "{{ 1 }«}→»"',
-    reason: 'Jinja cannot parse',
-    isLinted: true,
+    reason: 'in `url`, Jinja cannot parse',
+    warnsUnder: anyGuard,
   },
   {
     title: 'a condition that gives no boolean',
@@ -92,7 +97,7 @@ export const faultRows: readonly FaultRow[] = [
     vars: 'features: [search]',
     reason: 'a condition gives a list',
     isNew: true,
-    isLinted: true,
+    warnsUnder: anyGuard,
   },
   {
     title: 'an undefined `delegate_to`',
@@ -111,7 +116,7 @@ export const faultRows: readonly FaultRow[] = [
     files: { '«ROW.j2→»': 'x' },
     reason: 'does not exist',
     excusedOn: 'both',
-    isLinted: true,
+    warnsUnder: ['rescue'],
   },
   {
     title: 'a deleted source of `copy`, which a build might create',
@@ -140,13 +145,13 @@ export const faultRows: readonly FaultRow[] = [
     task: 'stat: {path: .«→, folow: true»}',
     reason: '`stat` has no argument `folow`; did you mean `follow`?',
     excusedOn: 'both',
-    isLinted: true,
+    warnsUnder: anyGuard,
   },
   {
     title: 'an unknown argument of `debug`',
     task: 'debug: {«msg→message»: hello}',
     reason: '`debug` has no argument `message`',
-    isLinted: true,
+    warnsUnder: anyGuard,
   },
   {
     title: 'an unknown argument of `copy`, which fails only if the content changes',
@@ -154,7 +159,7 @@ export const faultRows: readonly FaultRow[] = [
     reason: 'it may fail: `copy` has no argument `onwer`',
     excusedOn: 'both',
     stops: ['warning'],
-    isLinted: true,
+    warnsUnder: anyGuard,
   },
   {
     title: 'an unknown choice in a variable',
@@ -167,21 +172,21 @@ export const faultRows: readonly FaultRow[] = [
     title: 'a test that is used as a filter',
     task: `${greet}, when: "not ({} «is→|» changed)"`,
     reason: '`changed` is a test, and not a filter',
-    isLinted: true,
+    warnsUnder: anyGuard,
   },
   {
     title: 'a near miss of a filter, which a plugin might have',
     task: show('1 | «default→defualt»(2)'),
     reason: 'it may fail: Ansible has no filter `defualt`',
     stops: ['warning'],
-    isLinted: true,
+    warnsUnder: anyGuard,
   },
   {
     title: 'an unknown module in a skipped task',
     task: 'ansible.builtin.«ping→pong»: {}, when: false',
     reason: 'has no module `ansible.builtin.pong`',
     isAtLoad: true,
-    isLinted: true,
+    warnsUnder: anyGuard,
   },
   {
     title: 'an included file that Ansible refuses',
@@ -189,7 +194,7 @@ export const faultRows: readonly FaultRow[] = [
     files: { 'ROW.yml': `- {${greet}«→, becom: true»}` },
     reason: 'Ansible refuses the file',
     isAtLoad: true,
-    isLinted: true,
+    warnsUnder: anyGuard,
   },
 ];
 

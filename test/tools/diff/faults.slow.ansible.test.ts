@@ -14,6 +14,7 @@ interface Case {
   readonly name: string;
   readonly title: string;
   readonly row: FaultRow;
+  readonly guard: Guard;
   readonly files: Readonly<Record<string, string>>;
   /** Whether the run ends for the host after the edit. */
   readonly fails: boolean;
@@ -30,7 +31,14 @@ function toCase(row: FaultRow, guard: Guard, index: number, isOldest: boolean): 
   const isExcused = row.excusedOn === 'both' || (row.excusedOn === 'oldest' && isOldest);
   const goesOn = guard === 'failed_when' ? isExcused : guard !== 'plain';
   const fails = !(row.isNew && isOldest) && (row.isAtLoad === true || !goesOn);
-  return { name, title: `${row.title}, ${guard}`, row, files: Object.fromEntries(files), fails };
+  return {
+    name,
+    title: `${row.title}, ${guard}`,
+    row,
+    guard,
+    files: Object.fromEntries(files),
+    fails,
+  };
 }
 
 function sideOf({ title, files }: Case, side: 'old' | 'new'): Record<string, string> {
@@ -89,7 +97,7 @@ for (const ansible of await ansibleVersions()) {
 
     for (const each of cases)
       it(`${each.fails ? 'stop' : 'pass'} ${each.title}`, async () => {
-        const { name, row, fails } = each;
+        const { name, row, guard, fails } = each;
         const [old, cwd] = [createProject(sideOf(each, 'old')), createProject(sideOf(each, 'new'))];
         const run = async (...args: string[]): ReturnType<typeof runCommandLine> =>
           await runCommandLine({ ...nodeSystem, cwd, env }, args);
@@ -116,7 +124,7 @@ for (const ansible of await ansibleVersions()) {
         expect(exitCodes).to.deep.equal({
           tasks: stops('tasks'),
           failure: stops('failure'),
-          warning: row.isLinted && hasFault ? 1 : stops('warning'),
+          warning: hasFault && row.warnsUnder?.includes(guard) ? 1 : stops('warning'),
         });
         const listed = JSON.parse(tasks.stdout) as {
           tasks: { status: string; reason: string | null }[];

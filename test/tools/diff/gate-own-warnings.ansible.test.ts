@@ -49,8 +49,15 @@ function summarize({ subject, place, suggestion }: Warning): string {
   return [subject, place.replace(/:\d+$/, ''), suggestion ?? []].flat().join(' ');
 }
 
+/** A failure, or a more exact warning of `lint`, would take the place of this one. An unread vault prevents the failure. */
+function withoutRivals(row: WarningRow): WarningRow {
+  const settings = `${row.files['ansible.cfg'] ?? ''}\n[inventory_script_lint]\nlint/never-set = off`;
+  const vault = row.remark ? {} : { 'host_vars/web1.yml': '$ANSIBLE_VAULT;1.1;AES256\n3031' };
+  return { ...row, files: { ...vault, ...row.files, 'ansible.cfg': settings } };
+}
+
 for (const [code, rows] of [
-  ['lint/left-undefined', nameRows],
+  ['lint/left-undefined', nameRows.map(withoutRivals)],
   ['lint/uncommitted-role', roleRows],
   ['lint/unparsable-output', outputRows],
 ] as const)

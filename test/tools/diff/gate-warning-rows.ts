@@ -37,8 +37,8 @@ const quiet = (title: string, files: WarningRow['files']): WarningRow => ({
 
 export const nameRows: readonly WarningRow[] = [
   {
-    title: 'a deleted variable',
-    files: losesDepot,
+    title: 'a deleted variable whose task ignores errors',
+    files: { ...losesDepot, 'site.yml': play(says('depot'), 'ignore_errors: true,') },
     warns: atSite,
     remark: 'Only `-e` may still set it.',
   },

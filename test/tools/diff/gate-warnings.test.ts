@@ -208,6 +208,24 @@ describe('the warnings of a review', () => {
     expect(await warn({ 'group_vars/all/local.yml': 'app_prot: 1\n' })).to.deep.equal([]);
   });
 
+  for (const [title, task, template, expected] of [
+    ['a template', 'template: {src: app.j2, dest: /a}', '{% end %}', 'lint/broken-jinja'],
+    ['a type', 'command: "run {{ 1 + [] }}"', 'x', 'lint/conditional-failure'],
+    ['a type, where errors are ignored', 'command: "run {{ 1 + [] }}", ignore_errors: true', 'x'],
+    ['a type, with the tag `never`', 'command: "run {{ 1 + [] }}", tags: never', 'x'],
+    ['a message of `fail`', 'fail: {msg: "{{ 1 + [] }}"}', 'x'],
+    ['an assertion', 'assert: {that: 1 > 2}', 'x'],
+  ] as const)
+    it(`${expected ? 'have one' : 'have no'} entry for a mistake in ${title}, under a condition`, async () => {
+      const { write, system } = testRepository({ ...project, 'app.j2': 'x' });
+      write({
+        'site.yml': site(`{${task}, when: ansible_facts.system == 'GNU'}`),
+        'app.j2': template,
+      });
+      const listed = listWarnings(await runCommandLine(system(), ['diff', ...flags, '--json']));
+      expect(listed?.map((line) => line.split(' ')[0])).to.deep.equal(expected ? [expected] : []);
+    });
+
   it('show no value, although the messages of `lint` would', async () => {
     const planted = {
       'inventory.yaml': inventory('hosts: [{name: web1, vars: {ansible_host: 192.0.2.777}}]'),

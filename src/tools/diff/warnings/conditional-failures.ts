@@ -10,13 +10,17 @@ export function listConditionalFailures(
 ): readonly GateWarning[] {
   const failing = differences.flatMap(({ failure, calls: { new: call } }) =>
     failure?.isNewIfReached && call && !/^(?:fail|assert)$/.test(call.module) && !hasNeverTag(call)
-      ? { failure, span: call.span }
+      ? { failure, span: call.span, cause: call.fault?.span }
       : [],
   );
-  return Array.from(groupedBy(failing, ({ span }) => span).values(), ([{ failure, span }]) => ({
-    code: 'lint/conditional-failure',
-    span,
-    subject: failure.missingName?.name,
-    remark: failure.reason,
-  }));
+  return Array.from(
+    groupedBy(failing, ({ span }) => span).values(),
+    ([{ failure, span, cause }]) => ({
+      code: 'lint/conditional-failure',
+      span,
+      cause,
+      subject: failure.missingName?.name,
+      remark: failure.reason,
+    }),
+  );
 }

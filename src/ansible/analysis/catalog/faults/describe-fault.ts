@@ -1,5 +1,6 @@
 /** The words for each kind of fault. They quote names and code, but no value. */
 import { adviseOnWord, stateWrongWord } from '../../../vocabulary/describe-word.js';
+import { showFailingCode } from '../../host-files/name-culprit.js';
 import type { Fault } from './model.js';
 
 export const needsBoolean = 'but ansible-core 2.19 and later require a boolean';
@@ -11,7 +12,7 @@ export function describeFault(fault: Fault): string {
     case 'refused include':
       return fault.message;
     case 'broken variable':
-      return 'it reads a variable whose value Jinja cannot parse';
+      return `in \`${showFailingCode(fault.reader)}\`, Jinja cannot parse the value of a variable`;
     case 'needed name':
       return `\`${fault.neededNames[0] ?? ''}\` is not defined`;
     case 'no boolean':

@@ -75,22 +75,26 @@ export function mayIgnoreFailure({ keywords, step }: Pick<Call, 'keywords' | 'st
 
 /** In an argument, or in the only file of the call. */
 function findBrokenVariable({ args, files, span }: Call, controller: Controller): Candidate {
-  const cause = { kind: 'broken variable' } as const;
-  if ([...args.values()].flatMap(listLeaves).some(readsBrokenVariable)) return toFault(cause, span);
+  const [inArgument] = [...args.values()]
+    .flatMap(listLeaves)
+    .flatMap((segments) => findBrokenRead(segments) ?? []);
   const [only, second] = files;
-  return only && !second && hasBrokenVariable(only.content)
-    ? toFault(cause, span, { isCaught: mayExcuseFiles(controller) })
-    : undefined;
+  const reader = inArgument ?? (only && !second ? findBrokenInFile(only.content) : undefined);
+  if (reader === undefined) return undefined;
+  const isCaught = inArgument === undefined && mayExcuseFiles(controller);
+  return toFault({ kind: 'broken variable', reader }, span, { isCaught });
 }
 
 /** Hosts share a content, which may be long. */
-const hasBrokenVariable = oncePerObject(
-  (content: FileWrite['content']) =>
-    content.kind === 'text' && readsBrokenVariable(content.segments),
+const findBrokenInFile = oncePerObject((content: FileWrite['content']) =>
+  content.kind === 'text' ? findBrokenRead(content.segments) : undefined,
 );
 
-function readsBrokenVariable(segments: readonly Segment[]): boolean {
-  return segments.some((part) => part.kind === 'hole' && obstacleOf(part.unknown).isSyntaxError);
+/** The code of the first hole that stands for such a variable. */
+function findBrokenRead(segments: readonly Segment[]): string | undefined {
+  for (const part of segments)
+    if (part.kind === 'hole' && obstacleOf(part.unknown).isSyntaxError) return part.written;
+  return undefined;
 }
 
 /** A name counts as undefined only by assumption if something unread may set it. */

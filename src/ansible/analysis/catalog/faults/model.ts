@@ -10,8 +10,8 @@ import type { WrongWord } from '../../../vocabulary/model.js';
 export type Cause =
   /** Jinja fails on a loop, a condition, an argument or a template file. */
   | { readonly kind: 'expression'; readonly message: string }
-  /** It reads a variable whose value Jinja cannot parse, such as `"{{ port }"`. */
-  | { readonly kind: 'broken variable' }
+  /** It reads a variable whose value Jinja cannot parse, such as `"{{ port }"`. `reader` is the expression that does. */
+  | { readonly kind: 'broken variable'; readonly reader: string }
   /** Only a part that a run may not get to lacks a variable, such as a keyword, a later condition or one of several sources. */
   | { readonly kind: 'needed name' }
   /** A condition gives this type, which ansible-core 2.19 and later refuse. */
