@@ -30,6 +30,16 @@ export interface CheckedCall {
   readonly folder: PlaybookFolder;
 }
 
+/** The builtin names that collections give to modules of their own, such as `user` in that for AWX. */
+const oftenInCollections: ReadonlySet<string> = new Set([
+  'command',
+  'group',
+  'hostname',
+  'ping',
+  'service',
+  'user',
+]);
+
 export function checkCall(vocabulary: Vocabulary, call: CheckedCall): readonly WrongWord[] {
   const { project, core } = vocabulary;
   const wrongName = checkName(vocabulary, 'module', call.module);
@@ -44,7 +54,7 @@ export function checkCall(vocabulary: Vocabulary, call: CheckedCall): readonly W
   if (wrongName) return mayBeInCollection ? [] : [wrongName];
   if (!call.module.startsWith('ansible.builtin.') && mayBeAdded(project, 'module', module))
     return [];
-  if (core.age === 'tabled' && !mayBeInCollection) return words;
+  if (core.age === 'tabled' && !(mayBeInCollection && oftenInCollections.has(module))) return words;
   return words.filter((wrong) =>
     wrong.history === 'removed' ? core.age !== 'older' : isNearMiss(wrong),
   );

@@ -59,11 +59,18 @@ function createFailureTest({
   );
   const templates = new Set(files.filter(isNewFailure).map(({ source }) => source));
   const unloaded = new Set(loadFailures.map(({ span }) => span.source.path));
+  // What a playbook sets below a misspelled keyword looks undefined.
+  const refused = new Set(
+    tasks
+      .filter((task) => task.kind === 'playbook' && isNewFailure(task))
+      .map(({ span }) => span.source.path),
+  );
   return (warning) => {
     const { name, path } = warning.span.source;
     return (
       isListed(warning) ||
       templates.has(name) ||
+      (ofEffects.includes(warning.code) && refused.has(path)) ||
       (ofWholeFile.has(warning.code) && unloaded.has(path))
     );
   };

@@ -51,8 +51,11 @@ function summarize({ subject, place, suggestion }: Warning): string {
 
 /** A failure, or a more exact warning of `lint`, would take the place of this one. An unread vault prevents the failure. */
 function withoutRivals(row: WarningRow): WarningRow {
-  const settings = `${row.files['ansible.cfg'] ?? ''}\n[inventory_script_lint]\nlint/never-set = off`;
-  const vault = row.remark ? {} : { 'host_vars/web1.yml': '$ANSIBLE_VAULT;1.1;AES256\n3031' };
+  const settings = `${row.files['ansible.cfg'] ?? ''}\n[inventory_script_lint]\nlint/never-set = off\nlint/unread-variable = off`;
+  const vault =
+    row.remark || 'ansible.cfg' in row.files
+      ? {}
+      : { 'host_vars/web1.yml': '$ANSIBLE_VAULT;1.1;AES256\n3031' };
   return { ...row, files: { ...vault, ...row.files, 'ansible.cfg': settings } };
 }
 

@@ -226,6 +226,15 @@ describe('the warnings of a review', () => {
       expect(listed?.map((line) => line.split(' ')[0])).to.deep.equal(expected ? [expected] : []);
     });
 
+  it('leave out a name that only looks undefined because Ansible refuses its playbook', async () => {
+    const play = (section: string): string =>
+      `- hosts: all\n  ${section}:\n    - {ping: {}, register: probe}\n    - {ping: {}, when: probe.failed}\n`;
+    const { write, system } = testRepository({ ...project, 'site.yml': play('post_tasks') });
+    write({ 'site.yml': play('post_install') });
+    const run = await runCommandLine(system(), ['diff', ...flags, '--json']);
+    expect([run.exitCode, listWarnings(run)]).to.deep.equal([1, []]);
+  });
+
   it('show no value, although the messages of `lint` would', async () => {
     const planted = {
       'inventory.yaml': inventory('hosts: [{name: web1, vars: {ansible_host: 192.0.2.777}}]'),

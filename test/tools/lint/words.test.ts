@@ -82,12 +82,19 @@ const places: readonly LintRow[] = [
   [
     'a collection that is not installed, which may have any module',
     {
-      ...tasks('fire: {}', 'user: {username: a}', 'user: {nmae: a}', 'command: date warn=no'),
+      ...tasks(
+        'fire: {}',
+        'user: {username: a}',
+        'user: {nmae: a}',
+        'command: date warn=no',
+        'template: {src: a, notify: b}',
+      ),
       ...site(searching('roles: [app]')),
     },
     [
       `${main}:3 warning lint/unknown-argument: \`name\``,
       `${main}:4 warning lint/unknown-argument: \`warn\``,
+      `${main}:5 warning lint/unknown-argument: \`notify\``,
     ],
   ],
   [
