@@ -103,7 +103,7 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
     : findFilesAndTasks(sides, {
         request,
         edits,
-        compared: addFailures(sides, compared, request.extent),
+        compared: addFailures(sides, compared, request),
       });
 }
 

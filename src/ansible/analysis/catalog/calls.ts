@@ -23,7 +23,7 @@ import { findRefusedWhen } from './refused-conditions.js';
 import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
 import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
 import { failBeforeSkip } from './faults/before-skip.js';
-import { delegatesFirst, findFailingDelegate } from './faults/delegation.js';
+import { delegatesFirst, findFailingKeyword } from './faults/failing-keywords.js';
 import {
   findFailingCondition,
   findFailingLoop,
@@ -230,8 +230,9 @@ function findEarlyFault(
   const early = findUnknownModule(job.step) ?? findFailingLoop(job, items, open);
   if (early !== undefined || pass.doubt) return early;
   return (
-    (open.length > 0 && delegatesFirst(job) ? findFailingDelegate(job, scope) : undefined) ??
-    findFailingCondition(job, scope, open)
+    (open.length > 0 && delegatesFirst(job)
+      ? findFailingKeyword(job, scope, ['delegate_to'])
+      : undefined) ?? findFailingCondition(job, scope, open)
   );
 }
 

@@ -11,7 +11,7 @@ import {
 import { readAnsibleVariables } from './ansible-variables.js';
 import { forComparison } from './compared-calls.js';
 import { listFalseAssertions } from './faults/assertions.js';
-import { findFailingDelegate } from './faults/delegation.js';
+import { findFailingKeyword } from './faults/failing-keywords.js';
 import { keepUndefined } from './faults/failing-conditions.js';
 import { listMissingInFiles } from './faults/failing-files.js';
 import { findFault } from './faults/find-fault.js';
@@ -58,7 +58,7 @@ export function makeCall(job: CallJob, pass: CallPass): Call {
   const fault = findFault(reached, host, engine.controller, {
     beforeConditions: earlyFault,
     refusal: toRefusalFault(step, refusal),
-    inArguments: inArguments ?? findFailingDelegate(job, scope),
+    inArguments: inArguments,
     countsFiles: pass.loopFailure === undefined,
     wrongWords: listWrongWords(step, call),
     falseAssertions: listFalseAssertions(job, scope),
@@ -69,6 +69,7 @@ export function makeCall(job: CallJob, pass: CallPass): Call {
 
 interface EvaluatedCall {
   readonly call: Call;
+  /** The fault of an argument or a keyword. */
   readonly inArguments: Fault | undefined;
   /** The undefined variables of its arguments, files and keywords. */
   readonly lackedNames: readonly string[];
@@ -83,6 +84,7 @@ function evaluateCall(job: CallJob, pass: CallPass): EvaluatedCall {
   const args = ofArguments.result;
   const [message] = failures;
   const ofKeywords = renderer.engine.observe(() => readKeywords(step, read));
+  const hasFailingKeyword = message === undefined && failures.length > 0;
   const keywords = new Map([
     ...ofKeywords.result,
     ...readAnsibleVariables(job, read, renderer.engine.isCompared),
@@ -127,12 +129,21 @@ function evaluateCall(job: CallJob, pass: CallPass): EvaluatedCall {
       used: renderer.sources.used,
       notes: [...ofArguments.notes.keys()],
     },
-    inArguments:
-      message === undefined
-        ? undefined
-        : toFault({ kind: 'expression', message }, step.node, { missingNames }),
+    inArguments: hasFailingKeyword
+      ? findFailingKeyword(job, scope)
+      : toArgumentFault(step, message, missingNames),
     lackedNames: [...missingNames, ...keepUndefined(job, [...ofKeywords.excused])],
   };
+}
+
+function toArgumentFault(
+  step: TaskStep,
+  message: string | undefined,
+  missingNames: readonly string[],
+): Fault | undefined {
+  return message === undefined
+    ? undefined
+    : toFault({ kind: 'expression', message }, step.node, { missingNames });
 }
 
 /** Whether `no_log` or `diff: false` may hide what a call changes. */

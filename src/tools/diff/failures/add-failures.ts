@@ -11,11 +11,11 @@ import { judgeCall } from './judge-call.js';
 export function addFailures(
   sides: Both<PlaySide>,
   compared: CatalogDiff,
-  extent: Extent,
+  { extent, findsWarnings = false }: { readonly extent: Extent; readonly findsWarnings?: boolean },
 ): CatalogDiff {
   const byCall = new Map<Call | undefined, Map<string, Difference>>();
   for (const { difference, ...faulty } of compared.faulty) {
-    const failure = judgeCall(sides, faulty);
+    const failure = judgeCall(sides, faulty, findsWarnings);
     if (failure !== undefined)
       memo(byCall, faulty.call, () => new Map()).set(faulty.host, { ...difference, failure });
   }
@@ -28,7 +28,7 @@ export function addFailures(
     return { ...difference, failure: failing.failure };
   });
   const added = [...unlisted].filter(
-    ({ failure }) => extent === 'tasks' && (failure?.isShown === true || failure?.isNewIfReached),
+    ({ failure }) => extent === 'tasks' && failure?.isShown === true,
   );
   return { ...compared, differences: [...differences, ...added] };
 }

@@ -14,7 +14,12 @@ import { asksFor } from './expected-names.js';
 import { findLostName } from './lost-names.js';
 import { failedBefore } from './old-failures.js';
 
-export function judgeCall(sides: Both<PlaySide>, faulty: FaultyCall): Failure | undefined {
+/** Only with `findsWarnings` does it matter whether a fault under a condition is new. */
+export function judgeCall(
+  sides: Both<PlaySide>,
+  faulty: FaultyCall,
+  findsWarnings: boolean,
+): Failure | undefined {
   const { call, fault, old, host } = faulty;
   // No real host may have the combination of groups that a guest has.
   const isOnRealHost = !isGuest(call.step, host);
@@ -39,6 +44,7 @@ export function judgeCall(sides: Both<PlaySide>, faulty: FaultyCall): Failure | 
     names[0];
   const isNew =
     !fault.isCaught &&
+    (findsWarnings || !fault.isConditional) &&
     missingName?.isExpected !== true &&
     !failedBefore(sides.old, faulty, unasked);
   const isNewFailure = isNew && !fault.isConditional;

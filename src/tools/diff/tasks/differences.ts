@@ -56,7 +56,7 @@ export interface Failure {
   readonly missingName: MissingName | undefined;
   /** True if it stops the gate: it is new and ends every run, or the change has taken away what the call needs. */
   readonly isNewFailure: boolean;
-  /** True if it is new, and ends the runs that get to it. Only a run decides whether one does. */
+  /** For `--fail-on warning`: true if it is new, and ends the runs that get to it. Only a run decides whether one does. */
   readonly isNewIfReached: boolean;
   /** Whether the entry of the task has the status `fails`. */
   readonly isShown: boolean;

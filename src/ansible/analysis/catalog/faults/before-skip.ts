@@ -10,7 +10,7 @@ import { readItems } from '../../host-files/read-items.js';
 import { listSections } from '../keywords.js';
 import type { Call } from '../model.js';
 import { findRefusedWhen, toRefusalFault } from '../refused-conditions.js';
-import { delegatesFirst, findFailingDelegate } from './delegation.js';
+import { delegatesFirst, findFailingKeyword } from './failing-keywords.js';
 import type { TaskJob } from './failing-conditions.js';
 import type { Fault } from './model.js';
 import { findUnknownModule } from './wrong-words.js';
@@ -36,7 +36,7 @@ export function failBeforeSkip(
     const [first] = passes;
     const ofItem =
       isWholeTask && first ? renderer.scopes.open({ step, host }, first.locals) : scope;
-    return findFailingDelegate(job, ofItem);
+    return findFailingKeyword(job, ofItem, ['delegate_to']);
   };
   const early = unknownModule ?? (mayDelegate ? findInDelegate() : undefined);
   if (early === undefined && refusal === undefined) return undefined;

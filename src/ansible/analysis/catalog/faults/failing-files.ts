@@ -5,29 +5,32 @@ import type { Call } from '../model.js';
 import { toFault, type Fault } from './model.js';
 
 /** Before ansible-core 2.19, `failed_when` also judges an error in the source of a file. */
-export function mayExcuseFiles({ oldCore, version }: Controller): boolean {
+export function givesResultForFiles({ oldCore, version }: Controller): boolean {
   return oldCore !== undefined || !version;
 }
 
-/** Of several candidates for the source, all must fail. `isCaught` says whether `failed_when` can excuse the fault. */
+/** Of several candidates for the source, all must fail. */
 export function findFailingFile(
   { files, module, span, unset }: Pick<Call, 'files' | 'module' | 'span' | 'unset'>,
   controller?: Controller,
 ): Fault | undefined {
   const content = files[0]?.content;
   if (content === undefined || 'segments' in content) return undefined;
-  const isCaught = controller !== undefined && mayExcuseFiles(controller);
+  const givesResult = controller !== undefined && givesResultForFiles(controller);
   if (content.kind === 'missing') {
     // A build or an earlier task often creates what `copy` sends, but hardly ever a template.
     const isTemplate = module !== 'copy';
     const cause = { kind: 'missing source', message: content.message } as const;
-    return toFault(cause, span, { isCertain: isTemplate, isCaught: isCaught || isTemplate });
+    return toFault(cause, span, { isCertain: isTemplate, givesResult: givesResult || isTemplate });
   }
   if (!files.every((write) => write.content.kind === 'fails' && write.content.isLimited !== true))
     return undefined;
   const message = (content.span ? `${lineOf(content.span)}: ` : '') + content.message;
   const missingNames = listMissingInFiles(files).filter((name) => unset?.has(name));
-  return toFault({ kind: 'expression', message }, content.span ?? span, { missingNames, isCaught });
+  return toFault({ kind: 'expression', message }, content.span ?? span, {
+    missingNames,
+    givesResult,
+  });
 }
 
 /** The names and keys that the templates of a call lack. */

@@ -11,20 +11,17 @@ import type { FileWrite, Segment } from '../../host-files/model.js';
 import { hasUnread } from '../../host-files/unread.js';
 import { listSections } from '../keywords.js';
 import type { Call } from '../model.js';
-import { findFailingFile, mayExcuseFiles } from './failing-files.js';
+import { findFailingFile, givesResultForFiles } from './failing-files.js';
 import { toFault, type Fault } from './model.js';
-
-/** A fault whose `isCaught` only says whether `failed_when` can excuse it. */
-export type Candidate = Fault | undefined;
 
 /** What was found while the parts of a call were evaluated. */
 export interface Signs {
   /** A fault of `delegate_to`, the loop or the first open `when`. Ansible meets it whatever the other conditions say. */
-  readonly beforeConditions: Candidate;
+  readonly beforeConditions: Fault | undefined;
   /** That of a condition which gives no boolean. */
-  readonly refusal: Candidate;
-  /** That of an argument or of `delegate_to`. */
-  readonly inArguments: Candidate;
+  readonly refusal: Fault | undefined;
+  /** That of an argument or a keyword. */
+  readonly inArguments: Fault | undefined;
   readonly wrongWords: readonly Fault[];
   /** False if the files say nothing, because the loop may fail first. */
   readonly countsFiles: boolean;
@@ -60,7 +57,7 @@ export function findFault(
     isConditional: call.conditions.length > 0,
     isCaught:
       !isRefusedAtLoad(fault) &&
-      (mayIgnoreFailure(call) || (fault.isCaught && call.keywords.has('failed_when'))),
+      (mayIgnoreFailure(call) || (fault.givesResult && call.keywords.has('failed_when'))),
   };
 }
 
@@ -74,15 +71,18 @@ export function mayIgnoreFailure({ keywords, step }: Pick<Call, 'keywords' | 'st
 }
 
 /** In an argument, or in the only file of the call. */
-function findBrokenVariable({ args, files, span }: Call, controller: Controller): Candidate {
+function findBrokenVariable(
+  { args, files, span }: Call,
+  controller: Controller,
+): Fault | undefined {
   const [inArgument] = [...args.values()]
     .flatMap(listLeaves)
     .flatMap((segments) => findBrokenRead(segments) ?? []);
   const [only, second] = files;
   const reader = inArgument ?? (only && !second ? findBrokenInFile(only.content) : undefined);
   if (reader === undefined) return undefined;
-  const isCaught = inArgument === undefined && mayExcuseFiles(controller);
-  return toFault({ kind: 'broken variable', reader }, span, { isCaught });
+  const givesResult = inArgument === undefined && givesResultForFiles(controller);
+  return toFault({ kind: 'broken variable', reader }, span, { givesResult });
 }
 
 /** Hosts share a content, which may be long. */
@@ -102,9 +102,9 @@ function findFalseAssertion(
   { step, span, unset = new Set() }: Call,
   host: string,
   assertions: readonly string[],
-): Candidate {
+): Fault | undefined {
   if (assertions.length === 0 || hasUnread(step, host)) return undefined;
   const missingNames = [...unset].filter((name) => assertions.some((code) => hasWord(code, name)));
-  const more = { code: assertions[0], missingNames, isCaught: true };
+  const more = { code: assertions[0], missingNames, givesResult: true };
   return toFault({ kind: 'false assertion', assertions }, span, more);
 }

@@ -12,7 +12,7 @@ export type Cause =
   | { readonly kind: 'expression'; readonly message: string }
   /** It reads a variable whose value Jinja cannot parse, such as `"{{ port }"`. `reader` is the expression that does. */
   | { readonly kind: 'broken variable'; readonly reader: string }
-  /** Only a part that a run may not get to lacks a variable, such as a keyword, a later condition or one of several sources. */
+  /** Only a part that a run may not get to lacks a variable, such as a later condition or one of several sources. */
   | { readonly kind: 'needed name' }
   /** A condition gives this type, which ansible-core 2.19 and later refuse. */
   | { readonly kind: 'no boolean'; readonly type: string }
@@ -38,6 +38,8 @@ export type Fault = Cause & {
   readonly isCertain: boolean;
   /** True if only a run decides whether Ansible gets to it. */
   readonly isConditional: boolean;
+  /** True if Ansible makes a result of it, which `failed_when` then judges. */
+  readonly givesResult: boolean;
   /** True if `ignore_errors`, a `rescue` or `failed_when` may let the host go on. */
   readonly isCaught: boolean;
 };
@@ -62,6 +64,7 @@ export function toFault(cause: Cause, span: Span, more: Partial<Omit<Fault, 'kin
     neededNames: more.missingNames ?? [],
     isCertain: true,
     isConditional: false,
+    givesResult: false,
     isCaught: false,
     ...more,
   };

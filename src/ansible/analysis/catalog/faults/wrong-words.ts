@@ -26,7 +26,6 @@ const vocabularyOf = oncePerObject(({ project, controller }: Interpreter) =>
 const pureActions =
   /^(?:assert|debug|fail|group_by|include_vars|meta|pause|reboot|set_stats|wait_for_connection)$/;
 
-/** `isCaught` says whether `failed_when` can excuse a fault. */
 export function listWrongWords(step: TaskStep, call: Call): readonly Fault[] {
   const words = [
     findWrongInTask(step),
@@ -38,10 +37,10 @@ export function listWrongWords(step: TaskStep, call: Call): readonly Fault[] {
   ];
   return words.flatMap((word) => {
     if (word === undefined) return [];
-    const isCaught = 'module' in word && !pureActions.test(word.module);
+    const givesResult = 'module' in word && !pureActions.test(word.module);
     return toFault({ kind: 'wrong word', word }, step.node, {
       isCertain: isCertain(word),
-      isCaught,
+      givesResult,
     });
   });
 }
