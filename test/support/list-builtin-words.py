@@ -20,8 +20,22 @@ from ansible.utils.plugin_docs import get_docstring
 HOME = Path(ansible.__file__).parent
 
 # These take any key or ignore an unknown one, or `refusals/` checks their options.
-UNCHECKED = """add_host async_status fetch gather_facts import_playbook import_role import_tasks include_role
-    include_tasks package raw script set_fact validate_argument_spec""".split()
+UNCHECKED = [
+    "add_host",
+    "async_status",
+    "fetch",
+    "gather_facts",
+    "import_playbook",
+    "import_role",
+    "import_tasks",
+    "include_role",
+    "include_tasks",
+    "package",
+    "raw",
+    "script",
+    "set_fact",
+    "validate_argument_spec",
+]
 # These actions hand their arguments on to one of the modules.
 BACKENDS = {
     "template": ["copy"],
