@@ -58,7 +58,7 @@ export function makeCall(job: CallJob, pass: CallPass): Call {
   const fault = findFault(reached, host, engine.controller, {
     beforeConditions: earlyFault,
     refusal: toRefusalFault(step, refusal),
-    inArguments: inArguments,
+    inArguments,
     countsFiles: pass.loopFailure === undefined,
     wrongWords: listWrongWords(step, call),
     falseAssertions: listFalseAssertions(job, scope),
