@@ -15,9 +15,9 @@ function printed(kind: string, file = 'expected.txt'): string {
     .join('\n');
 }
 
-/** Matches a code in either form: `code: `, or `[code]` at the end of a line, also in a regular expression. */
+/** Matches a code in each form: `code: `, `code  place` in a review, or `[code]` at the end of a line, also in a regular expression. */
 function normalizeCodes(text: string): string {
-  return text.replace(/([\w-]+)\\?\/([\w-]+)(?:: |\\?\])/g, ' $1/$2: ');
+  return text.replace(/([\w-]+)\\?\/([\w-]+)(?:: | {2}(?=\S)|\\?\])/g, ' $1/$2: ');
 }
 
 const tests = fileURLToPath(new URL('../..', import.meta.url));

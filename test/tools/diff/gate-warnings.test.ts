@@ -261,6 +261,36 @@ describe('the warnings of a review', () => {
     }
   });
 
+  const tasks = [
+    '{template: {src: app.j2, dest: /a.json}}',
+    '{command: "run {{ depot }}", ignore_errors: true}',
+  ];
+  const conditional = `{command: "run {{ 1 + [] }}", when: ansible_facts.system == 'GNU'}`;
+  for (const [line, change] of [
+    ['lint/left-undefined: depot  site.yml:6', { 'group_vars/all.yml': '{}\n' }],
+    ['lint/unparsable-output: /a.json  app.j2:1', { 'app.j2': '{"a": 1 "b": 2}' }],
+    ['lint/conditional-failure  site.yml:7', { 'site.yml': site(...tasks, conditional) }],
+    [
+      'lint/uncommitted-role: ports  site.yml:7',
+      { 'site.yml': `${site(...tasks)}- {hosts: all, roles: [ports]}\n` },
+    ],
+  ] as const)
+    it(`have the line \`${line}\`, which \`lint\` cannot find`, async () => {
+      const { write, system } = testRepository({
+        ...project,
+        'site.yml': site(...tasks),
+        'group_vars/all.yml': 'depot: north\n',
+        'app.j2': '{"a": 1, "b": 2}',
+        'requirements.yml': 'roles: []\n',
+        'ansible.cfg':
+          '[inventory_script_lint]\nlint/never-set = off\nlint/undefined-variable = off\n',
+      });
+      write(change);
+      const { stdout, exitCode } = await runCommandLine(system(), ['diff', ...flags]);
+      expect(stdout).to.include(`Warnings\n? ${line}\n`);
+      expect(exitCode).to.equal(1);
+    });
+
   it('have comments that `lint` does not call unused', async () => {
     const codes = [
       'left-undefined',

@@ -214,7 +214,7 @@ describe('diff of revisions', () => {
     const { exitCode, stderr } = await runCommandLine(repo.system(), ['diff', 'HEAD~1', 'HEAD']);
     expect(exitCode).to.equal(2);
     expect(stderr).to.match(
-      /^inventory-script: `inventory\.yaml` in HEAD~1 has errors\nHEAD~1:inventory\.yaml:1:11: error: cannot read `link\.yaml`: it is in the submodule `lib`, whose commit \w+ is missing locally; run `git submodule update --init`/,
+      /^inventory-script: `inventory\.yaml` in HEAD~1 has errors\nHEAD~1:inventory\.yaml:1:11: error: cannot read `link\.yaml`: it is in the submodule `lib`, which is not checked out; run `git submodule update --init`/,
     );
   });
 

@@ -19,7 +19,7 @@ import {
 
 // The oldest core has an empty message if `map` or `selectattr` names what it lacks.
 const refusal =
-  /Unsupported parameters|must be one of|Invalid options|not a valid option|invalid meta|no (?:filter|test) named|Could not load|resolve module|was not found in configured module paths|error was: +line 0/i;
+  /Unsupported parameters|must be one of|Invalid options|not a valid option|invalid meta|no (?:filter|test) named|Could not load|resolve module|to an action or module|was not found in configured module paths|error was: +line 0/i;
 
 async function lint(ansible: Ansible, files: Files): Promise<readonly ReportedFinding[]> {
   const cwd = createProject(files);

@@ -1173,8 +1173,8 @@ lint/list-as-text:
 
 lint/wrong-fact-key:
   cause: >-
-    `ansible_facts` never has this key. Its keys lack the prefix `ansible_`, except `ansible_local`. A dot in a key does not lead
-    into a map, and connection variables are no facts. The expression fails, or always takes its `default`.
+    `ansible_facts` never has this key, so the expression fails, or always takes its `default`. Its keys lack the prefix `ansible_`,
+    except `ansible_local`. A dot in a key does not lead into a map, and connection variables are no facts.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1211,7 +1211,7 @@ lint/dead-setting:
 lint/injected-fact:
   cause: >-
     A fact is read as a variable, such as `ansible_hostname`. From ansible-core 2.24 on, facts are no variables by default. One hint
-    stands for all such places. If `inject_facts_as_vars` is off, they already fail, and are warnings.
+    stands for all such places, unless `inject_facts_as_vars` is off: then they already fail, and are warnings.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1229,7 +1229,7 @@ lint/injected-fact:
 
 lint/deprecated:
   cause: >-
-    The project uses something that a newer Ansible drops: `stdout_callback = yaml`, the setting `ansible_managed`, the variable
+    The project uses something that a newer Ansible drops. That is `stdout_callback = yaml`, the setting `ansible_managed`, the variable
     `play_hosts`, or `{{ }}` in a condition. One hint stands for all places of a kind.
   example:
     inventory.yaml: |
