@@ -10,7 +10,6 @@ import { textOf } from '../../../playbooks/fields.js';
 import { isTemplated } from '../../../playbooks/name-pattern.js';
 import { isInclude } from '../../../playbooks/tasks.js';
 import { findKeyword } from '../../../plays/conditions.js';
-import type { TaskStep } from '../../../plays/trace.js';
 import type { TemplateScope } from '../../../templates/scopes.js';
 import { openArguments } from '../../host-files/arguments.js';
 import { keepUndefined, type TaskJob } from './failing-conditions.js';
