@@ -134,6 +134,7 @@ function spellChoice(value: Literal): string {
 /** An argument that takes a list also takes its items with commas between them. */
 function isChoice(value: Literal, choices: readonly string[]): boolean {
   const word = spellChoice(value);
-  if (word !== value) return spellingsOf[word as 'yes' | 'no'].some((one) => choices.includes(one));
+  if (word !== value)
+    return spellingsOf[word as 'yes' | 'no'].some((spelling) => choices.includes(spelling));
   return choices.includes(word) || word.split(',').every((item) => choices.includes(item));
 }

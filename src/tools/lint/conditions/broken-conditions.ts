@@ -38,9 +38,9 @@ export function findBrokenConditions(
   const findings = listConditions(project)
     .filter(({ value }) => !seen.has(value) && seen.add(value))
     .flatMap((conditions) => check(conditions, variablesOf(conditions)));
-  return findings.flatMap((own): RuleFinding | [] => {
-    const { diagnostic: finding } = own;
-    if (!isThirdParty(project, finding.span.source.path)) return own;
+  return findings.flatMap((reported): RuleFinding | [] => {
+    const { diagnostic: finding } = reported;
+    if (!isThirdParty(project, finding.span.source.path)) return reported;
     if (finding.severity === 'hint') return [];
     const describe = ({ length }: readonly string[]): string =>
       `ansible-core 2.19 and later reject ${counted(length, 'condition')} in installed roles`;

@@ -126,25 +126,29 @@ export function chooseDefinitions(
   name: string,
 ): readonly [nearest: readonly Definition[], others: readonly Definition[]] {
   const { source, owners } = reader;
-  const own = placeOf(project, source);
+  const ofReader = placeOf(project, source);
   const isSetByRole = definitions.some(
-    ({ span }) => placeOf(project, span.source).role === own.role,
+    ({ span }) => placeOf(project, span.source).role === ofReader.role,
   );
   const relevant = definitions.filter(({ kind, span }) => {
-    const { role = own.role, isTest } = placeOf(project, span.source);
-    const isNear = own.role === undefined || !isSetByRole || role === own.role;
-    return (own.isTest || !isTest) && (isNear || kind === 'set_fact' || /^role_[pe]/.test(kind));
+    const { role = ofReader.role, isTest } = placeOf(project, span.source);
+    const isNear = ofReader.role === undefined || !isSetByRole || role === ofReader.role;
+    return (
+      (ofReader.isTest || !isTest) && (isNear || kind === 'set_fact' || /^role_[pe]/.test(kind))
+    );
   });
   const isHere = ({ span }: Definition): boolean => span.source.path === source.path;
   const earlier = relevant.findLast((definition) => isSetEarlier(definition, reader));
-  if (earlier !== undefined) return [[earlier], relevant.filter((one) => one !== earlier)];
+  if (earlier !== undefined)
+    return [[earlier], relevant.filter((definition) => definition !== earlier)];
   const written = owners.map((owner) => nodeAt(owner, 'vars', name));
   const innermost = relevant.findLast(({ value }) => value && written.includes(value));
   // The `vars` of the other tasks and plays in this file do not reach it.
-  const reaches = (one: Definition): boolean =>
+  const reaches = (definition: Definition): boolean =>
     innermost === undefined
-      ? !isHere(one) || !/^(?:task vars|play_vars)$/.test(one.kind)
-      : one === innermost || /^(?:set_fact|register|include_vars|vars_files)$/.test(one.kind);
+      ? !isHere(definition) || !/^(?:task vars|play_vars)$/.test(definition.kind)
+      : definition === innermost ||
+        /^(?:set_fact|register|include_vars|vars_files)$/.test(definition.kind);
   return [relevant.filter(reaches), []];
 }
 
