@@ -48,7 +48,9 @@ Processor times for ${roleCount} roles with two templates each, on 9 hosts. For 
 
 ${table(['command', 'time', 'compared with', 'limit'], rows)}
 
-${measureHostsFile({ work, tool, env }, rounds)}`;
+${measureHostsFile({ work, tool, env }, rounds)}
+
+${measureUntouchedLoop({ work, tool, env }, rounds)}`;
 }
 
 /** Ten times the hosts may take ten times as long, and 400 MB. */
@@ -87,14 +89,55 @@ function generateHostsFile(folder, count) {
     'hosts.j2':
       '127.0.1.1 {{ inventory_hostname }}\n{% for name in groups.all %}\n{{ hostvars[name].ip }} {{ name }}\n{% endfor %}\n',
   };
-  mkdirSync(folder, { recursive: true });
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  commitAll(folder);
+  commitFiles(folder, files);
   writeFileSync(
     join(folder, 'inventory.yaml'),
     files['inventory.yaml'].replace('10.0.0.5}', '10.9.9.9}'),
   );
   return folder;
+}
+
+/** Ten times the items in a loop that the change does not touch may take twice as long. */
+function measureUntouchedLoop({ work, tool, env }, rounds) {
+  const commands = [30, 300].map((count) => {
+    const folder = generateLoop(join(work, `loop-${count}`), count);
+    const script = 'cd "$0" && "$1" diff --tasks; test $? = 1';
+    return { command: ['sh', '-c', script, folder, tool], env, expected: '/etc/motd' };
+  });
+  const [few, many] = measureInTurn(commands, rounds);
+  const ratio = many.processorSeconds / few.processorSeconds;
+  judge('files: growth with an untouched loop', ratio, 2);
+  const row = ['`diff --tasks`', cost(few), cost(many), `${ratio.toFixed(1)}×`, '2×'];
+  return `Each of 100 hosts includes three tasks for every user. A file that another task copies is edited.
+
+${table(['command', '30 users', '300 users', 'processor time', 'limit'], [row])}`;
+}
+
+function generateLoop(folder, count) {
+  const users = Array.from({ length: count }, (_, n) => ({ name: `user${n}`, groups: ['staff'] }));
+  commitFiles(folder, {
+    'inventory.yaml': 'hosts: [{name: "web[1:100]"}]\n',
+    'users.yml': JSON.stringify({ users }),
+    'site.yml': `- hosts: all
+  vars_files: [users.yml]
+  tasks:
+    - {include_tasks: user.yml, loop: "{{ users }}"}
+    - copy: {src: motd.txt, dest: /etc/motd}
+`,
+    'user.yml': `- user: {name: "{{ item.name }}", groups: "{{ item.groups }}", comment: "{{ inventory_hostname }}"}
+- authorized_key: {user: "{{ item.name }}", key: "{{ lookup('file', 'keys/' + item.name + '.pub') }}"}
+- copy: {src: "{{ inventory_dir }}/profiles/{{ item.name }}", dest: "/home/{{ item.name }}/{{ inventory_hostname }}"}
+`,
+    'motd.txt': 'Welcome\n',
+  });
+  appendFileSync(join(folder, 'motd.txt'), 'Goodbye\n');
+  return folder;
+}
+
+function commitFiles(folder, files) {
+  mkdirSync(folder, { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  commitAll(folder);
 }
 
 function commitAll(folder) {

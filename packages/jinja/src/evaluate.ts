@@ -6,6 +6,7 @@ import { getAttribute, getItem, getSlice } from './access.js';
 import { bind, firstUndefined } from './bind.js';
 import { dictFrom, truthy } from './compare.js';
 import {
+  UnknownSignal,
   culpritAt,
   blame,
   withSpan,
@@ -22,6 +23,7 @@ import { noCallArguments, type CallArguments, type Node } from './nodes.js';
 import { binary, compare, negate } from './operators.js';
 import { str } from './repr.js';
 import {
+  type Names,
   failBlank,
   force,
   items,
@@ -45,13 +47,21 @@ import {
 import { fillTerms } from './vars-lookup.js';
 import { expectedType, typeInWords, explainCall } from './problems.js';
 
-/** Resolves names: first a template's loop and `set` variables, then the caller's variables. */
-export interface Names {
-  readonly run: Run;
-  readonly locals: ReadonlyMap<string, Raw>;
-  readonly lookup: (name: string) => Raw | undefined;
-  /** The text into which the spans of nodes point. Without it, an error gets no culprit. */
-  readonly text?: string | undefined;
+export type { Names };
+
+/** The value of a key in a dict that is written out. If results may have holes, an unknown one leaves the other keys known. */
+function evaluateEntry(names: Names, node: Node): Raw {
+  const { run } = names;
+  const { depth } = run;
+  try {
+    return evaluateNode(names, node);
+  } catch (error) {
+    if (!(error instanceof UnknownSignal)) throw error;
+    run.depth = depth;
+    const hole = run.holes?.ofCode(node, names);
+    if (hole === undefined) throw error;
+    return hole;
+  }
 }
 
 export function evaluateNode(names: Names, node: Node): Value {
@@ -91,7 +101,7 @@ function evaluateType(names: Names, node: Exclude<Node, { type: 'constant' | 'na
       return withSpan(node, () =>
         dictFrom(
           run,
-          node.pairs.map((pair) => [value(pair.key), value(pair.value)]),
+          node.pairs.map((pair) => [value(pair.key), evaluateEntry(names, pair.value)]),
         ),
       );
     case 'attribute':

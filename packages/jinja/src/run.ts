@@ -27,6 +27,7 @@ import {
   type Value,
 } from './values.js';
 import { typeInWords } from './problems.js';
+import type { Node } from './nodes.js';
 
 export interface Run {
   readonly budget: Budget;
@@ -39,8 +40,26 @@ export interface Run {
   readVariable?: ReadVariable | undefined;
   /** Only in template files: makes a call that variables cannot make, or gives undefined. */
   readonly callOwn?: (callee: Callable, args: Arguments) => Value | undefined;
+  /** Only where a result may have parts that are not known. */
+  readonly holes?: Holes | undefined;
   /** Only in template files: the lists and dicts that methods have changed, with what they are now. */
   changed?: ReadonlyMap<object, { readonly read: () => Value }> | undefined;
+}
+
+/** Resolves names: first a template's loop and `set` variables, then the caller's variables. */
+export interface Names {
+  readonly run: Run;
+  readonly locals: ReadonlyMap<string, Raw>;
+  readonly lookup: (name: string) => Raw | undefined;
+  /** The text into which the spans of nodes point. Without it, an error gets no culprit. */
+  readonly text?: string | undefined;
+}
+
+export interface Holes {
+  /** A value that stands for any result of these values. Undefined if all of them are known. */
+  readonly ofValues: (values: readonly Raw[]) => Raw | undefined;
+  /** A value that stands for an unknown expression, with all that this reads. */
+  readonly ofCode: (node: Node, names: Names) => Raw | undefined;
 }
 
 /** `hasDefault` is true if the lookup has a value for a variable that does not exist. */
@@ -102,7 +121,8 @@ export function requireDefinedItems(run: Run, container: Dict | List): void {
   for (const raw of raws) {
     if (!isObject(raw)) continue;
     if (raw.kind === 'undefined') requireDefined(raw);
-    if (raw.kind === 'template' && raw.mayFail?.() !== false) requireDefined(force(run, raw));
+    const mayFail = raw.kind === 'template' && raw.mayFail?.() !== false;
+    if (mayFail && run.holes?.ofValues([raw]) === undefined) requireDefined(force(run, raw));
   }
 }
 

@@ -130,7 +130,11 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
     findVarsParent({ files: all, root }, place) === undefined &&
     [place, dirname(place)].every(isWord);
   const compiled = oncePerObject((originsOf: OriginFinder) =>
-    oncePerObject((name: Written) => compile(name, root, originsOf(name.file))),
+    oncePerObject((name: Written) => {
+      const origins = originsOf(name.file);
+      const folder = findCopiedFolder(all, name, origins);
+      return folder === undefined ? compile(name, root, origins) : [fitting(folder)];
+    }),
   );
   return (path, originsOf) => {
     const testsOf = compiled(originsOf);
@@ -170,6 +174,20 @@ type PathTest = (place: string) => boolean;
 function fitting(pattern: string): PathTest {
   const parts = pattern.split(wildcard);
   return (place) => fitsPattern(parts, place);
+}
+
+/**
+ * The folder in `files/` that a source such as `scripts/` names. Ansible looks there first, so it means no other folder
+ * of that name.
+ */
+function findCopiedFolder(
+  { system }: Files,
+  { path, folders, file }: Written,
+  { role }: Origins,
+): string | undefined {
+  if (folders?.includes('files') !== true || !/^\w[\w./-]*$/.test(path)) return undefined;
+  const folder = resolve(role ?? dirname(file), 'files', path);
+  return system.kindOf(folder) === 'folder' ? folder : undefined;
 }
 
 /** The paths to which a name can lead. */

@@ -111,7 +111,8 @@ export function isNeverInventory(path: string): boolean {
 const hostLine = /^[\p{L}\w[][\p{L}\w.:[\]-]*(?:$|\s+(?:#|\w+=))|\{[{%]|[$%]\{/u;
 
 export function isHostLine(line: string): boolean {
-  return hostLine.test(line) && !line.endsWith(':');
+  // A key of YAML ends with a colon, but so may the address in `web1 v6=2001:db8::`.
+  return hostLine.test(line) && (!line.endsWith(':') || /^\S+\s+\w+=/.test(line));
 }
 
 /** Other INI files have `key = value` where an inventory has hosts. */

@@ -58,7 +58,8 @@ function listInYaml(code: string): readonly FileName[] {
   });
   let block: { readonly column: number; readonly folders: readonly string[] } | undefined;
   const operand = /\b(?:include_|import_|load_vars)/.test(code) ? ['vars', 'tasks'] : undefined;
-  const lines = masked.split(/[\r\n]/);
+  // In `"a\n{{ b }}"`, no name starts with the `n`.
+  const lines = masked.replaceAll(/\\[nrt]/g, '  ').split(/[\r\n]/);
   for (const line of lines) {
     const column = line.search(/[^\s-]/);
     if (column < 0) continue;

@@ -215,15 +215,18 @@ export function expandPattern(files: ProjectFiles, base: string, path: string): 
 
 function listFitting(files: ProjectFiles, base: string, path: string): readonly string[] {
   let paths = [base];
-  for (const segment of path.split('/')) {
+  const segments = path.split('/');
+  for (const [index, segment] of segments.entries()) {
     const pattern = segment.split(wildcard);
     const enter = (folder: string): readonly string[] => {
-      if (segment !== '..' && files.system.kindOf(folder) === 'file') return [];
       if (pattern.length === 1) return [join(folder, segment)];
       const names = files.admits(folder) ? files.listNames(folder) : [];
       return names.filter((name) => fitsPattern(pattern, name)).map((name) => join(folder, name));
     };
-    paths = [...new Set(paths.flatMap(enter))].slice(0, maxCandidates);
+    const needsFolder = (segments[index + 1] ?? '..') !== '..';
+    paths = [...new Set(paths.flatMap(enter))]
+      .filter((entered) => !needsFolder || files.system.kindOf(entered) !== 'file')
+      .slice(0, maxCandidates);
   }
   return paths.filter((candidate) => files.system.kindOf(candidate) !== undefined);
 }

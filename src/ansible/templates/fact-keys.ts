@@ -81,3 +81,17 @@ export function explainWrongKey(key: string): WrongKey | undefined {
 export function writeFactPath(path: readonly string[]): string {
   return `ansible_facts${path.map((key) => `['${key}']`).join('')}`;
 }
+
+/** The variable that has the same value as a key of `ansible_facts`. Undefined for a key that gathering never gives. */
+export function findFactName(key: string): string | undefined {
+  return explainWrongKey(key) === undefined ? nameOfFact(key) : undefined;
+}
+
+/** Gives all facts in some code one spelling: `ansible_facts['lsb']['id']` becomes `ansible_lsb.id`. */
+export function respellFacts(code: string): string {
+  return code.replaceAll(/\bansible_\w+(?:\.\w+|\[["']\w+["']\])+/g, (path) => {
+    const [variable, key = '', ...below] = path.match(/\w+/g) ?? [];
+    const fact = variable === 'ansible_facts' ? findFactName(key) : undefined;
+    return [fact ?? `${variable}.${key}`, ...below].join('.');
+  });
+}

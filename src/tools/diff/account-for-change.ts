@@ -27,6 +27,9 @@ import { accountForEdits } from './ledger/account-for-edits.js';
 import type { ChangedFile } from './plays/changed-files.js';
 import type { SideOrigin } from './sides/side.js';
 import { hasUnclaimedContent } from './verdict.js';
+import { explainOpenName } from './account/open-names.js';
+import { explainUnreadProject } from './account/unread-projects.js';
+import type { Files } from '../../ansible/files/files.js';
 
 /** What one inventory has made of the changed files. */
 export interface Claimant {
@@ -69,7 +72,9 @@ export function accountForChange(
   );
   const names = new Set(uncompared.map(({ file }) => file));
   const rest = unclaimed.filter((file) => !names.has(displayName(files.new.system, file.new)));
-  const ofRest = accountForRest(rest, { files, hosts, openProjects: listProjects });
+  const findDoubt =
+    depth === 'values' ? () => undefined : openDoubts(files.new, claimants, listProjects);
+  const ofRest = accountForRest(rest, { files, hosts, findDoubt, openProjects: listProjects });
   const ofFiles = [...doubtUncompared(uncompared), ...ofRest];
   // What the projects lack may read a file that nothing else uses.
   const missing =
@@ -95,6 +100,23 @@ export function accountForChange(
     comparesPlays: false,
     doubts: [...doubts, ...ledger.unexplained.map(doubtEdit)],
     idleEdits: withoutNoticed(ledger.idle, claimants),
+  };
+}
+
+/** Returns a function that says why a file which nothing is known to use may still change a task. */
+function openDoubts(
+  files: Files,
+  claimants: readonly Claimant[],
+  listProjects: () => readonly Project[],
+): (file: ChangedFile) => string | undefined {
+  const lacksHosts = claimants.some(({ comparison }) =>
+    comparison?.doubts.some(({ kind }) => kind === 'unknown-hosts'),
+  );
+  return ({ new: path }) => {
+    // The ledger speaks for a template, which the unseen inventory may name in any project.
+    const projects = lacksHosts && !path.endsWith('.j2') ? listProjects() : [];
+    const [ofInventory] = projects.flatMap((project) => explainOpenName(project, path) ?? []);
+    return ofInventory ?? explainUnreadProject(files, path, listProjects);
   };
 }
 

@@ -15,6 +15,7 @@ import { segmentsOf, isOn, textArgument } from '../../ansible/analysis/host-file
 import { mapBoth, type Both } from './both.js';
 import { pairBy } from './plays/pair-plays.js';
 import { isSwitchKeyword, isSwitchOption } from './switches.js';
+import { respellFacts } from '../../ansible/templates/fact-keys.js';
 
 /** The arguments and the keywords, each in one spelling. */
 export const partsOfCall = oncePerObject(
@@ -79,8 +80,14 @@ function withoutLastNewline(segments: readonly Segment[]): readonly Segment[] {
  */
 export function moduleOf({ module, gap }: Call): string {
   return gap
-    ? `${module} ${gap.name.replaceAll(/\s|facts\W+|["']\]/g, '')}`
+    ? `${module} ${respellFacts(gap.name).replaceAll(/\s/g, '')}`
     : module.replace(/^.*\./, '').replace('systemd_service', 'systemd');
+}
+
+/** What a call is about: its destination, name or command, or else the item of its loop. */
+export function subjectOf(call: Call): Argument | undefined {
+  const { args } = partsOfCall(call);
+  return ['dest', 'path', 'name', 'cmd'].map((key) => args.get(key)).find(Boolean) ?? call.item;
 }
 
 export function haveSameModule({ old, new: current }: Both<Call>): boolean {

@@ -7,12 +7,21 @@ export interface ChangeLine {
   readonly text: string;
   /** The argument or keyword of a task that it is about. */
   readonly key?: string | undefined;
+  /** For a line with an old and a new value: its text without the old one. */
+  readonly newText?: string | undefined;
   /** True if it is in our words, and so may be wrapped. */
   readonly isRemark?: boolean | undefined;
 }
 
 export function remarkLine(text: string): ChangeLine {
   return { ...line(' ', [text]), isRemark: true };
+}
+
+export function arrowLine(label: string, old: string, current: string): ChangeLine {
+  return {
+    ...line(' ', [label, `${old} → ${current}`]),
+    newText: line(' ', [label, current]).text,
+  };
 }
 
 /** Says how the `when` of a task changes. */

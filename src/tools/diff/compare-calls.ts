@@ -29,7 +29,6 @@ import {
   listDoubtfulWrites,
   listExposedByFiles,
   listSecretsOfFiles,
-  pairChangedWrites,
 } from './tasks/changed-writes.js';
 import { compareCatalogs } from './tasks/compare-catalogs.js';
 import { inputsOfArguments, pairArguments } from './tasks/describe-calls.js';
@@ -61,6 +60,9 @@ import { addFailures } from './failures/add-failures.js';
 import { listConditionalFailures } from './warnings/conditional-failures.js';
 import type { GateWarning } from './gate-warning.js';
 import { listUnparsableFiles } from './warnings/unparsable-files.js';
+import { pairChangedWrites } from './tasks/pair-writes.js';
+import type { WritePair } from './files/pair-files.js';
+import { listEditedFacts } from './tasks/edited-facts.js';
 
 export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   /** The changes of the inventory and of the plays' variables. */
@@ -93,18 +95,16 @@ interface ComparedChange {
   readonly request: CallRequest;
   readonly edits: Edits;
   readonly compared: CatalogDiff;
+  readonly writes: readonly WritePair[];
 }
 
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
   const edits = findEdits(sides, request);
   const compared = compareCatalogs(sides, edits, request.skips);
-  return request.extent === 'readers'
-    ? findReaders(sides, request, compared)
-    : findFilesAndTasks(sides, {
-        request,
-        edits,
-        compared: addFailures(sides, compared, request),
-      });
+  if (request.extent === 'readers') return findReaders(sides, request, compared);
+  const judged = addFailures(sides, compared, request);
+  const writes = pairChangedWrites(sides, judged);
+  return findFilesAndTasks(sides, { request, edits, compared: judged, writes });
 }
 
 function findReaders(
@@ -139,7 +139,7 @@ function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallF
   const { differences, digests } = compared;
   const hasTasks = request.extent === 'tasks';
   const pairs = [
-    ...pairChangedWrites(sides, compared),
+    ...change.writes,
     ...(hasTasks ? [] : differences.flatMap((difference) => listDoubtfulWrites(sides, difference))),
   ];
   const { secrets, replacedTexts, noted, ...ofCalls } = openPresentation(sides, change, pairs);
@@ -159,12 +159,13 @@ function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallF
           ...refused.changes,
           ...describeRenames(sides),
           ...listCallChanges(sides, compared, { ...ofCalls, shownFailures }),
+          ...listEditedFacts(sides, compared, edits.origins, publicity),
           ...skipped.changes,
           ...listUnreadChanges(sides, edits, compared),
         ]
       : [];
   const others = [...listOtherTasks(sides, differences, showPath), ...listLeftOut(sides, compared)];
-  const entries = doubtBumped({ files, tasks }, differences, request.bumps);
+  const entries = doubtBumped({ files, tasks }, differences, request.bumps, edits.origins);
   return {
     files: nameGuests(entries.files, differences),
     tasks: nameGuests(entries.tasks, differences),
@@ -191,17 +192,11 @@ function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallF
 }
 
 /** The texts that other inventories of a review hide are known only after all of them are compared. */
-function describeAgain(
-  sides: Both<PlaySide>,
-  { request, edits, compared }: ComparedChange,
-): LineHiding['describeWith'] {
+function describeAgain(sides: Both<PlaySide>, change: ComparedChange): LineHiding['describeWith'] {
+  const { request } = change;
   return (texts) => {
     const diff = { ...request.diff, replacedTexts: [...request.diff.replacedTexts, ...texts] };
-    const { files, tasks } = findFilesAndTasks(sides, {
-      request: { ...request, diff },
-      edits,
-      compared,
-    });
+    const { files, tasks } = findFilesAndTasks(sides, { ...change, request: { ...request, diff } });
     return { files, tasks };
   };
 }
@@ -210,10 +205,10 @@ function describeAgain(
 function openPresentation(
   sides: Both<PlaySide>,
   { request, edits, compared }: ComparedChange,
-  pairs: ReturnType<typeof pairChangedWrites>,
+  pairs: readonly WritePair[],
 ): Omit<Presentation, 'shownFailures'> &
   Pick<Comparison, 'secrets' | 'replacedTexts'> & { readonly noted: ReadonlySet<SideKey> } {
-  const { differences } = compared;
+  const differences = [...compared.differences, ...compared.dormant];
   const hasTasks = request.extent === 'tasks';
   const isInFiles = createFileTest(sides, pairs);
   const playVariables: PlayVariables = hasTasks
@@ -275,7 +270,7 @@ function listDistinct(calls: readonly Both<Call | undefined>[]): readonly Both<C
 
 /** The files and arguments that differ, each once. Empty unless one of them reads a secret, which is the usual case. */
 function listEditedTexts(
-  pairs: ReturnType<typeof pairChangedWrites>,
+  pairs: readonly WritePair[],
   calls: readonly Both<Call | undefined>[],
 ): readonly EditedText[] {
   const contents = listContents(pairs).map((pair) => mapBoth(pair, (segments) => segments ?? []));
@@ -334,7 +329,7 @@ function listSecretsOfSettings(
 
 /** The secrets that the review would print with these files and calls. */
 function listPrintedSecrets(
-  pairs: ReturnType<typeof pairChangedWrites>,
+  pairs: readonly WritePair[],
   differences: CatalogDiff['differences'],
   isInFiles: ReturnType<typeof createFileTest>,
 ): NonNullable<Comparison['secrets']> {

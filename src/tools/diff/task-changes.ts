@@ -80,10 +80,14 @@ interface Doubtful {
   readonly changedNames?: readonly string[] | undefined;
   /** Set if it looks the same, but a part was not read: the changed variables and files that this part may read. */
   readonly mayRead?: readonly string[] | undefined;
+  /** The variables that name the files among these. */
+  readonly handedBy?: readonly string[] | undefined;
   /** Set if that part is a role: why it was not read. A role in a submodule is `not checked out`. */
   readonly absence?: 'not installed' | 'not checked out' | undefined;
   /** Set if only a run chooses its source: whether that could `be` one of the files in `mayRead`, or `read` a variable there. */
   readonly openSource?: 'be' | 'read' | undefined;
+  /** True if it stands for the hosts that a limit on the work has left out. */
+  readonly isOverLimit?: boolean | undefined;
   /** The role or collection of which both sides have read one version, although they require different ones. */
   readonly bumped?: string | undefined;
 }
@@ -104,6 +108,8 @@ interface Folding {
 
 export interface RoleSettings {
   readonly role: string;
+  /** False if the play had the role before, and only runs more of its tasks. */
+  readonly isAdded: boolean;
   readonly lines: readonly ChangeLine[];
 }
 
@@ -132,13 +138,18 @@ export interface LoadFailure {
 }
 
 /** The part of an entry that says what happens to the task. */
-export type Finding = Pick<CallChange, 'status' | 'lines' | 'reason' | 'mayRead' | 'absence'> &
+export type Finding = Pick<
+  CallChange,
+  'status' | 'lines' | 'reason' | 'mayRead' | 'handedBy' | 'absence'
+> &
   Partial<Pick<CallChange, 'isOfRole' | 'inheritedCondition' | 'missingName' | 'isNewFailure'>>;
 
 /** An edit that changes no call. */
 export interface TaskNotice {
   /** Set for an edited task that every host skips: its edit, as it is written. Empty if only its name or spelling changes. */
   readonly edit?: readonly ChangeLine[] | undefined;
+  /** True if that task is not edited. `edit` then has what a changed variable or file would change in it. */
+  readonly isDormant?: boolean | undefined;
   readonly name: string;
   readonly span: Span;
   readonly reason: string;

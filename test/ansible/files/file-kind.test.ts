@@ -5,6 +5,7 @@ type Row = readonly [name: string, text: string, inSearch: FileKind, asSource: F
 
 const rows: readonly Row[] = [
   ['hosts.ini', '[web]\nweb1\n', 'static', 'static'],
+  ['nodes.active', '[web]\nweb1 v6=2001:db8::\n', 'static', 'static'],
   ['broken.ini', '[web]\nweb1 = 1\n', 'other', 'static'],
   ['hosts.yml', 'all:\n  hosts:\n    web1:\n', 'static', 'static'],
   ['hosts.bak', 'all:\n  hosts:\n    web1:\n', 'other', 'static'],

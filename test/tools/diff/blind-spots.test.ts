@@ -52,7 +52,7 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
   'a kind of file': {
     patches: [
       [
-        'tasks/pair-calls.ts',
+        'tasks/call-comparer.ts',
         'const parts = Object.values(partsOfCall(call))',
         "if (moduleOf(call) === 'script') return 'script';",
       ],

@@ -13,13 +13,32 @@ const files = {
 `,
 };
 
-describe('diff with more than 200,000 distinct calls', function () {
+describe('diff past its limit on the work', function () {
   this.timeout(600_000);
 
   it('names the hosts that it has not compared', async () => {
     const { stdout, exitCode } = await diffFolders(files, { 'inventory.yaml': inventory(2) }, []);
     expect(exitCode).to.equal(1);
     expect(stdout).to.include('It reaches 210 more hosts');
-    expect(stdout).to.match(/too many tasks to compare.* on web\[202:210\]/);
+    expect(stdout).to.match(/too many tasks to compare.* on web\[1\d\d:210\]/);
+  });
+
+  it('counts what a few calls read, and says in the line of the gate how many hosts it has not seen', async () => {
+    const users = (first: number) =>
+      `users: [${Array.from({ length: 10_000 }, (_, index) => first + index).join()}]`;
+    const project = {
+      'inventory.yaml': inventory(1),
+      'users.yml': users(0),
+      'site.yml':
+        '- {hosts: all, vars_files: [users.yml], tasks: [command: "{{ inventory_hostname }} {{ users[ansible_user_uid] }}"]}',
+    };
+    const { stdout } = await diffFolders(project, { 'users.yml': users(1) }, [
+      '--tasks',
+      '--fail-on',
+      'failure',
+    ]);
+    expect(stdout).to.match(
+      /^The gate passes: no new failure was found, but \d+ hosts were not compared in full\./,
+    );
   });
 });

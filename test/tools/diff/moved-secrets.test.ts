@@ -170,10 +170,10 @@ describe('diff next to secrets', () => {
     const added = await diffText(before, after);
     for (const text of ['"a" → "b"', '8080 → 80', '["a"] → ["b"]', 'false → true', '"admin"'])
       expect(added).to.include(text);
-    expect(added).to.include('Some old values are hidden because a secret was added');
+    expect(added).to.include('Some old values are hidden because they may be the plain text');
     expect(await diffText(after, before, '--markdown'))
       .to.include('"b" → "a"')
-      .and.include('Some new values are hidden because a secret was removed');
+      .and.include('Some new values are hidden because they may be the plain text');
   });
 
   it('hides the same values in both directions if each side lacks a secret', async () => {

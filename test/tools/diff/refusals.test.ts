@@ -33,7 +33,7 @@ async function listRefusals(edits: Files, old: Files = {}): Promise<readonly str
 }
 
 const removed = '`include` was removed in ansible-core 2.16';
-const further = 'the playbook for a new fault';
+const further = 'the playbook at one more place';
 const accepted = { [main]: '- import_tasks: a.yml\n' };
 
 const rows: readonly (readonly [title: string, edits: Files, refusals: string[], old?: Files])[] = [

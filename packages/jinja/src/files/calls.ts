@@ -51,7 +51,7 @@ function lookUp(frame: Frame, callee: Callable, args: Arguments): Value | undefi
   // The order of several files is that of the disk.
   if (results !== undefined && (results.length < 2 || plugin !== 'fileglob'))
     return unwrap(results.map((result) => force(frame.run, result)));
-  noteValue(frame, 'the terms of a lookup', list(terms));
+  noteValue(frame, '', list(terms));
   return stopAt({
     kind: 'unknown',
     reason: `\`${callee.name}\` is not available`,

@@ -26,7 +26,9 @@ import { searchesWholeNames } from '../vars-lookup.js';
 import { isMutation, type Mutations } from './mutations.js';
 import {
   isName,
+  isOfHostvars,
   mayReadMore,
+  namesFacts,
   operationOf,
   readSelection,
   readsOnlyFiles,
@@ -176,6 +178,7 @@ function reduce(context: Context, node: Node): Input {
       context,
       /^(?:name|attribute|item)$/.test(node.type) ? codeOf(context, node) : '',
       result.value,
+      read,
     );
   if (node.type === 'name') return formula('', read, node.name);
   const special = reduceSpecial(context, node);
@@ -253,8 +256,8 @@ function reduceAccess(
   const { object } = node;
   const key = node.type === 'attribute' ? node.name : tryValue(context, node.key)?.value;
   if (key === undefined) return undefined;
-  if (isName(object, 'ansible_facts') && typeof key === 'string')
-    return unsetName(key.replace(/^(?!ansible_)/, 'ansible_'), '');
+  const fact = typeof key === 'string' ? reduceFact(context, object, key) : undefined;
+  if (fact !== undefined) return fact;
   const owner = tryValue(context, object);
   if (owner !== undefined) {
     const [, read] = withReads(context, () =>
@@ -276,6 +279,18 @@ function reduceAccess(
     reduce(context, object.key),
     noteValue(context, codeOf(context, node), tuple([key, ...values])),
   ]);
+}
+
+/** A key of `ansible_facts`, also in `hostvars`, has the formula of the variable with that fact. */
+function reduceFact(context: Context, facts: Node, key: string): Input | undefined {
+  if (!namesFacts(facts)) return undefined;
+  const name = context.host.findFactName?.(key);
+  if (name === undefined) return undefined;
+  if (facts.type !== 'attribute' && facts.type !== 'item') return unsetName(name, '');
+  const variable = { ...facts, type: 'attribute', name } as const;
+  return context.host.injectsFacts && isOfHostvars(facts.object)
+    ? reduce(context, variable)
+    : undefined;
 }
 
 /** `hosts | map('extract', hostvars, 'port')` depends on nothing else of these hosts. */
@@ -326,8 +341,11 @@ function lazily(resolve: () => Value): Raw {
   return { kind: 'template', text: '', resolve };
 }
 
-/** Makes a value an input, and gives its formula: the parts that are known, and what the others depend on. */
-export function noteValue(context: Context, name: string, whole: Raw): Input {
+/**
+ * Makes a value an input, and gives its formula: the parts that are known, and what the others depend on. An undefined
+ * part, as in `[address]`, is evaluated already, so it depends on `origin`, which is what the whole has read.
+ */
+export function noteValue(context: Context, name: string, whole: Raw, origin: Inputs = []): Input {
   const { run } = context;
   const open: Input[] = [];
   const print = (value: Value): string => {
@@ -343,7 +361,8 @@ export function noteValue(context: Context, name: string, whole: Raw): Input {
     const [text, read] = withReads(context, () =>
       tryQuietly(context, () => deeper(run, () => print(requireDefined(force(run, raw))))),
     );
-    if (text === undefined) open.push(formula('?', read));
+    const isMissing = isObject(raw) && raw.kind === 'undefined';
+    if (text === undefined) open.push(formula('?', isMissing ? origin : read));
     return text?.value ?? '?';
   };
   const input = decisive(name, printPart(whole));

@@ -47,6 +47,7 @@ export {
   type Segment,
 } from './segments.js';
 import { typeInWords } from '../problems.js';
+import { openHoles } from './holes.js';
 export { balance } from './capture.js';
 export { checkSyntax, type SyntaxCheck, type TemplateForm } from './check-syntax.js';
 export { walkExpressions, walkStatements } from './walk.js';
@@ -139,6 +140,7 @@ export function createFileInterpreter(
   const run: Run = withYaml({
     ...createRun(),
     callOwn: (callee, args) => current && callInFile(current, callee, args),
+    holes: host === withoutInputs ? undefined : openHoles(() => current),
   });
   const base = interpret(run);
   const parse: Frame['parse'] = ({ text }, layout, isInner) =>

@@ -80,3 +80,15 @@ export function withShortName(node: Node): Node {
     ? { ...node, value: node.value.replace(/^ansible\.builtin\./, '') }
     : node;
 }
+
+/** Whether a node is `ansible_facts`, or that key of something else, as in `hostvars[host]['ansible_facts']`. */
+export function namesFacts(node: Node): boolean {
+  if (node.type === 'item')
+    return node.key.type === 'constant' && node.key.value === 'ansible_facts';
+  return (node.type === 'name' || node.type === 'attribute') && node.name === 'ansible_facts';
+}
+
+/** Whether a node is the variables of one host, such as `hostvars[host]`. */
+export function isOfHostvars(node: Node): boolean {
+  return (node.type === 'item' || node.type === 'attribute') && isName(node.object, 'hostvars');
+}

@@ -19,21 +19,14 @@ import {
   type Unknown,
   type Value,
 } from '../values.js';
-import {
-  attempt,
-  capture,
-  codeOf,
-  noteValue,
-  toRaw,
-  withInputs,
-  type Captured,
-} from './capture.js';
+import { attempt, capture, codeOf, toRaw, withInputs, type Captured } from './capture.js';
 import { innerFrame, joinSegments, type Frame } from './frame.js';
 import { renderCall, renderFileStatement } from './other-files.js';
 import { renderOutput } from './render-output.js';
 import { decisive, type Input, type Inputs, type OpenBranch, type Segment } from './segments.js';
 
 import { readsOnlyHosts } from './shared-loops.js';
+import { eitherOf } from './holes.js';
 
 type For = Extract<Statement, { type: 'for' }>;
 
@@ -60,7 +53,11 @@ export function renderBody(frame: Frame, statements: readonly Statement[]): void
       case 'set block': {
         const inner = innerFrame(frame, []);
         renderBody(inner, statement.body);
-        const resolve = (): Value => joinSegments(frame, inner.output);
+        const rendering = { segments: inner.output, hasGivenVariables: false };
+        const resolve = (): Value => {
+          frame.host.inputs().push({ kind: 'rendered', name: statement.name, text: '', rendering });
+          return joinSegments(frame, inner.output);
+        };
         frame.locals.set(statement.name, { kind: 'template', text: '', resolve });
         break;
       }
@@ -169,13 +166,6 @@ function forgetNames(
     );
     frame.locals.set(name, eitherOf(frame, options, unknown, doubts));
   }
-}
-
-function eitherOf(frame: Frame, options: readonly Raw[], unknown: Unknown, doubts: Inputs): Raw {
-  const inputs = frame.host.watch(() => {
-    frame.host.inputs().push(noteValue(frame, '', tuple(options)));
-  });
-  return withInputs(frame, unknown, [inputs, doubts]);
 }
 
 function renderLoop(frame: Frame, statement: For): void {

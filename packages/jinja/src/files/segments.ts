@@ -13,7 +13,8 @@ export interface Input {
    *   place of the other inputs of its list. Without an operation it is just its parts, or if these are empty its name.
    * - `unread`: a file that was not read may set a name.
    * - `secret`: a secret was read. `file`: the content of a file was read.
-   * - `rendered`: the lookup `template` has given `rendering`. It only serves to show that result in parts.
+   * - `rendered`: the lookup `template`, or the `set` or `filter` block of this name, has given `rendering`. It only
+   *   serves to show that result in parts.
    * - `unset`: a name was looked up, and its text is the host that lacks it.
    * - `anything`: code that was not evaluated may read more than the other inputs.
    */
@@ -128,6 +129,10 @@ export interface FileHost {
   readonly inputs: () => (Input | Inputs)[];
   /** Set if a name that was just missed may be in a file that was not read. */
   readonly excuse: (name: string) => Unknown | undefined;
+  /** The variable that has the same value as a key of `ansible_facts`, if there is one. */
+  readonly findFactName?: (key: string) => string | undefined;
+  /** True if those variables exist. */
+  readonly injectsFacts?: boolean;
   /** Gives what `render` has given for the same loop and `hostvars`, or else calls it. */
   readonly shareLoop?: (
     loop: object,

@@ -77,7 +77,7 @@ function mergeDicts(run: Run, low: Value, high: Value, options: MergeOptions): D
     const mergedValue =
       lowEntry === undefined || replaces
         ? entry.value
-        : mergeValues(run, lowEntry.value, entry.value, options);
+        : mergeWithHoles(run, lowEntry.value, entry.value, options);
     entries.set(key, { key: lowEntry?.key ?? entry.key, value: mergedValue });
   }
   spendEntries(run.budget, 4 + entries.size);
@@ -96,6 +96,14 @@ function compareAsAnsible(run: Run, low: Raw, high: Raw): boolean {
     const other = high.entries.get(key);
     return other !== undefined && deeper(run, () => compareAsAnsible(run, value, other.value));
   });
+}
+
+/** If results may have holes, a key with an unknown value becomes one, and the other keys stay known. */
+function mergeWithHoles(run: Run, low: Raw, high: Raw, options: MergeOptions): Raw {
+  const hole = run.holes?.ofValues([low, high, JSON.stringify(options)]);
+  if (hole === undefined) return mergeValues(run, low, high, options);
+  const isReplaced = run.holes?.ofValues([high]) === undefined && !isObject(force(run, high));
+  return isReplaced ? high : hole;
 }
 
 function mergeValues(run: Run, lowRaw: Raw, highRaw: Raw, options: MergeOptions): Raw {

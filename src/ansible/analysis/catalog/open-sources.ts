@@ -13,7 +13,8 @@ import { listProducers } from '../host-files/trace-writers.js';
 import { callOf } from './keywords.js';
 import { isOpaque } from './compared-calls.js';
 import type { Call } from './model.js';
-import { nearFile, wordOfPath, wordsIn } from './words.js';
+import { wordOfPath, wordsIn } from './words.js';
+import { listComputedWords } from './computed-files.js';
 
 /**
  * Whether the unknown parts of a call may read the file at a real path. The answer is no only if the source is
@@ -45,7 +46,7 @@ export function mayReadFile(call: Call, host: string, path: string): boolean {
     );
     return new Set(templates.flatMap((template) => wordsIn(project).ofTemplate(template)));
   });
-  return words.has(wordOfPath(path)) || words.has(nearFile);
+  return [wordOfPath(path), ...listComputedWords('near', path)].some((word) => words.has(word));
 }
 
 /** Whether a part is the path of what a task has downloaded or created, such as `{{ fetched.dest }}`. */

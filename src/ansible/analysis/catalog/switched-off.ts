@@ -34,12 +34,17 @@ export function findSwitchedOff(
     isSetNowhere(catalog, name),
   );
   if (names.length === 0 || step.task?.action.startsWith('import_') !== false) return undefined;
+  return { names, calls: listSkippedCalls(catalog, step, host) };
+}
+
+/** What a task that the host skips would call. */
+export function listSkippedCalls(catalog: Catalog, step: Step, host: string): readonly Call[] {
   const { keep, sharing } = step.run.interpreter;
   const list = (anyHost: string): readonly Call[] => {
     const renderer = openRenderer(catalog.access, catalog.engineOf(step.run), step);
     return listCallsIfRun(renderer, step as TaskStep, anyHost, listConditions(step));
   };
-  return { names, calls: keep(step, findSwitchedOff, () => sharing.share(list))(host) };
+  return keep(step, listSkippedCalls, () => sharing.share(list))(host);
 }
 
 /** The names that only a run sets, and that switch on a task which notifies the handler of this step. */

@@ -3,6 +3,9 @@ import { wildcard, replaceTemplates } from '../../playbooks/name-pattern.js';
 import type { FileTest } from '../../plays/list-steps.js';
 import type { Step } from '../../plays/trace.js';
 import { textAt } from '../../../base/source/source.js';
+import { memo } from '../../../base/data/memo.js';
+import { textOf } from '../../playbooks/fields.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
 
 export interface TaskChoice {
   readonly hasFile: FileTest;
@@ -27,6 +30,18 @@ export function chooseByPath(paths: readonly string[]): TaskChoice {
     hasFile: ({ text }) => mayName(text),
     hasStep: ({ node }) => mayName(textAt(node)),
   };
+}
+
+/** Like `chooseByPath`, for whole destinations. It also leaves out `dest: /home/{{ item }}` if no path starts with `/home`. */
+export function chooseByDestination(paths: readonly string[]): TaskChoice['hasStep'] {
+  const { hasStep } = chooseByPath(paths);
+  const answers = new Map<Step['node'], boolean>();
+  return (step) =>
+    memo(answers, step.node, () => {
+      const dest = textOf(nodeAt(step.task?.args, 'dest')) ?? '';
+      const start = dest.includes('..') ? '' : (/^(?:\/\w[\w.-]*)+/.exec(dest)?.[0] ?? '');
+      return paths.some((path) => path.startsWith(start)) && hasStep(step);
+    });
 }
 
 /** A plain value with spaces counts as empty, unless more arguments follow it. */

@@ -37,6 +37,8 @@ import type { SecretOptions } from '../../templates/read-secret.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { dependsOnSetOrder, setOrderNote } from '../../templates/set-order.js';
 import type { Input, Inputs, Segment } from './model.js';
+import { effortOf, type Effort } from './effort.js';
+import { findFactName } from '../../templates/fact-keys.js';
 
 /** All but `evaluate` work only during it. */
 export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' | 'isWritten'> {
@@ -107,13 +109,10 @@ const parsedTexts = oncePerObject((_texts: object) => ({
 /** All its evaluations share their limits. */
 export function createEngine({ project, hosts }: Interpreter, options: EngineOptions): Engine {
   const parsed = parsedTexts(project.files.all.texts);
-  const inputs = createInputs(() => evaluator.parts, options.controller);
+  const inputs = createInputs(() => evaluator.parts, options.controller, effortOf(project));
   let isLenient = false;
   const interpreter = createFileInterpreter(
-    {
-      ...inputs,
-      excuse: (name) => inputs.excuse(name, isLenient),
-    },
+    { ...inputs, findFactName, excuse: (name) => inputs.excuse(name, isLenient) },
     parsed.files,
   );
   const variablesOf = once(() => ({ get: () => undefined }));
@@ -177,7 +176,7 @@ function findOutput(parsed: ParsedTemplate): Expression | undefined {
 
 interface Recorder
   extends
-    Pick<FileHost, 'core' | 'shareLoop' | 'watch' | 'inputs' | 'findLastTemplate'>,
+    Pick<FileHost, 'core' | 'injectsFacts' | 'shareLoop' | 'watch' | 'inputs' | 'findLastTemplate'>,
     Pick<Engine, 'noteUnset' | 'observe' | 'findOwner'> {
   readonly excuse: (name: string, isLenient: boolean) => Unknown | undefined;
   readonly noteRead: (node: Node, path: Path, scope?: TemplateScope) => void;
@@ -190,7 +189,11 @@ interface Watcher extends Pick<Recorder, 'watch' | 'observe' | 'shareLoop'> {
 }
 
 /** Gives each expression of a file a frame of its own, and collects the notes of all of them. */
-function createWatcher(parts: () => Evaluator['parts'], { oldCore }: Controller): Watcher {
+function createWatcher(
+  parts: () => Evaluator['parts'],
+  { oldCore }: Controller,
+  effort: Effort,
+): Watcher {
   let observed: Observed | undefined;
   const loops = oncePerObject(
     (_hostvars: object) => new Map<object, Observed & { readonly result: readonly Segment[] }>(),
@@ -217,6 +220,7 @@ function createWatcher(parts: () => Evaluator['parts'], { oldCore }: Controller)
       }
     },
     watch(action, node) {
+      effort.expressions++;
       const { stack } = parts();
       const frame = createFrame([], undefined);
       const depth = stack.push(frame) - 1;
@@ -256,23 +260,27 @@ function createOwners(isPasswordName: (path: Path) => boolean): Owners {
   };
 }
 
-function createInputs(parts: () => Evaluator['parts'], controller: Controller): Recorder {
-  const { noteExcused, ...watcher } = createWatcher(parts, controller);
+function createInputs(
+  parts: () => Evaluator['parts'],
+  controller: Controller,
+  effort: Effort,
+): Recorder {
+  const { noteExcused, ...watcher } = createWatcher(parts, controller, effort);
   const current = (): Frame => parts().stack.at(-1) ?? createFrame([], undefined);
   const inputs: Recorder['inputs'] = () => (current().inputs ??= []);
   const excuses = new WeakMap<Input, () => Inputs>();
   const last = new WeakMap<Frame, readonly [string, TemplateScope] | undefined>();
+  const isOld = controller.oldCore !== undefined;
   const isPasswordName = createPasswordTest();
   const { noteTemplate, findOwner } = createOwners(isPasswordName);
   return {
     inputs,
     ...watcher,
     findOwner,
-    core: {
-      isOld: controller.oldCore !== undefined,
-      readsDiffering: () => current().readsDiffering,
-    },
+    injectsFacts: controller.injectsFacts,
+    core: { isOld, readsDiffering: () => current().readsDiffering },
     noteRead(node, path, scope) {
+      effort.reads++;
       inputs().push(describeRead(node, path, scope !== undefined));
       if (scope === undefined || node.kind !== 'string') return;
       const isHidden = isRedacted(node) || isPasswordName(path) || holdsUnlogged(node);

@@ -193,3 +193,4 @@ export function listStepsIn(run: PlayRun, path: string): readonly Step[] {
   ).filter(({ kind, node }) => kind !== 'file' && system.realPath(node.source.path) === path);
 }
 export { fromWhen, listChain } from '../../plays/open-conditions.js';
+export { isUsersName } from '../../plays/open-world.js';

@@ -28,11 +28,13 @@ export interface Surroundings {
   readonly openProjects: () => readonly Project[];
   /** The hosts that a file of variables may reach. */
   readonly hosts: readonly string[];
+  /** Says why a file may change a host after all. */
+  readonly findDoubt: (file: ChangedFile) => string | undefined;
 }
 
 export function accountForRest(
   unclaimed: readonly ChangedFile[],
-  { files, openProjects, hosts }: Surroundings,
+  { files, openProjects, hosts, findDoubt }: Surroundings,
 ): readonly Doubt[] {
   const projects = once(openProjects);
   const [uncompared, others]: [UncomparedFile[], OtherFile[]] = [[], []];
@@ -48,7 +50,11 @@ export function accountForRest(
     const content = ofOtherTools.test(path) ? undefined : readContent(files, file);
     if (content && projects().some((project) => mayHoldVariables(project, path, content)))
       uncompared.push({ ...name, kind: 'variables', role: undefined, hosts, isUncertain: true });
-    else others.push(name);
+    else {
+      const reason = findDoubt(file);
+      if (reason === undefined) others.push(name);
+      else uncompared.push({ ...name, kind: 'content', role: undefined, hosts, reason });
+    }
     if (isOfOtherInventory(files[paths.new ? 'new' : 'old'], path, projects))
       playbooks.push({ kind: 'other-playbook', name: name.file });
   }

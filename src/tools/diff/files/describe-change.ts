@@ -3,7 +3,6 @@ import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { listSome } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
 import { certainlyDiffer, type Digests } from '../../../ansible/analysis/host-files/digests.js';
-import { givenName } from '../../../ansible/analysis/host-files/engine.js';
 import {
   inBrackets,
   knownText,
@@ -17,7 +16,6 @@ import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
-import { withoutStandIn } from '../../../base/text/stand-in-names.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
 import { describeConditions } from '../../render/describe-conditions.js';
 import { showCode, showCondition } from '../../render/show-content.js';
@@ -27,6 +25,7 @@ import type { FileChange } from '../file-changes.js';
 import { openTemplates } from '../publish/looked-up-templates.js';
 import { publishName } from '../publish/rendered-secrets.js';
 import { publishLines, type Publicity } from '../publish/publish-lines.js';
+import { describeReason, explainOnce } from './changed-inputs.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines' | 'isHidden'>;
 
@@ -201,39 +200,6 @@ function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): rea
   );
 }
 
-export function describeReason(inputs: Both<Inputs>): string {
-  return `${listSome(listChangedInputs(inputs)) || 'what gives its value'} changed`;
-}
-
-/** Names the inputs that only one side has. */
-export function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
-  const all = mapBoth(inputs, (own) =>
-    listInputs(own).filter(
-      ({ kind, name }) =>
-        name !== '' && name !== givenName && !/^(?:unset|secret|formula)$/.test(kind),
-    ),
-  );
-  const texts = mapBoth(
-    all,
-    (own) =>
-      new Map(
-        Array.from(
-          groupedBy(own, ({ name }) => name),
-          ([name, same]) => [name, new Set(same.map(({ text }) => text))],
-        ),
-      ),
-  );
-  const changed = [...all.new, ...all.old].filter(
-    ({ name, text }) =>
-      texts.old.get(name)?.has(text) !== true || texts.new.get(name)?.has(text) !== true,
-  );
-  const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
-  const names = new Set(
-    (written.length > 0 ? written : changed).map(({ name }) => shorten(withoutStandIn(name), 60)),
-  );
-  return [...names];
-}
-
 /** Without `mode`, a file keeps the one that it has, so only two known values make a certain change. */
 function compareAttributes(
   writes: Both<FileWrite>,
@@ -263,15 +229,14 @@ function compareConditions(writes: Both<FileWrite>, digests: Digests): readonly 
   const places = mapBoth(writes, (write) => write.inputs);
   const differ = (both: Both<Inputs>): boolean =>
     digests.ofInputs(both.old) !== digests.ofInputs(both.new);
+  const explain = (both: Both<Inputs>): string => explainOnce(both, digests);
   const [before = 'in any case'] = describeConditions(texts.old);
   const isSame =
     digests.ofConditions(writes.old.conditions) === digests.ofConditions(writes.new.conditions);
   const isReworded = !isSame && texts.old.join('\n') !== texts.new.join('\n');
   return [
     ...(isReworded ? [`it was written ${before}`] : []),
-    ...(!isReworded && !isSame
-      ? [`its condition may change, because ${describeReason(inputs)}`]
-      : []),
-    ...(differ(places) ? [`its destination may change, because ${describeReason(places)}`] : []),
+    ...(!isReworded && !isSame ? [`its condition may change, because ${explain(inputs)}`] : []),
+    ...(differ(places) ? [`its destination may change, because ${explain(places)}`] : []),
   ].map((text) => ({ ...remark(false, text), isOfWriting: true }));
 }

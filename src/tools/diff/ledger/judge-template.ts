@@ -153,14 +153,12 @@ function findEditedLines(
 function readLines(template: string, assumedNames: ReadonlySet<string>): readonly TemplateLine[] {
   const namesAssumed = (code: string): boolean =>
     (code.match(/\w+/g) ?? []).some((word) => assumedNames.has(word));
-  const tidy = (code: string): string =>
-    tidyTemplate(code).replaceAll(/\bansible_facts(?:\.(\w+)|\['(\w+)'\])/g, 'ansible_$1$2');
   const uncommented = template.replaceAll(/\{#[^]{0,20000}?#\}/g, '');
   const written = uncommented.match(tag) ?? [];
   let tagCount = 0;
   /** The current branch of each open `if` and `for`. */
   const blocks: Branch[] = [];
-  return tidy(uncommented)
+  return tidyTemplate(uncommented)
     .split('\n')
     .map((text) => {
       let branch = blocks.at(-1);
@@ -171,7 +169,7 @@ function readLines(template: string, assumedNames: ReadonlySet<string>): readonl
         const closed = word?.startsWith('e') ? blocks.pop() : undefined;
         isAssumed ||= namesAssumed(code);
         if (word === undefined || word.startsWith('end')) continue;
-        const guard = tidy(asWritten) === code ? asWritten : code;
+        const guard = tidyTemplate(asWritten) === code ? asWritten : code;
         branch = {
           outer: blocks.at(-1),
           guard: word === 'else' ? (closed?.guard ?? guard) : guard,

@@ -16,6 +16,7 @@ import {
   type Leaf,
 } from './model.js';
 import { readFlag } from './spelling.js';
+import type { Finding } from '../evidence.js';
 
 const unread = unexplained('no task that runs reads it');
 
@@ -35,8 +36,8 @@ export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fat
 /** For a value that the review does not show, and that the other side does not have. */
 function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const { evidence, counterparts } = change;
-  const finding = evidence.ofVariable(unit.name);
   const isEditedInPlace = counterparts.variables[otherOf(unit.side)].has(unit.name);
+  const finding = findReaders(evidence, unit, isEditedInPlace);
   if (evidence.kindOf(unit.path) === 'inventory') {
     if (!evidence.areHostsKnown) return unexplained('its effect on the tasks is not known');
     // The review lists each value of the inventory that changes on any host.
@@ -55,6 +56,18 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
     isExtractedOrTemplate(counterparts, unit, leaf) ||
     (finding.reach === 'equal' && isRequoted(change, unit, leaf));
   return isRewritten ? rewritten : describeUnexplained(change, unit, leaf);
+}
+
+/** What has become of the readers of a variable. Those in the `vars` of a task are not followed by name, so that task counts. */
+function findReaders(
+  evidence: Change['evidence'],
+  unit: PlacedUnit,
+  isEditedInPlace: boolean,
+): Finding | undefined {
+  const followed = evidence.ofVariable(unit.name);
+  if (followed !== undefined || !isEditedInPlace) return followed;
+  const finding = unit.task && evidence.ofStep(unit);
+  return finding?.reach === 'equal' && isNamed(evidence, unit.name) ? finding : undefined;
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { Node } from '../../../formats/yaml/node.js';
 import { isSwitchKeyword, isSwitchOption } from '../switches.js';
 import type { Leaf, Unit } from './model.js';
+import { respellFacts } from '../../../ansible/templates/fact-keys.js';
 
 const keywordScopes = new Set(['task', 'play', 'role entry']);
 
@@ -49,14 +50,14 @@ export function textOf(node: Node): string {
   return 'value' in node ? String(node.value) : '';
 }
 
-/** Without the spaces and the choice of quotes inside Jinja's tags. */
+/** Without the spaces, the choice of quotes and the spelling of facts inside Jinja's tags. */
 export function tidyTemplate(text: string): string {
   return text.replaceAll(/\{\{[^]{0,2000}?\}\}|\{%[^]{0,2000}?%\}/g, tidyCode);
 }
 
 /** A space still separates two words, and counts inside a string. */
 function tidyCode(code: string): string {
-  return code.replaceAll(
+  return respellFacts(code).replaceAll(
     /"([^"\\']*)"|'[^']*'|"[^"]*"|(?<=\w)\s+(?=\w)|(\s+)/g,
     (part: string, plain?: string, space?: string) => {
       if (plain !== undefined) return `'${plain}'`;

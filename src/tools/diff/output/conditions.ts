@@ -57,7 +57,7 @@ export function describeWays(
   ];
 }
 
-function listLabels(ways: readonly Guarded[]): readonly string[] {
+export function listLabels(ways: readonly Guarded[]): readonly string[] {
   const shared = keepShared(ways.map(({ labels = [] }) => labels));
   const others = unite(ways, ({ labels = [] }) => labels).filter(
     (label) => !shared.includes(label),

@@ -9,6 +9,10 @@ export function withoutEchoes(pool: Pool): Pool {
   const missing = new Set(listFailing(pool).map(({ missingName }) => missingName?.name));
   const unloaded = new Set(pool.loadFailures.map(({ name }) => name));
   const unread = new Set(pool.tasks.filter(isUnknown).map(({ name }) => name));
+  const handed = pool.tasks.flatMap(({ absence, handedBy, mayRead = [] }) =>
+    absence && handedBy?.length ? mayRead : [],
+  );
+  const named = new Set([...unloaded, ...handed]);
   const isOfConnection = createConnectionTest(pool);
   return {
     ...pool,
@@ -25,7 +29,7 @@ export function withoutEchoes(pool: Pool): Pool {
       (task) => !isOfConnection(task) && !(isUnknown(task) && unloaded.has(task.name ?? '')),
     ),
     doubts: pool.doubts.filter(
-      (doubt) => doubt.kind !== 'uncompared-file' || !unloaded.has(doubt.uncompared.file),
+      (doubt) => doubt.kind !== 'uncompared-file' || !named.has(doubt.uncompared.file),
     ),
   };
 }

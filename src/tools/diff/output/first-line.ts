@@ -37,15 +37,19 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
     ...describeSideEffects(pool),
   ];
   const sought = verdict.failOn === 'warning' ? 'failure or warning' : 'failure';
+  const unseen = describeUnseenHosts(pool);
   const others = unknowns - Number(lacksHosts);
   const sentences = [
-    ...(passes ? [`The gate passes: no new ${sought} was found`] : []),
+    ...(passes
+      ? [`The gate passes: no new ${sought} was found${unseen && `, but ${unseen}`}`]
+      : []),
     ...failures,
     ...(warnings > 0
       ? [`${counted(warnings, 'new warning stops', 'new warnings stop')} the gate`]
       : []),
     ...(failures.length + changes.length === 0 ? [describeCalm(pool, verdict)] : changes),
     ...describeNotices(pool),
+    ...(unseen && !passes ? [unseen] : []),
     ...(lacksHosts
       ? [`${hosts}${others > 0 ? ` and ${counted(others, 'other thing')}` : ''} are not known`]
       : []),
@@ -54,6 +58,18 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
       : []),
   ];
   return sentences.map((sentence) => `${sentence}.`).join(' ');
+}
+
+/** Empty unless a limit on the work has stopped the comparison. */
+function describeUnseenHosts(pool: Pool): string {
+  const count = sumOver(
+    pool,
+    ({ tasks }) => unite(tasks, ({ isOverLimit, hosts }) => (isOverLimit ? hosts : [])).length,
+  );
+  const nouns = pool.areHostsKnown
+    ? (['host was', 'hosts were'] as const)
+    : (['group or host was', 'groups or hosts were'] as const);
+  return count === 0 ? '' : `${counted(count, nouns[0], nouns[1])} not compared in full`;
 }
 
 function describeFailures(pool: Pool): readonly string[] {
@@ -172,7 +188,9 @@ function describeChanges(pool: Pool, verdict: Verdict, namesHosts: boolean): rea
   const isSpared = pool.reviews.every(({ tasks, files }) => tasks.length + files.length === 0);
   const ofInventory =
     (namesHosts ? onTouchedHosts(pool) : '') + (isSpared ? describeSpared(pool, verdict) : '');
-  const ofEntries = namesHosts ? onHosts(pool, isChanged, true) : '';
+  const isCounted = (entry: OnHosts): boolean =>
+    isChanged(entry) && ('path' in entry || !onlyGetsOtherHosts(entry));
+  const ofEntries = namesHosts ? onHosts(pool, isCounted, true) : '';
   const all = [...changed, ...inInventory];
   return [
     ...describeOtherHosts(plays),
@@ -232,12 +250,14 @@ function describeSideEffects(pool: Pool): readonly string[] {
 
 /** What does not count as a difference. Beside a difference, only the skipped edits are worth the room. */
 function describeNotices({ reviews, taskNotices, tasks, files }: Pool): readonly string[] {
-  const skipped = countPlaces(taskNotices.filter(({ edit }) => edit));
+  const skipped = countPlaces(taskNotices.filter(({ edit, isDormant }) => edit && !isDormant));
+  const dormant = countPlaces(taskNotices.filter(({ isDormant }) => isDormant));
   const where = reviews.length > 1 ? 'some inventories' : 'this inventory';
-  const ofSkipped =
-    skipped > 0
-      ? [`${counted(skipped, 'edited task is', 'edited tasks are')} skipped in ${where}`]
-      : [];
+  const ofSkipped = [
+    skipped > 0 && `${counted(skipped, 'edited task is', 'edited tasks are')} skipped in ${where}`,
+    dormant > 0 &&
+      `${counted(dormant, 'task')} would change, but ${plural(dormant, 'is', 'are')} skipped in ${where}`,
+  ].filter((sentence) => sentence !== false);
   if (tasks.length + files.length > 0) return ofSkipped;
   const relabelled = countPlaces(taskNotices.filter(({ edit }) => !edit));
   // The plays of a host that comes or goes need no mention.
@@ -271,7 +291,11 @@ function ofTotal({ reviews: [review] }: Pool, count: number): string {
 function onTouchedHosts(pool: Pool): string {
   if (!pool.areHostsKnown || pool.reviews.some(({ changes }) => changes.hosts.length > 0))
     return '';
-  const count = sumOver(pool, ({ hosts }) => hosts.touched);
+  const count = sumOver(pool, ({ changes, hosts: { touched } }) => {
+    const listed = unite([...changes.variables, ...changes.others], ({ hosts = [] }) => hosts);
+    // The entries may also name an implicit `localhost`, and the touched hosts include those of unread files.
+    return Math.min(listed.length, touched);
+  });
   return count === 0 ? ', on no host' : ` on ${ofTotal(pool, count)}`;
 }
 

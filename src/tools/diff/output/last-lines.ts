@@ -102,8 +102,6 @@ function explainTemplates(
   return hasTemplates ? `${quote('{{ … }}')} hides unchanged text, which may be a secret` : '';
 }
 
-const secretChanges = { old: 'a secret was added', new: 'a secret was removed' };
-
 function explainHidden({ changes, tasks, hiddenSides }: Review): string {
   if (hiddenSides.length === 0) return '';
   // Such an edit may have added or removed a secret.
@@ -112,6 +110,6 @@ function explainHidden({ changes, tasks, hiddenSides }: Review): string {
     changes.others.some(({ subject, action }) => subject === 'file' && action === 'changed');
   const reason = hasUnreadEdit
     ? 'a file that cannot be read has changed'
-    : hiddenSides.map((side) => secretChanges[side]).join(' and ');
+    : 'they may be the plain text of a secret';
   return `Some ${hiddenSides.join(' and ')} values are hidden because ${reason}`;
 }

@@ -3,10 +3,11 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { nameModule, isCertain, type ShownTask } from '../review.js';
-import { describeNotified, describeWays } from './conditions.js';
+import { listLabels, describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, maxLoneRows, type Effect } from './effects.js';
 import { aside, at, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
 import { describeScope, joinScopes, unite, type Group, type Pool, type Pooled } from './pool.js';
+import { keepShared } from '../../render/describe-conditions.js';
 
 type Task = Pooled<ShownTask>;
 
@@ -203,13 +204,14 @@ function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
   const isShared = (guard: string): boolean =>
     group.every(({ guards = [], newGuards = [] }) => [...guards, ...newGuards].includes(guard));
   const guards = (first.guards ?? []).filter(isShared);
+  const labels = keepShared(group.map(({ ways }) => listLabels(ways)));
   const newGuards = first.newGuards?.filter(isShared);
   return [
     row(sign, [
       roles.length === 0 ? count : `${nameSome(roles)} : ${count}`,
       describeCourse(pool, group),
       ...(first.status === 'added' && shared.length === 0
-        ? describeWays([{ hosts: [], conditions: guards, guards, newGuards }], false)
+        ? describeWays([{ hosts: [], conditions: guards, guards, newGuards, labels }], false)
         : []),
       aside(nameSome(names)),
       countPlaces(group) === 1 ? at(first.place) : '',
@@ -260,11 +262,15 @@ export function listSettingEffects({ tasks, files }: Pool): readonly Effect[] {
   );
   const bySettings = groupedBy(given, (entry) => JSON.stringify(entry.given));
   return Array.from(bySettings.values(), (group) => {
-    const { role, lines } = group[0].given;
+    const { role, isAdded, lines } = group[0].given;
+    const sign = isAdded ? '+' : '~';
     return {
       ...joinScopes(group),
-      rows: [row('+', [`role ${role}`, 'with these settings']), ...lines.map(showLine)],
-      sign: '+',
+      rows: [
+        row(sign, [`role ${role}`, `${isAdded ? 'with' : 'gets'} these settings`]),
+        ...lines.map(showLine),
+      ],
+      sign,
       noun: 'variable',
       names: [role],
       playbooks: unite(group, (entry) => ('playbooks' in entry ? entry.playbooks : [])),

@@ -102,14 +102,25 @@ function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
   const [{ kind, reason = '', place, absence, openSource, lines }] = group;
   const where = `on ${describeScope(pool, joinScopes(group))}`;
   const read = nameSome(unite(group, ({ mayRead = [] }) => mayRead));
+  const variables = unite(group, ({ handedBy = [] }) => handedBy);
+  const handover =
+    variables.length === 0
+      ? []
+      : [
+          remark(
+            `the ${plural(variables.length, 'variable')} ${nameSome(variables)} ${plural(variables.length, 'names', 'name')} a changed file`,
+          ),
+        ];
   if (absence === 'not installed')
     return [
       row('?', [`${describeMissingRoles(group)}, and may use ${read}`, where]),
+      ...handover,
       ...adviseToInstall(pool, group),
     ];
   if (absence === 'not checked out')
     return [
       row('?', [`${describeMissingRoles(group, 'checked out')}, and may use ${read}`, where]),
+      ...handover,
       ...toFindOut('git submodule update --init'),
     ];
   if (unreadKinds.has(kind))

@@ -1,6 +1,7 @@
 /**
  * Replaces the result of `lookup('template', …)` with the parts of that template, so that its changed lines are shown
- * by the rules for any template. As one value, it would be hidden like the content of a file.
+ * by the rules for any template. As one value, it would be hidden like the content of a file. The same goes for the
+ * result of a `{% set %}` or `{% filter %}` block.
  */
 import {
   createInputTest,
@@ -14,6 +15,7 @@ import { listInputs } from '../../../inventory/expr/template-files.js';
 import { mapBoth, type Both } from '../both.js';
 import { splitLines } from '../file-lines.js';
 import type { Publicity } from './publish-lines.js';
+import { classifyName } from '../../../base/secrecy/secret-names.js';
 
 type Contents = Both<readonly Segment[]>;
 
@@ -33,11 +35,22 @@ const lookup =
 
 const maxCode = 400;
 
+/** So many blocks and lookups inside each other are opened. */
+const maxDepth = 4;
+
 const holdsRendering = createInputTest(({ kind }) => kind === 'rendered');
 
-export function openTemplates(contents: Contents, publicity: Publicity): OpenedTemplates {
+export function openTemplates(
+  contents: Contents,
+  publicity: Publicity,
+  depth = 0,
+): OpenedTemplates {
+  if (depth === maxDepth) return { shown: contents, exact: contents };
   const opened = mapBoth(contents, (segments) =>
-    segments.map((segment) => openTemplate(segment, segments, publicity)),
+    segments.map(
+      (segment) =>
+        openBlock(segment, segments, publicity) ?? openTemplate(segment, segments, publicity),
+    ),
   );
   if (![...opened.old, ...opened.new].some(Boolean)) return { shown: contents, exact: contents };
   const filters = mapBoth(opened, (parts) => parts.map((part) => part?.filters ?? '').join(''));
@@ -49,20 +62,54 @@ export function openTemplates(contents: Contents, publicity: Publicity): OpenedT
   const shown = mapBoth(contents, (segments, key) =>
     segments.flatMap((segment, index) => opened[key][index]?.segments ?? segment),
   );
-  return { shown, exact: filters.new === '' ? shown : contents };
+  const inner = openTemplates(shown, publicity, depth + 1);
+  return { shown: inner.shown, exact: filters.new === '' ? inner.exact : contents };
+}
+
+interface Opened {
+  readonly segments: readonly Segment[];
+  /** The filters that are still to be applied to them. */
+  readonly filters: string;
+}
+
+/** A name or the word `filter`, with filters that mostly keep the lines of a block: `body | trim` or `filter indent(2)`. */
+const blockOutput =
+  /^(\w+)((?:(?: ?\| ?| )(?:trim|string|indent|comment|lower|upper|(?:regex_)?replace|(?:from|to|to_nice)_(?:yaml|json))(?:\((?:[^()'"]|'[^']*'|"[^"]*")*\))?)*)$/;
+
+/** A block that reads no text is shown whole, and needs no opening. */
+const readsText = createInputTest(
+  ({ kind }) => kind === 'string' || kind === 'file' || kind === 'secret',
+);
+
+function openBlock(
+  segment: Segment,
+  all: readonly Segment[],
+  { isSecret }: Publicity,
+): Opened | undefined {
+  if (!('written' in segment) || segment.written.length > maxCode) return undefined;
+  const [, word, filters = ''] = blockOutput.exec(segment.written) ?? [];
+  if (word === undefined || !holdsRendering(segment.inputs)) return undefined;
+  if (segment.kind === 'value' && !readsText(segment.inputs)) return undefined;
+  // Deeper inputs are those of a name that was set again, perhaps to the encoded text.
+  const block = segment.inputs
+    .filter((input) => 'kind' in input)
+    .find(({ kind, name }) => kind === 'rendered' && name.split(' ')[0] === word);
+  if (!block?.rendering || findLabelled(all).has(segment)) return undefined;
+  if (isSecret({ kind: 'string', name: word, text: '' }) || classifyName(word)) return undefined;
+  return { segments: block.rendering.segments, filters };
 }
 
 function openTemplate(
   segment: Segment,
   all: readonly Segment[],
   { isSecret }: Publicity,
-): { readonly segments: readonly Segment[]; readonly filters: string } | undefined {
+): Opened | undefined {
   if (segment.kind !== 'value' && segment.kind !== 'hole') return undefined;
   const isVariable = /^[\w.]+$/.test(segment.written);
   if (!isVariable && !segment.written.startsWith('lookup(')) return undefined;
   if (!holdsRendering(segment.inputs)) return undefined;
   const inputs = listInputs(segment.inputs);
-  const rendering = inputs.find(({ kind }) => kind === 'rendered')?.rendering;
+  const rendering = inputs.find(({ kind, name }) => kind === 'rendered' && name === '')?.rendering;
   if (rendering === undefined || findLabelled(all).has(segment)) return undefined;
   const definition = inputs.find(({ kind, name }) => kind === 'string' && name === segment.written);
   if (

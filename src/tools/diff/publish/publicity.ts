@@ -33,11 +33,7 @@ export function openPublicity(
       }),
     ),
   );
-  const count = mapBoth(texts, (list) => {
-    const answers = new Map<string, number>();
-    return (text: string): number =>
-      memo(answers, text, () => list().reduce((sum, source) => sum + countWords(source, text), 0));
-  });
+  const count = mapBoth(texts, (list) => createCounter(list));
   const names = once(
     () =>
       new Set(
@@ -61,9 +57,9 @@ export function openPublicity(
     editsEncrypted,
     hideCopies: createCopyHiders(diff.replacedTexts),
     noteHidden: (key) => noted.add(key),
-    isEdited: (text, key) => count[key](text) > count[otherOf(key)](text),
+    isEdited: (text, key) => isMoreOften(count[key](text), count[otherOf(key)](text)),
     // A host that joins a group gets new variables too, but no changed file has their values.
-    isNewValue: (input) => newValueTest()(input) && count.new(input.text) > 0,
+    isNewValue: (input) => newValueTest()(input) && count.new(input.text).asWords > 0,
     isForPeople: secrets !== undefined,
     isName: (text) => names().has(text),
     namesBranches: sides.new.inventory.unknownHosts !== undefined,
@@ -83,16 +79,35 @@ function listEncrypted(texts: readonly string[]): string {
     .join('\n');
 }
 
-/** How often a text has another one, other than inside a word. */
-function countWords(whole: string, text: string): number {
-  let count = 0;
-  for (
-    let index = text === '' ? -1 : whole.indexOf(text);
-    index >= 0;
-    index = whole.indexOf(text, index + text.length)
-  )
-    if (!/\w/.test(whole.charAt(index - 1) + whole.charAt(index + text.length))) count++;
-  return count;
+/** How often some files have a text. */
+interface Count {
+  /** Other than inside a word. */
+  asWords: number;
+  /** Nor inside a path or a longer name, so that `/srv/mail` is new although `/srv/mail/data` was there. */
+  asValue: number;
+}
+
+function isMoreOften(count: Count, other: Count): boolean {
+  return count.asWords > other.asWords || count.asValue > other.asValue;
+}
+
+function createCounter(listTexts: () => readonly string[]): (text: string) => Count {
+  const answers = new Map<string, Count>();
+  const countText = (text: string): Count => {
+    const count = { asWords: 0, asValue: 0 };
+    for (const whole of text === '' ? [] : listTexts())
+      for (
+        let index = whole.indexOf(text);
+        index >= 0;
+        index = whole.indexOf(text, index + text.length)
+      ) {
+        const around = whole.charAt(index - 1) + whole.charAt(index + text.length);
+        if (!/\w/.test(around)) count.asWords++;
+        if (!/[\w./-]/.test(around)) count.asValue++;
+      }
+    return count;
+  };
+  return (text) => memo(answers, text, countText);
 }
 
 /** A longer file is not searched for the strings that a change has touched. */

@@ -13,9 +13,16 @@ import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import { showCode } from '../../render/show-content.js';
 import { findSecretLeaves, isCommandKey, typedValue } from '../../tasks/show-arguments.js';
 import { mapBoth, type Both } from '../both.js';
-import { contrast, listSome, line, maxValueLength, type ChangeLine } from '../change-line.js';
+import {
+  arrowLine,
+  contrast,
+  listSome,
+  line,
+  maxValueLength,
+  type ChangeLine,
+} from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
-import { isUndefinedName, publishLines, type Publicity } from './publish-lines.js';
+import { type Published, isUndefinedName, publishLines, type Publicity } from './publish-lines.js';
 import { splitLines } from '../file-lines.js';
 import { actionOf, type SideKey } from '../model.js';
 import { listChain } from '../../../ansible/analysis/plays/steps.js';
@@ -126,7 +133,7 @@ function publishLeaves(
   publicity: Publicity,
 ): readonly ChangeLine[] {
   const { shown } = openTemplates(mapBoth(leaves, asYaml), publicity);
-  const { lines, hiddenChanges, hasMoved } = publishLines(shown, publicity, maxValueLength);
+  const { lines, hiddenChanges, hasMoved } = publishWithTemplates(shown, publicity);
   const types = mapBoth(leaves, typeOfLeaf);
   const hidden =
     hiddenChanges.length === 0 ? '' : `${listSome(hiddenChanges, 4)} changed (not shown)`;
@@ -150,13 +157,23 @@ function publishLeaves(
     second.sign === '+' &&
     first.text.length + second.text.length <= maxShort
   )
-    return [line(' ', [label, `${first.text.trim() || '""'} → ${second.text.trim() || '""'}`])];
+    return [arrowLine(label, first.text.trim() || '""', second.text.trim() || '""')];
   if (third === undefined && hidden === '')
     return lines.map(({ sign, text }) => line(sign, [label, text]));
   return [
     line(' ', [label, hidden]),
     ...lines.map(({ sign, text }) => ({ sign, text: `  ${text}` })),
   ];
+}
+
+/** If a changed value stays hidden, as `{{ item.path }}` may, the edited template that gave it is shown in its place. */
+function publishWithTemplates(leaves: Both<readonly Segment[]>, publicity: Publicity): Published {
+  const published = publishLines(leaves, publicity, maxValueLength);
+  if (published.hiddenChanges.length === 0) return published;
+  const written = mapBoth(leaves, (segments, key) =>
+    listLeaves(withEditedTemplates({ kind: 'leaf', segments }, key, publicity)).flat(),
+  );
+  return publishLines(written, publicity, maxValueLength);
 }
 
 /** Jinja would write `True` and nothing. */

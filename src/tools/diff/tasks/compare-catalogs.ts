@@ -5,34 +5,20 @@
 import { isOpaque } from '../../../ansible/analysis/catalog/compared-calls.js';
 import { createDigests } from '../../../ansible/analysis/host-files/digests.js';
 import { itemAt, pushAll } from '../../../base/data/arrays.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
-import { once, oncePerObject, memo } from '../../../base/data/memo.js';
+import { once, memo } from '../../../base/data/memo.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
-import { listSwitchesOfHandler } from '../../../ansible/analysis/catalog/switched-off.js';
 import { anyByLookup } from '../../../ansible/analysis/catalog/words.js';
-import { getsTo, isGuest } from '../../../ansible/analysis/plays/steps.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { isGuest } from '../../../ansible/analysis/plays/steps.js';
+import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { listSuspects } from './doubts.js';
+import { type Suspects, listSuspects } from './doubts.js';
 import type { Edits } from './edits.js';
 import { createAligner, type Row } from './align-stops.js';
 import { openCatalogs, pairPlaybooks, type PlaybookPair } from './pair-playbooks.js';
 import { findReach, type Reach } from './reach.js';
-import {
-  createComparer,
-  findMoves,
-  pairCalls,
-  type CallComparer,
-  type CallPair,
-  type PlacedCall,
-} from './pair-calls.js';
-import {
-  mayCallToo,
-  listCallsAt,
-  mayBeNotified,
-  type Stop,
-} from '../../../ansible/analysis/catalog/stops.js';
-import type { CatalogDiff, Difference } from './differences.js';
+import { findMoves, pairCalls } from './pair-calls.js';
+import { mayCallToo, listCallsAt } from '../../../ansible/analysis/catalog/stops.js';
+import { leaveOut, type CatalogDiff, type Difference } from './differences.js';
 import { createConditionFinder, type ConditionFinder } from './edited-conditions.js';
 import { createEditTest } from './edited-tasks.js';
 import { openLoneCalls } from './lone-calls.js';
@@ -40,9 +26,17 @@ import { withoutLookupRows } from './lookup-rows.js';
 import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
 import { withoutIdleRefusals } from './refusals.js';
 import { pairSwitchedCalls } from './switched-calls.js';
-import { countSegments, createWorkCounter, type WorkCounter } from './work-limit.js';
+import { countSegments, createWorkCounter } from './work-limit.js';
 import { findFaultyCall } from './faulty-calls.js';
 import { allOf, commonOf, noCauses, type Causes } from './causes.js';
+import {
+  createComparer,
+  type CallComparer,
+  type CallPair,
+  type PlacedCall,
+} from './call-comparer.js';
+import { compareSkippedReaders, type ComparedRows } from './skipped-readers.js';
+import { isIdleHandler, keepIfSwitched } from './idle-handlers.js';
 
 interface Job extends PlaybookPair, Reach {
   readonly edits: Edits;
@@ -53,7 +47,6 @@ interface Job extends PlaybookPair, Reach {
   readonly skips: boolean;
   readonly displaced: OrderRequest['displaced'][number][];
   readonly reachWithoutLookups: () => Reach;
-  readonly work: WorkCounter;
 }
 
 /** With `skips`, the rows that no cause reaches are not evaluated. Without it, all are, which gives the same result. */
@@ -69,6 +62,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     digests,
     isEdited,
     differences: [],
+    dormant: [],
     faulty: [],
     rewritten: new Map(),
     reached: mapBoth(sides, () => new Map()),
@@ -76,10 +70,11 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     causes: new Map(),
     idleHandlers: new Map(),
     playbooks: [],
+    work: createWorkCounter([catalogs.old.plays.project, catalogs.new.plays.project]),
     leftOut: new Map(),
     lookupReaders: new Map(),
   };
-  const work = createWorkCounter();
+  const compared: ComparedRows[] = [];
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
     const alignment = align(pair.stops);
     const { rows } = alignment;
@@ -93,7 +88,6 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
       result,
       rows,
       skips,
-      work,
       displaced: [],
       findEditedCondition:
         edits.extent === 'tasks' ? createConditionFinder(rows, catalogs) : () => undefined,
@@ -101,12 +95,15 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     };
     result.playbooks.push(pair);
     comparePlaybook(job);
+    compared.push({ rows, byRow: job.byRow, hosts: pair.hosts, comparer: job.comparer });
   }
+  if (edits.extent === 'tasks' && sides.new.inventory.unknownHosts === undefined)
+    compareSkippedReaders(result, edits.origins, compared);
   return result;
 }
 
 function comparePlaybook(job: Job): void {
-  const { rows, skips, edits, result, work } = job;
+  const { rows, skips, edits, result } = job;
   const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== noCauses);
   const compare =
     edits.extent === 'readers' && skips
@@ -119,9 +116,9 @@ function comparePlaybook(job: Job): void {
     const rowsOfHost = indexes.filter((index) => !skips || causesAt(job, index, host) !== noCauses);
     if (rowsOfHost.length === 0) continue;
     const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);
-    const limit = work.findExceeded(step, host);
+    const limit = result.work.findExceeded(step, host);
     if (limit === undefined) pushAll(result.differences, compare(host, rowsOfHost));
-    else memo(result.leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
+    else leaveOut(result, limit, step, host);
   }
   const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
   if (edits.extent === 'tasks') pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
@@ -198,7 +195,7 @@ function openReaderSearch(
 function listCallsInRow(job: Job, row: number, host: string): Both<readonly Call[]> {
   return mapBoth(itemAt(job.rows, row), (stop, key) => {
     const calls = stop ? listCallsAt(job.catalogs[key], stop, host) : [];
-    for (const call of calls) job.work.count(call, host);
+    for (const call of calls) job.result.work.count(call, host);
     if (stop && stop.kind !== 'gap' && causesAt(job, row, host) !== noCauses)
       memo(job.result.reached[key], stop.step, () => new Map()).set(
         host,
@@ -269,10 +266,10 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
             }),
           };
     if (pair.old?.row !== pair.new?.row) job.result.rewritten.set(both.new.step.node, both);
-    const suspects = findSuspects(job, both, host, causes);
-    return suspects.length === 0 || isIdleHandler(job, host, pair)
+    const doubt = findSuspects(job, both, host, causes);
+    return !doubt?.suspects.length || isIdleHandler(job, host, pair)
       ? []
-      : { ...difference, suspects };
+      : { ...difference, ...doubt };
   });
   return [...differences, ...compareSwitched(job, host, rows, pairs)];
 }
@@ -315,9 +312,9 @@ function findSuspects(
   calls: Both<Call>,
   host: string,
   causes: Causes,
-): readonly string[] {
+): Suspects | undefined {
   const isImagined = job.standIn !== undefined || isGuest(calls.new.step, host);
-  if (causes === noCauses || isImagined || !isOpaque(calls.new)) return [];
+  if (causes === noCauses || isImagined || !isOpaque(calls.new)) return undefined;
   const { origins, files } = job.edits;
   return listSuspects(
     { ...job, origins, files, digests: job.comparer.digests },
@@ -326,46 +323,6 @@ function findSuspects(
     causes,
   );
 }
-
-/** An idle handler counts if it is edited, and a run can switch on a task that notifies it. Others are only noted. */
-function keepIfSwitched(
-  { result, catalogs, stops, edits }: Job,
-  difference: Difference,
-): Difference | [] {
-  const { host, calls } = difference;
-  const step = calls.new?.step;
-  const switches =
-    step && edits.extent === 'tasks' && result.isEdited(step, 'new')
-      ? listSwitchesOfHandler(catalogs.new, step, groupByRun(stops.new).get(step.run) ?? [], host)
-      : [];
-  if (switches.length > 0) return { ...difference, switches };
-  for (const call of [calls.old, calls.new])
-    if (call) memo(result.idleHandlers, call.step, () => new Set()).add(host);
-  return [];
-}
-
-/**
- * Whether a pair is a handler whose difference is not reported. That is so if nothing notifies it on this host, or if
- * the host gets to it on only one side, which the tasks that notify it show already.
- */
-function isIdleHandler({ rows, stops, catalogs }: Job, host: string, pair: CallPair): boolean {
-  const { call, row } = pair.new ?? pair.old ?? {};
-  if (call?.step.isHandler !== true) return false;
-  return (['old', 'new'] as const).every((key) => {
-    const step = pair[key]?.call.step;
-    const other = rows[row ?? -1]?.[otherOf(key)]?.step;
-    if (
-      step === undefined ||
-      (other && (!catalogs[otherOf(key)].hasHost(host) || getsTo(other, host) === 'no'))
-    )
-      return true;
-    return !mayBeNotified(step, groupByRun(stops[key]).get(step.run) ?? [], host);
-  });
-}
-
-const groupByRun = oncePerObject((stops: readonly Stop[]) =>
-  groupedBy(stops, ({ step }) => step.run),
-);
 
 /** A file that only one side can read, if one of its variables is among the causes. */
 function findHiddenFile(

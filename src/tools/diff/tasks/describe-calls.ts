@@ -28,12 +28,10 @@ import { isPrivate } from '../../../ansible/analysis/catalog/make-call.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { inputsOf, type Inputs } from '../../../inventory/expr/template-files.js';
 import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
-import { compareContents, describeReason, type Description } from '../files/describe-change.js';
+import { compareContents, type Description } from '../files/describe-change.js';
 import type { CallChange, ChangeKind, Finding } from '../task-changes.js';
-import { publishCall, publishPart } from '../publish/publish-arguments.js';
-import { publishGuards, publishWhen } from '../publish/publish-conditions.js';
-import { findLoop } from '../../../ansible/playbooks/tasks.js';
-import { publishParameters } from '../publish/publish-role-inputs.js';
+import { publishPart } from '../publish/publish-arguments.js';
+import { publishGuards } from '../publish/publish-conditions.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { describeMove } from './describe-order.js';
 import type { Difference, Move } from './differences.js';
@@ -44,6 +42,8 @@ import { describeRenamedSource } from './renamed-sources.js';
 import type { EditedText } from '../publish/replaced-lines.js';
 import { isCommandKey } from '../../tasks/show-arguments.js';
 import { hasUnread } from '../../../ansible/analysis/host-files/unread.js';
+import { describeReason } from '../files/changed-inputs.js';
+import { signLines, describeLone } from './describe-lone.js';
 
 export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
 
@@ -83,22 +83,30 @@ function withFailure(
 /** Whatever happens to a task that only a run can switch on, it only may change. */
 function withSwitches(difference: Difference, call: Call, finding: Finding): Finding {
   const remark = describeSwitches(difference, call);
+  const isOfItems = !difference.comparer.isEdited(call.step, difference.calls.new ? 'new' : 'old');
   return remark === undefined
     ? finding
-    : { status: 'may change', lines: [...finding.lines, remarkLine(remark)] };
+    : {
+        status: 'may change',
+        lines: [
+          ...(isOfItems ? signLines(difference, finding.lines) : finding.lines),
+          remarkLine(remark),
+        ],
+      };
 }
 
 export function describeSwitches(
-  { switches, calls, host }: Difference,
+  { switches, calls, host, comparer }: Difference,
   { step }: Call,
 ): string | undefined {
   if (switches === undefined) return undefined;
   const ofOld = calls.new ? 'edited' : 'removed';
-  const state = calls.old ? ofOld : 'new';
+  const ofEdited = calls.old ? ofOld : 'new';
+  const state = comparer.isEdited(step, calls.new ? 'new' : 'old') ? `${ofEdited}; ` : '';
   const names = listSome(switches.map((name) => `\`${name}\``));
   return hasUnread(step, host)
-    ? `${state}; ${names} may come from a missing role, an unread file or -e`
-    : `${state}; nothing in the project sets ${names}, but a run can, as with -e`;
+    ? `${state}${names} may come from a missing role, an unread file or -e`
+    : `${state}nothing in the project sets ${names}, but a run can, as with -e`;
 }
 
 /** For a difference that only says that the order between hosts changes. */
@@ -118,7 +126,7 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
     module: kind === 'task' ? call.module : undefined,
     name: nameOfCall(call),
     role,
-    span,
+    span: difference.calls.new ? span : (difference.fellow?.span ?? span),
     conditions: open.map(({ written }) => showCondition(written)),
     ...publishGuards(open),
     isHandler: step.isHandler,
@@ -146,66 +154,6 @@ export function nameOfCall({ step, gap, name, module }: Call): string | undefine
   return text ? showCode(text, false) : undefined;
 }
 
-function describeLone(
-  difference: Difference,
-  call: Call,
-  isInFiles: boolean,
-  publicity: Publicity,
-): Finding | undefined {
-  const { calls, editedCondition, isOfRole } = difference;
-  if (isInFiles && editedCondition === undefined && !call.refusal) return undefined;
-  if (call.gap && (call.gap.kind !== 'missing-role' || !isOfRole))
-    return {
-      status: 'may change',
-      lines: [],
-      reason: (calls.new ? '' : 'before the change, ') + call.gap.message,
-    };
-  if (difference.hasOtherEntry)
-    return {
-      status: 'may change',
-      lines: [],
-      reason: 'the play has its role several times, and the tags of a run decide which entry runs',
-    };
-  return describeStartOrStop(difference, call, isInFiles, publicity);
-}
-
-function describeStartOrStop(
-  difference: Difference,
-  call: Call,
-  isInFiles: boolean,
-  publicity: Publicity,
-): Finding {
-  const { calls, comparer, editedCondition, isOfRole = false } = difference;
-  const key = calls.new ? 'new' : 'old';
-  const condition = editedCondition && publishWhen(editedCondition, publicity);
-  const isEdited = call.step.task ? comparer.isEdited(call.step, key) : call.module === 'meta';
-  const publish = (): Finding['lines'] =>
-    call.gap
-      ? publishParameters(call, key, publicity)
-      : publishCall(call, key, isEdited, publicity);
-  const hasArguments =
-    !isInFiles && !isPrivate(call.keywords) && !isExplained(call, editedCondition);
-  const lines = [
-    ...(condition === undefined ? [] : [conditionLine(condition)]),
-    ...(hasArguments ? publish() : []),
-  ];
-  return {
-    status: calls.new ? 'added' : 'no longer run',
-    lines,
-    isOfRole: isOfRole && !call.gap,
-    inheritedCondition: editedCondition?.isInherited && !isEdited ? condition : undefined,
-    reason: call.gap?.message,
-  };
-}
-
-/**
- * Whether the edited `when` explains a call fully, so that its arguments need not be shown. A loop needs them, since
- * they say which items are concerned.
- */
-function isExplained({ step: { task } }: Call, condition: Difference['editedCondition']): boolean {
-  return condition?.isOnlyEdit === true && task !== undefined && !findLoop(task);
-}
-
 export function describeSuspects(call: Call, suspects: readonly string[]): string {
   const cause =
     call.gap?.message ??
@@ -230,6 +178,7 @@ function comparePair(
       lines: [],
       reason: describeSuspects(calls.new, suspects),
       mayRead: suspects,
+      handedBy: difference.handedBy,
       absence: explainAbsence(calls.new),
     };
   // Equal calls that have not moved are only there for their fault.
@@ -284,8 +233,7 @@ function describeUnequal(
     ...(isInFiles ? [] : [describeRenamedSource(calls) ?? []].flat().map(remarkLine)),
   ];
   if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
-  if (lines.length === 0)
-    return { status: 'may change', lines, reason: describeReason(mapBoth(calls, listOpenInputs)) };
+  if (lines.length === 0) return { status: 'may change', lines, reason: explainHoles(calls) };
   const isCertain =
     certain.length > 0 ||
     ofFiles.some(({ status }) => status === 'changed') ||
@@ -298,6 +246,12 @@ function describeUnequal(
       parts.every(({ isKeyword }) => isKeyword) &&
       !comparer.isEdited(calls.new.step, 'new'),
   };
+}
+
+/** For calls that differ only in what their unknown parts depend on. One that stands for something unread names that too. */
+function explainHoles(calls: Both<Call>): string {
+  const reason = describeReason(mapBoth(calls, listOpenInputs));
+  return calls.new.gap ? `${calls.new.gap.message}, and ${reason}` : reason;
 }
 
 /**

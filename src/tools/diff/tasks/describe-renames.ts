@@ -3,10 +3,13 @@ import type { Play } from '../../../ansible/playbooks/model.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { startOf } from '../../../base/source/source.js';
 import { mapBoth, type Both } from '../both.js';
-import { line } from '../change-line.js';
+import { remarkLine, line } from '../change-line.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import { toUnreadChange, type CallChange } from '../task-changes.js';
+import { dirname, join, resolve } from 'node:path';
+import { relativePath } from '../../../base/source/relative-path.js';
+import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 
 /** One entry for each renamed playbook that is compared, with the hosts of its plays. */
 export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {
@@ -24,9 +27,34 @@ export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {
       status: 'changed',
       kind: 'playbook',
       playbooks: [names.new],
-      lines: [line(' ', ['renamed', `${names.old} → ${names.new}`])],
+      lines: [
+        line(' ', ['renamed', `${names.old} → ${names.new}`]),
+        ...describeVarsFolders(sides, paths).map(remarkLine),
+      ],
     };
   });
+}
+
+/** Ansible reads the `group_vars` and `host_vars` beside a playbook, so a move decides which of them apply. */
+function describeVarsFolders(sides: Both<PlaySide>, paths: Both<string>): readonly string[] {
+  const parents = mapBoth(paths, (path, key) => relativePath(sides[key].root, dirname(path)));
+  if (parents.old === parents.new) return [];
+  // A folder that has moved with the playbook is on only one side.
+  const staysOutsideInventory = (folder: string): boolean =>
+    [sides.old, sides.new].every(({ root, plays }) => {
+      const { files, inventoryFolders } = plays().project;
+      const path = resolve(root, folder);
+      return files.system.kindOf(path) === 'folder' && !inventoryFolders.includes(dirname(path));
+    });
+  const folders = mapBoth(parents, (parent) =>
+    varsKinds.map((kind) => join(parent, kind)).filter(staysOutsideInventory),
+  );
+  return [
+    ...folders.old.map(
+      (folder) => `it has moved away from ${folder}/, which Ansible reads beside a playbook`,
+    ),
+    ...folders.new.map((folder) => `it now lies beside ${folder}/, and gets those variables`),
+  ];
 }
 
 /** The plays in a file. For one that only imports others, they are those of the playbooks that load it. */

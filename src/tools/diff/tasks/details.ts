@@ -10,7 +10,7 @@ import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';
 import type { FileChange } from '../file-changes.js';
-import { listChangedInputs } from '../files/describe-change.js';
+import { listChangedInputs } from '../files/changed-inputs.js';
 import { publishCondition } from '../publish/publish-conditions.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import type { CallChange, Finding } from '../task-changes.js';
@@ -77,7 +77,7 @@ export function openDetails(
       changedNames: unlessEmpty(listChangedNames(difference, finding, origins)),
       openSource: findOpenSource(difference),
       isRepeat: difference.isRepeat,
-      isOfItems: difference.isOfItems,
+      isOfItems: difference.fellow !== undefined,
       textNumber: numberText(difference),
     }),
     ofFile(host, write) {

@@ -9,11 +9,12 @@ import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Both } from '../both.js';
 import type { Causes } from './causes.js';
-import type { CallComparer } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
-import type { WorkLimit } from './work-limit.js';
+import type { WorkCounter, WorkLimit } from './work-limit.js';
 import type { FaultyCall } from './faulty-calls.js';
 import type { CallChange, MissingName } from '../task-changes.js';
+import { memo } from '../../../base/data/memo.js';
+import type { CallComparer } from './call-comparer.js';
 
 /** Two calls of a host that differ or may differ, or one without a counterpart. */
 export interface Difference {
@@ -27,14 +28,16 @@ export interface Difference {
   readonly hasMoved: Verdict;
   /** Set if the calls look the same: the changed variables and files that an unevaluated part of them may read. */
   readonly suspects?: readonly string[];
+  /** The variables that name the files among them. */
+  readonly handedBy?: readonly string[];
   /** Set if it may only look different, because a side cannot read this file or role. */
   readonly hiddenBy?: string | undefined;
   /** True for a call without a counterpart, if the host runs its whole role or play on only this side. */
   readonly isOfRole?: boolean;
   /** True if its whole play comes or goes, and the other side has its role in another play. */
   readonly isRepeat?: boolean;
-  /** True if its task has other items in its loop, which both sides have. */
-  readonly isOfItems?: boolean;
+  /** Set if the other side has its task with other items: one of these, if possible an unknown one. */
+  readonly fellow?: Call | undefined;
   /**
    * True for a call with the tag `never`, if both sides also get to its task through another entry of its role. That
    * happens with a dependency that two roles share. The task then only may change.
@@ -88,6 +91,8 @@ export interface CatalogDiff {
   readonly differences: Difference[];
   /** Each has the difference that stands for it if its calls look the same. */
   readonly faulty: (FaultyCall & { readonly difference: Difference })[];
+  /** The calls of unedited tasks that every host skips, and that would differ. They change nothing. */
+  readonly dormant: Difference[];
   /** Equal calls whose tasks are written differently. */
   readonly rewritten: Map<Node, Both<Call>>;
   /** The calls at each step that an edit reaches. */
@@ -100,6 +105,7 @@ export interface CatalogDiff {
   readonly idleHandlers: Map<Step, Set<string>>;
   readonly playbooks: PlaybookPair[];
   readonly isEdited: CallComparer['isEdited'];
+  readonly work: WorkCounter;
   /** For each limit that the work has exceeded: the hosts that were left out, and a step of the first such playbook. */
   readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
   /** The hosts with tasks that were not evaluated, because only a lookup reaches them. Each has a step of its playbook. */
@@ -112,6 +118,16 @@ export const limitReasons: Readonly<Record<WorkLimit, string>> = {
   guests:
     'too many groups and hosts may be in too many plays to compare; give the real hosts with -i or --run-sources, or split the change',
 };
+
+/** Notes that a limit has kept a host from being compared in the playbook of a step. */
+export function leaveOut(
+  { leftOut }: CatalogDiff,
+  limit: WorkLimit,
+  step: Step,
+  host: string,
+): void {
+  memo(leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
+}
 
 export function listWrites({ calls }: Difference): readonly FileWrite[] {
   return [...(calls.new?.files ?? []), ...(calls.old?.files ?? [])];

@@ -12,8 +12,12 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../both.js';
 import type { Causes, Origin, Origins, Spread } from './causes.js';
 import { findChangedNames } from '../plays/changed-names.js';
-import { listLayersAt, traceName } from '../../../ansible/analysis/catalog/stops.js';
+import { entryOf, listLayersAt, traceName } from '../../../ansible/analysis/catalog/stops.js';
 import type { EditedFile } from './edits.js';
+import { wordOfPath, wordsIn } from '../../../ansible/analysis/catalog/words.js';
+import { listPossibleValues } from '../../../ansible/analysis/catalog/possible-values.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { findGivenValue } from '../../../ansible/analysis/plays/given-value.js';
 
 export interface Surroundings {
   readonly catalogs: Both<Catalog>;
@@ -28,26 +32,48 @@ const maxEvaluated = 300;
 /** So many edited variables are evaluated even if one is known to differ, in order to name them. */
 const maxNamed = 4;
 
-/** The changed variables and files that the call may read. `causes` are those that reach it on this host. */
+export interface Suspects {
+  /** The changed variables and files that a call may read. */
+  readonly suspects: readonly string[];
+  /** If the call stands for a role or file that was not read: the variables that name those files. */
+  readonly handedBy: readonly string[];
+}
+
+/** `causes` are those that reach the calls on this host. */
 export function listSuspects(
   around: Surroundings,
   calls: Both<Call>,
   host: string,
   causes: Causes,
-): readonly string[] {
+): Suspects {
   const { origins } = around;
-  const files = origins
+  const byFile = origins
     .list(causes)
-    .filter((origin) => isSuspectFile(around, calls, host, origin))
-    .map(({ name }) => name.replace(/^\.\//, ''));
-  if (!mayReadAnyVariable(calls.new)) return [...new Set(files)];
+    .flatMap((origin) => findSuspectFile(around, calls, host, origin) ?? []);
+  const files = [...new Set(byFile.flatMap(({ suspects }) => suspects))];
+  const handedBy = [...new Set(byFile.flatMap((file) => file.handedBy))];
+  if (!mayReadAnyVariable(calls.new)) return { suspects: files, handedBy };
   const ofOthers = origins
     .list(calls.new.gap ? 0n : causes & origins.fromOthers())
-    .filter(({ kind }) => kind === 'variable' || kind === 'group')
+    .filter((origin) => mayBeOfOthers(calls.new, host, origin))
     .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
-  return [
-    ...new Set([...listSuspectVariables(around, calls, host, causes), ...files, ...ofOthers]),
-  ];
+  const variables = listSuspectVariables(around, calls, host, causes);
+  return { suspects: [...new Set([...variables, ...files, ...ofOthers])], handedBy };
+}
+
+const layersOutsideHostvars: ReadonlySet<string> = new Set([
+  'role_defaults',
+  'role_vars',
+  'play_vars',
+  'vars_files',
+]);
+
+/** Whether a cause may change what `hostvars` or `groups` has. The variables of plays and roles are in neither. */
+function mayBeOfOthers({ step }: Call, host: string, { kind, name, hosts }: Origin): boolean {
+  if (kind !== 'variable') return kind === 'group';
+  return (
+    hosts !== undefined || !layersOutsideHostvars.has(findGivenValue(step, host, name)?.kind ?? '')
+  );
 }
 
 function isCodeUnread(call: Call): boolean {
@@ -58,26 +84,52 @@ const indexFiles = oncePerObject(
   (files: readonly EditedFile[]) => new Map(files.map((file) => [file.name, file])),
 );
 
-function isSuspectFile(
-  { files }: Surroundings,
+function findSuspectFile(
+  { files, spread }: Surroundings,
   calls: Both<Call>,
   host: string,
-  { kind, role, name }: Origin,
-): boolean {
-  if (kind !== 'file' && kind !== 'near file') return false;
+  { kind, name }: Origin,
+): Suspects | undefined {
+  if (kind !== 'file' && kind !== 'near file') return undefined;
   const file = indexFiles(files).get(name.replace(/^\.\//, ''));
-  if (file === undefined) return false;
-  if (calls.new.gap)
-    return (
-      kind === 'file' &&
-      role === undefined &&
-      file.kind !== 'playbook' &&
-      file.listHosts().includes(host)
-    );
-  if (kind === 'near file' && !isCodeUnread(calls.new)) return false;
-  return (
-    mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old)
+  if (file === undefined) return undefined;
+  if (calls.new.gap) return kind === 'file' ? findHandedFile(spread, calls, host, file) : undefined;
+  if (kind === 'near file' && !isCodeUnread(calls.new)) return undefined;
+  const mayRead =
+    mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old);
+  return mayRead ? { suspects: [file.name], handedBy: [] } : undefined;
+}
+
+/**
+ * A role or file that was not read gets a file of the project only if its own entry or a variable of the host names it.
+ * A file of variables that the play loads counts through its variables.
+ */
+function findHandedFile(
+  spread: Spread,
+  calls: Both<Call>,
+  host: string,
+  file: EditedFile,
+): Suspects | undefined {
+  if (file.role !== undefined || file.kind === 'playbook' || !file.listHosts().includes(host))
+    return undefined;
+  const isRemoved =
+    calls.new.step.run.interpreter.project.files.system.kindOf(file.paths.new) === undefined;
+  const key = isRemoved ? 'old' : 'new';
+  const { step, gap } = calls[key];
+  const word = wordOfPath(file.paths[key]);
+  const { ofValue } = wordsIn(step.run.interpreter.project);
+  const namesFile = (node: Node | undefined): boolean =>
+    node !== undefined && ofValue(node).includes(word);
+  const namers = [...spread.readersOf(word)];
+  const handedBy = namers.filter(
+    (name) => listPossibleValues({ step, host }, name)?.some(namesFile) ?? true,
   );
+  // Without such variables, the name comes from a task, such as a `set_fact`.
+  const isFromTask = namers.length === 0 && file.kind !== 'variables';
+  const isInEntry = namesFile(step.task?.node ?? (gap && entryOf(gap, step)));
+  return handedBy.length > 0 || isFromTask || isInEntry
+    ? { suspects: [file.name], handedBy }
+    : undefined;
 }
 
 function listSuspectVariables(

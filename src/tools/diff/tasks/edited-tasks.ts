@@ -14,7 +14,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { writtenName } from '../../../ansible/analysis/catalog/picked-handlers.js';
 import type { CatalogDiff } from './differences.js';
 import type { Edits } from './edits.js';
-import type { CallComparer } from './pair-calls.js';
+import type { CallComparer } from './call-comparer.js';
 
 /** A task is edited if the edited files have its text more often on one side. */
 export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['isEdited'] {

@@ -5,8 +5,8 @@ import type { Stop } from '../../../ansible/analysis/catalog/stops.js';
 import { getsTo, otherHost, type Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Row } from './align-stops.js';
 import { openOldCalls, type OldCalls } from './old-calls.js';
-import type { CallComparer, CallPair } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import type { CallComparer, CallPair } from './call-comparer.js';
 
 export interface FaultyCall {
   readonly host: string;

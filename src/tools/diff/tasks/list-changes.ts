@@ -42,6 +42,7 @@ import {
   keyOfFailure,
   limitReasons,
 } from './differences.js';
+import { mayBeAnyItem } from './pair-items.js';
 
 export interface Presentation {
   readonly publicity: Publicity;
@@ -168,13 +169,14 @@ function createDescriber(
       isInFiles(difference),
       editedCondition !== undefined,
       difference.hasOtherEntry,
+      difference.fellow && mayBeAnyItem(difference.fellow),
       difference.host === otherHost,
       describeSwitches(difference, call),
       JSON.stringify(difference.failure),
     ];
     const description = memo(
       descriptions(call)(calls.old ?? call),
-      [hasMoved, suspects, ...traits].join(),
+      [hasMoved, suspects, difference.handedBy, ...traits].join(),
       () =>
         describeDifference(
           difference,
@@ -259,9 +261,10 @@ export function listUnreadChanges(
     .map(({ gap }) =>
       toChange(gap.span, gap.name, `${gap.message}, and may read what changed`, hosts),
     );
-  const ofLimits = Array.from(leftOut, ([limit, omitted]) =>
-    toChange(omitted.step.node, undefined, limitReasons[limit], [...omitted.hosts]),
-  );
+  const ofLimits = Array.from(leftOut, ([limit, omitted]) => ({
+    ...toChange(omitted.step.node, undefined, limitReasons[limit], [...omitted.hosts]),
+    isOverLimit: true,
+  }));
   const [step] = lookupReaders.values();
   const ofLookups = step
     ? [toChange(step.node, undefined, lookupReason, [...lookupReaders.keys()])]

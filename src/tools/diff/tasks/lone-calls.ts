@@ -7,8 +7,9 @@ import { mapBoth, otherOf } from '../both.js';
 import type { SideKey } from '../model.js';
 import { hasNeverTag } from '../call-parts.js';
 import type { Difference } from './differences.js';
-import type { CallPair } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import type { CallPair } from './call-comparer.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
 
 /** Returns a function that says what the other side has in place of a call without a counterpart. */
 export function openLoneCalls(
@@ -17,7 +18,7 @@ export function openLoneCalls(
   pairs: readonly CallPair[],
 ): (
   calls: Difference['calls'],
-) => Pick<Difference, 'isOfRole' | 'isRepeat' | 'isOfItems' | 'hiddenBy' | 'hasOtherEntry'> {
+) => Pick<Difference, 'isOfRole' | 'isRepeat' | 'fellow' | 'hiddenBy' | 'hasOtherEntry'> {
   const lone = mapBoth(stops, (_own, key) =>
     pairs
       .flatMap((pair) => (pair[otherOf(key)] === undefined ? (pair[key]?.call ?? []) : []))
@@ -36,14 +37,7 @@ export function openLoneCalls(
     ),
   );
   const repeated = mapBoth(stops, (_own, key) => once(() => findRepeatedTasks(pairs, key)));
-  const paired = once(
-    () =>
-      new Set(
-        pairs.flatMap((pair) =>
-          pair.old && pair.new ? [pair.old.call.step, pair.new.call.step] : [],
-        ),
-      ),
-  );
+  const fellows = once(() => indexFellows(pairs));
   return (calls) => {
     const key = calls.new ? 'new' : 'old';
     const call = calls[key];
@@ -62,11 +56,23 @@ export function openLoneCalls(
     return {
       isOfRole: isOfPlay || (role !== undefined && !roles[otherOf(key)]().has(role)),
       isRepeat: isOfPlay && role !== undefined && roles[otherOf(key)]().has(role),
-      isOfItems: paired().has(step),
+      fellow: fellows().get(step),
       hasOtherEntry: hasNeverTag(call) && repeated[key]().has(step.node),
       ...(hiddenBy && { hiddenBy }),
     };
   };
+}
+
+/** Maps each step to a call that the other side makes at the same task. */
+function indexFellows(pairs: readonly CallPair[]): ReadonlyMap<Step, Call> {
+  const fellows = new Map<Step, Call>();
+  for (const pair of pairs)
+    for (const key of ['old', 'new'] as const) {
+      const step = pair[key]?.call.step;
+      const fellow = pair[otherOf(key)]?.call ?? pair.fellow;
+      if (step && fellow && (!fellows.has(step) || pair.fellow)) fellows.set(step, fellow);
+    }
+  return fellows;
 }
 
 /** The tasks that both sides call, and that the side `key` runs only if their role has not run yet. */

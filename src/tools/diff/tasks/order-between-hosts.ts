@@ -16,8 +16,8 @@ import { memo, once } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../both.js';
 import type { Row } from './align-stops.js';
 import type { Difference, Move } from './differences.js';
-import type { CallComparer, PlacedCall } from './pair-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import type { CallComparer, PlacedCall } from './call-comparer.js';
 
 export interface OrderRequest extends PlaybookPair {
   readonly rows: readonly Row[];

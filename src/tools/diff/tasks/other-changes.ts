@@ -6,11 +6,12 @@ import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
-import { mapBoth, type Both } from '../both.js';
+import { otherOf, mapBoth, type Both } from '../both.js';
 import { listSome } from '../change-line.js';
 import { hasNeverTag, haveSameModule, partsOfCall } from '../call-parts.js';
 import type { Difference } from './differences.js';
 import { keyWithoutHandler } from './align-stops.js';
+import { showCode } from '../../render/show-content.js';
 
 export function listOtherChanges(
   { comparer: { handlersOf } }: Difference,
@@ -39,7 +40,7 @@ export function listOtherChanges(
     ...(handlersOf(old) === handlersOf(current)
       ? []
       : [
-          `notify  ${notified.old === notified.new ? describeReached(current, handlersOf) : `${notified.old} → ${notified.new}`}`,
+          `notify  ${notified.old === notified.new ? describeReached(calls, handlersOf) : `${notified.old} → ${notified.new}`}`,
         ]),
     ...(isOfGatheringSetting(calls)
       ? ['with `gathering = explicit`, a play gathers facts only if it says so']
@@ -75,10 +76,27 @@ function isOfGatheringSetting(calls: Both<Call>): boolean {
 }
 
 /** For a call whose `notify` stays as it is, while a handler is added, renamed or removed. */
-function describeReached(call: Call, handlersOf: (call: Call) => string): string {
+function describeReached(calls: Both<Call>, handlersOf: (call: Call) => string): string {
   const isUnanswered = (name: string): boolean =>
-    handlersOf({ ...call, notifies: [name] }) === keyWithoutHandler(name);
-  return call.notifies.some(isUnanswered)
-    ? 'names a handler that is not found'
-    : 'reaches other handlers';
+    handlersOf({ ...calls.new, notifies: [name] }) === keyWithoutHandler(name);
+  if (calls.new.notifies.some(isUnanswered)) return 'names a handler that is not found';
+  const handlers = mapBoth(calls, (call) => {
+    const unanswered = ['', ...call.notifies.map(keyWithoutHandler)];
+    return handlersOf(call)
+      .split('\n')
+      .filter((name) => !unanswered.includes(name));
+  });
+  const phrases = mapBoth({ old: 'no longer reaches', new: 'now reaches' }, (verb, key) => {
+    const lone = handlers[key].filter((name) => !handlers[otherOf(key)].includes(name));
+    return lone.length === 0
+      ? []
+      : [
+          `${verb} ${listSome(
+            lone.map((name) => `"${showCode(name, false)}"`),
+            4,
+          )}`,
+        ];
+  });
+  // A handler may have no name, or a computed one.
+  return [...phrases.new, ...phrases.old].join(', and ') || 'reaches other handlers';
 }

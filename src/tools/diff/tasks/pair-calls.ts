@@ -1,121 +1,37 @@
 /** Pairs the calls that one host makes in a playbook, and finds those that have moved. */
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
-import type { Digests } from '../../../ansible/analysis/host-files/digests.js';
-import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
-import { oncePerObject } from '../../../base/data/memo.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import { pairBy } from '../plays/pair-plays.js';
 import { writtenName } from '../../../ansible/analysis/catalog/picked-handlers.js';
-import type { Alignment } from './align-stops.js';
-import {
-  areRefusedAlike,
-  moduleOf,
-  partsOfCall,
-  digestArgument,
-  hasNeverTag,
-  haveSameModule,
-  listChangedParts,
-  outlineAssertion,
-} from '../call-parts.js';
+import { moduleOf, subjectOf, digestArgument, hasNeverTag } from '../call-parts.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
-import { describeRenamedSource } from './renamed-sources.js';
-import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
 
 import { verdictOf, type Verdict } from '../../../ansible/playbooks/value.js';
-
-export interface CallComparer {
-  readonly digests: Digests;
-  /** Equal for equal calls. */
-  readonly digestOf: (call: Call) => string;
-  readonly isSame: (calls: Both<Call>) => boolean;
-  readonly handlersOf: (call: Call) => string;
-  /** Whether the change adds or removes the text of the task. */
-  readonly isEdited: (step: Step, key: SideKey) => boolean;
-}
-
-/** With `countsAssertions`, an edited condition of `assert` is a difference even if it holds on both sides. */
-export function createComparer(
-  digests: Digests,
-  { resolve }: Alignment,
-  isEdited: CallComparer['isEdited'],
-  countsAssertions: boolean,
-): CallComparer {
-  const handlersOf = ({ step, notifies }: Call): string => resolve(step, notifies);
-  const digestOf = oncePerObject((call: Call) => {
-    const parts = Object.values(partsOfCall(call)).map((entries) =>
-      digestArgument(digests, { kind: 'map', entries }),
-    );
-    const files = call.files.map(
-      (write) =>
-        digests.ofWrite(withUndefinedAsHoles(write)) + (write.path.includes('⟦') ? '' : write.path),
-    );
-    return digests.ofText(
-      JSON.stringify([
-        moduleOf(call),
-        parts,
-        digests.ofConditions(call.conditions),
-        handlersOf(call),
-        digests.ofInputs(call.inputs),
-        files,
-        countsAssertions ? outlineAssertion(call) : '',
-      ]),
-    );
-  });
-  const answers = oncePerObject((old: Call) =>
-    oncePerObject((current: Call) => {
-      const calls = { old, new: current };
-      return (
-        digestOf(old) === digestOf(current) &&
-        haveSameModule(calls) &&
-        areRefusedAlike(calls) &&
-        describeRenamedSource(calls) === undefined &&
-        listChangedParts(digests, calls).length === 0
-      );
-    }),
-  );
-  return {
-    digests,
-    digestOf,
-    handlersOf,
-    isEdited,
-    isSame: (calls) => answers(calls.old)(calls.new),
-  };
-}
-
-/**
- * Takes the content in which undefined names are holes, if a write has one. Whether such a name is an error depends on
- * what else could not be read, so the error itself is not compared.
- */
-function withUndefinedAsHoles(write: FileWrite): FileWrite {
-  const content = 'withHoles' in write.content ? write.content.withHoles?.content : undefined;
-  return content ? { ...write, content } : write;
-}
-
-/** A call, and the index of its row. */
-export interface PlacedCall {
-  readonly call: Call;
-  readonly row: number;
-}
-
-export type CallPair = Both<PlacedCall | undefined>;
+import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
+import { pairItems } from './pair-items.js';
 
 /**
  * Pairs the old calls with the new ones, by the keys below in turn, from the strictest to the loosest. Calls of tasks
  * that the change has not edited are paired only if they are equal, or come from the same task.
  */
 export function pairCalls(
+  comparer: CallComparer,
+  calls: Both<readonly PlacedCall[]>,
+): readonly CallPair[] {
+  return pairItems(comparer, calls, pairByKeys(comparer, calls));
+}
+
+function pairByKeys(
   { digests, digestOf, isEdited }: CallComparer,
   calls: Both<readonly PlacedCall[]>,
 ): readonly CallPair[] {
-  const subjectOf = (call: Call): string | undefined => {
-    const subject =
-      ['dest', 'path', 'name', 'cmd'].map((key) => partsOfCall(call).args.get(key)).find(Boolean) ??
-      call.item;
+  const keyOfSubject = (call: Call): string | undefined => {
+    const subject = subjectOf(call);
     return subject && digestArgument(digests, subject);
   };
   const nameOf = ({ step, name }: Call): string =>
@@ -133,7 +49,7 @@ export function pairCalls(
     };
   const byTask = ({ call }: PlacedCall, key: SideKey): string =>
     call.step.task
-      ? `${keyOfValue(call.step.node)} ${moduleOf(call)} ${subjectOf(call) ?? ''}`
+      ? `${keyOfValue(call.step.node)} ${moduleOf(call)} ${keyOfSubject(call) ?? ''}`
       : key;
   return pairBy(calls, [
     ({ call, row }) => `${row} ${digestOf(call)}`,
@@ -145,15 +61,15 @@ export function pairCalls(
     // Two assertions may differ in nothing but their variables.
     ({ call }, key) =>
       call.module === 'assert' && nameOf(call)
-        ? `${call.role ?? ''} ${nameOf(call)} ${subjectOf(call) ?? ''}`
+        ? `${call.role ?? ''} ${nameOf(call)} ${keyOfSubject(call) ?? ''}`
         : key,
     ({ call }) => digestOf(call),
-    ({ call, row }) => `${row} ${moduleOf(call)} ${nameOf(call)} ${subjectOf(call) ?? ''}`,
+    ({ call, row }) => `${row} ${moduleOf(call)} ${nameOf(call)} ${keyOfSubject(call) ?? ''}`,
     // A play can enter one role both with and without the tag `never`.
     (placed, key) => `${byTask(placed, key)} ${hasNeverTag(placed.call)}`,
     byTask,
-    by((call) => [moduleOf(call), nameOf(call), subjectOf(call)]),
-    by((call) => [moduleOf(call), subjectOf(call)]),
+    by((call) => [moduleOf(call), nameOf(call), keyOfSubject(call)]),
+    by((call) => [moduleOf(call), keyOfSubject(call)]),
     by((call) => [
       call.role ?? '',
       nameOf(call),

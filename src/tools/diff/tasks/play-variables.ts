@@ -111,20 +111,24 @@ export function describePlayVariables(
 }
 
 /** For each run of a play on the new side, the start of the same play on the old side. */
-const findOldStarts = oncePerObject(({ playbooks }: CatalogDiff): ReadonlyMap<PlayRun, Step> => {
-  const pairs = playbooks.flatMap(({ stops }) =>
-    pairBy(
-      mapBoth(stops, (list) =>
-        list.flatMap(({ kind, step }) => (kind === 'step' && step.kind === 'play' ? step : [])),
+export const findOldStarts = oncePerObject(
+  ({ playbooks }: CatalogDiff): ReadonlyMap<PlayRun, Step> => {
+    const pairs = playbooks.flatMap(({ stops }) =>
+      pairBy(
+        mapBoth(stops, (list) =>
+          list.flatMap(({ kind, step }) => (kind === 'step' && step.kind === 'play' ? step : [])),
+        ),
+        [
+          ({ play }) => `${play.name ?? ''}\n${patternOf(play)}`,
+          ({ play }, key) => play.name ?? key,
+          ({ play }) => patternOf(play),
+        ],
       ),
-      [
-        ({ play }) => `${play.name ?? ''}\n${patternOf(play)}`,
-        ({ play }, key) => play.name ?? key,
-        ({ play }) => patternOf(play),
-      ],
-    ),
-  );
-  return new Map(
-    pairs.flatMap(({ old, new: current }) => (old && current ? [[current.run, old] as const] : [])),
-  );
-});
+    );
+    return new Map(
+      pairs.flatMap(({ old, new: current }) =>
+        old && current ? [[current.run, old] as const] : [],
+      ),
+    );
+  },
+);

@@ -12,7 +12,7 @@ import type { Publicity } from '../publish/publish-lines.js';
 import type { Finding } from '../task-changes.js';
 import type { Difference } from './differences.js';
 import { areRefusedAlike } from '../call-parts.js';
-import type { CallPair, PlacedCall } from './pair-calls.js';
+import type { CallPair, PlacedCall } from './call-comparer.js';
 
 /**
  * Rewrites the pairs in which both sides have a refused condition, so that they compare as in a version that accepts

@@ -62,7 +62,7 @@ interface Finding {
   readonly side: SideKey;
   readonly loading: Loading;
   readonly refusal: JudgedRefusal;
-  /** True if Ansible refuses the other side too, for another reason. */
+  /** True if Ansible refuses the other side too, at another place. */
   readonly isFurther: boolean;
 }
 
@@ -286,7 +286,7 @@ function describe(
   const [{ side, loading, refusal }] = group;
   const { module } = loading;
   const subject = { playbook: 'the playbook', include_role: 'the role' }[module] ?? 'the file';
-  const forWhat = group.every(({ isFurther }) => isFurther) ? ' for a new fault' : '';
+  const forWhat = group.every(({ isFurther }) => isFurther) ? ' at one more place' : '';
   const reached = group.flatMap((finding) => finding.loading.listHosts());
   const byConditions = [
     ...groupedBy(reached, ({ conditions }) => showAll(conditions).join('\n')).values(),

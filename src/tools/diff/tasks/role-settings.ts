@@ -21,12 +21,19 @@ import type { RoleSettings } from '../task-changes.js';
 import { inputsOfArguments } from './describe-calls.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import type { Edits } from './edits.js';
-import { describePlayVariables, findPlayVariables, type PlayVariables } from './play-variables.js';
+import {
+  findOldStarts,
+  describePlayVariables,
+  findPlayVariables,
+  type PlayVariables,
+} from './play-variables.js';
 
 /** The roles whose tasks start to run. Their values may be secrets, so only `describeSettings` may print them. */
 export interface AddedRoles {
   /** Maps the start of each role to the differences of its new calls, with those of the roles inside it. */
   readonly differences: ReadonlyMap<Step, readonly Difference[]>;
+  /** The starts of the roles that their play had before, and of which only more tasks run. */
+  readonly kept: ReadonlySet<Step>;
   readonly playVariables: PlayVariables;
   /** The names of all parameters and `vars`. */
   readonly names: readonly string[];
@@ -50,14 +57,22 @@ export function findAddedRoles(
   const isGiven = ({ step }: Call, name: string): boolean => readGiven(step).has(name);
   return {
     differences,
+    kept: new Set([...differences.keys()].filter((start) => isKept(compared, start))),
     playVariables: findPlayVariables(compared, edits, listed, { differences: ofRoles, isGiven }),
     names: [...differences.keys()].flatMap((start) => [...readGiven(start).keys()]),
   };
 }
 
+/** Whether the old side of a play starts a role at least as often as the new side. */
+function isKept(compared: CatalogDiff, { run, use }: Step): boolean {
+  const count = (steps: readonly Step[] = []): number =>
+    steps.filter((step) => step.kind === 'role' && step.use?.role.name === use?.role.name).length;
+  return count(findOldStarts(compared).get(run)?.run.steps) >= Math.max(1, count(run.steps));
+}
+
 /** Returns a function that gives the settings of the roles around a new call. They are the same for all hosts. */
 export function describeSettings(
-  { differences, playVariables }: AddedRoles,
+  { differences, kept, playVariables }: AddedRoles,
   publicity: Publicity,
 ): (difference: Difference) => readonly RoleSettings[] {
   const withVariables = groupedBy(playVariables, ([{ calls }]) => calls.new?.step);
@@ -78,7 +93,8 @@ export function describeSettings(
       ...publishSettings(start, readGiven(start), { ...publicity, isSecret }),
       ...joinHosts(ofPlay),
     ];
-    return lines.length === 0 ? [] : { role: start.use?.role.name ?? '', lines };
+    const isAdded = !kept.has(start);
+    return lines.length === 0 ? [] : { role: start.use?.role.name ?? '', isAdded, lines };
   });
   return (difference) => listStarts(difference).flatMap(describeRole);
 }

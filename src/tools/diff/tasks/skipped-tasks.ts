@@ -10,13 +10,16 @@ import { showCode, showCondition } from '../../render/show-content.js';
 import { mapBoth, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
-import { toUnreadChange, type CallChange, type TaskNotice } from '../task-changes.js';
+import { nameModule, toUnreadChange, type CallChange, type TaskNotice } from '../task-changes.js';
 import { writtenName } from '../../../ansible/analysis/catalog/picked-handlers.js';
 import type { CatalogDiff } from './differences.js';
 import { findEdited, findRespelled, identifyTask } from './edited-tasks.js';
 import { namePlaybook } from './list-changes.js';
 import { describeEdits } from './skipped-edits.js';
 import type { Publicity } from '../publish/publish-lines.js';
+import { describeDifference, forLoneCalls } from './describe-calls.js';
+import { signLines } from './describe-lone.js';
+import { distinctLines, remarkLine } from '../change-line.js';
 
 export interface SkippedTasks {
   readonly notices: TaskNotice[];
@@ -91,7 +94,26 @@ export function describeSkippedTasks(
         playbooks: [...new Set(doubtful.flatMap((one) => namePlaybook(sides, one.step.run) || []))],
       });
   }
-  return result;
+  return { ...result, notices: [...result.notices, ...listDormantNotices(compared, publicity)] };
+}
+
+/** One notice for each skipped task that a changed variable or file would change. */
+function listDormantNotices({ dormant }: CatalogDiff, publicity: Publicity): readonly TaskNotice[] {
+  const ofLone = forLoneCalls(dormant, publicity);
+  const described = dormant.flatMap((difference) => {
+    const { old, new: current } = difference.calls;
+    const description = describeDifference(difference, false, old && current ? publicity : ofLone);
+    if (description === undefined) return [];
+    const remarks = description.reason === undefined ? [] : [remarkLine(description.reason)];
+    return { ...description, lines: [...signLines(difference, description.lines), ...remarks] };
+  });
+  return Array.from(groupedBy(described, ({ span }) => span).values(), (items) => ({
+    name: items[0].name ?? nameModule(items[0]),
+    span: items[0].span,
+    reason: 'it reads a change, but every host skips it',
+    edit: distinctLines(items.flatMap(({ lines }) => lines)),
+    isDormant: true,
+  }));
 }
 
 function listEditedSteps(compared: CatalogDiff): readonly EditedStep[] {

@@ -1,7 +1,7 @@
 /**
  * Compares the edited tasks that only a run can switch on, by the calls that they would make. An example is
- * `when: reset_cache | default(false)`, if nothing in the project sets that name. A changed variable alone does not make
- * such a task appear.
+ * `when: reset_cache | default(false)`, if nothing in the project sets that name. Those that only read a changed variable
+ * are left to `skipped-readers.ts`.
  */
 import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
@@ -11,7 +11,8 @@ import { mapBoth, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import type { Row } from './align-stops.js';
 import type { CatalogDiff } from './differences.js';
-import { pairCalls, type CallComparer, type CallPair, type PlacedCall } from './pair-calls.js';
+import { pairCalls } from './pair-calls.js';
+import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 
 interface Request {
   readonly catalogs: Both<Catalog>;

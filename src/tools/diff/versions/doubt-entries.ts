@@ -1,6 +1,7 @@
 /**
  * Makes the differences in a bumped role possible instead of certain. Both sides have read one installed version, so a
- * side may show values that no host ever has. That also holds for the roles that the bumped one brings in.
+ * side may show values that no host ever has. That also holds for the roles that the bumped one brings in, and
+ * for any task whose old value is a default of that version.
  */
 import { keyOfSpan } from '../../../ansible/analysis/answers/join-answers.js';
 import { findReceiver } from '../../../ansible/analysis/catalog/files-of-hosts.js';
@@ -10,12 +11,14 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import type { Span } from '../../../base/source/source.js';
-import { line } from '../change-line.js';
+import { type ChangeLine, line } from '../change-line.js';
 import type { FileChange } from '../file-changes.js';
 import type { CallChange } from '../task-changes.js';
 import type { Difference } from '../tasks/differences.js';
 import type { VersionChange } from '../version-changes.js';
 import type { Bump } from './find-bumps.js';
+import type { Origins } from '../tasks/causes.js';
+import { findGivenValue } from '../../../ansible/analysis/plays/given-value.js';
 
 interface Entries {
   readonly files: readonly FileChange[];
@@ -26,9 +29,10 @@ export function doubtBumped(
   entries: Entries,
   differences: readonly Difference[],
   bumps: readonly Bump[],
+  origins: Origins,
 ): Entries {
   if (bumps.length === 0) return entries;
-  const byPlace = indexPlaces(differences, bumps);
+  const byPlace = indexPlaces(differences, bumps, origins);
   // Some hosts may get to a task through the bumped role, and others without it.
   const split = <Entry extends FileChange | CallChange>(
     entry: Entry,
@@ -60,19 +64,40 @@ function isRealFailure({ status }: FileChange | CallChange, { copy }: VersionCha
 function indexPlaces(
   differences: readonly Difference[],
   bumps: readonly Bump[],
+  origins: Origins,
 ): ReadonlyMap<string, ReadonlyMap<string, VersionChange>> {
   const byFolder = new Map(
     bumps.flatMap(({ change, folders }) => folders.map((path) => [path, change])),
   );
-  const listBumps = oncePerObject(({ play, parents, use, run }: Step) =>
-    [play.node.source.path, ...[...parents, ...(use ? [use] : [])].map(({ role }) => role.path)]
+  const findBump = ({ run }: Step, paths: readonly string[]): VersionChange | undefined =>
+    paths
       .flatMap((path) => pathAndParents(run.interpreter.project.files.system.realPath(path)))
-      .flatMap((folder) => byFolder.get(folder) ?? []),
+      .flatMap((folder) => byFolder.get(folder) ?? [])[0];
+  const findAround = oncePerObject((step: Step) =>
+    findBump(step, [
+      step.play.node.source.path,
+      ...[...step.parents, step.use ?? []].flat().map(({ role }) => role.path),
+    ]),
   );
+  const findInOldValues = ({
+    host,
+    calls,
+    causes,
+    failure,
+    suspects,
+  }: Difference): VersionChange | undefined => {
+    if (!calls.old || !calls.new || failure || suspects) return undefined;
+    const { step } = calls.old;
+    const paths = origins
+      .list(causes)
+      .flatMap(({ kind, name }) =>
+        kind === 'variable' ? (findGivenValue(step, host, name)?.span.source.path ?? []) : [],
+      );
+    const change = findBump(step, paths);
+    return change && !hasReadOld(change) ? change : undefined;
+  };
   const byPlace = new Map<string, Map<string, VersionChange>>();
-  const add = (call: Call, host: string): void => {
-    const [change] = listBumps(call.step);
-    if (change === undefined) return;
+  const add = (call: Call, host: string, change: VersionChange): void => {
     const hostsAt = (span: Span): Map<string, VersionChange> =>
       memo(byPlace, keyOfSpan(span), () => new Map());
     hostsAt(call.span).set(host, change);
@@ -81,8 +106,11 @@ function indexPlaces(
         .set(write.target ?? host, change)
         .set(findReceiver(new Set(), host, write), change);
   };
-  for (const { host, calls } of differences)
-    for (const call of [calls.old, calls.new]) if (call !== undefined) add(call, host);
+  for (const difference of byFolder.size === 0 ? [] : differences)
+    for (const call of [difference.calls.old ?? [], difference.calls.new ?? []].flat()) {
+      const change = findAround(call.step) ?? findInOldValues(difference);
+      if (change !== undefined) add(call, difference.host, change);
+    }
   return byPlace;
 }
 
@@ -93,9 +121,26 @@ function explain({ status }: FileChange | CallChange, { name }: VersionChange): 
     : `possibly ${status}; ${remark}`;
 }
 
+function hasReadOld({ copy }: VersionChange): boolean {
+  return copy.kind === 'installed' && (copy.fits === 'old' || copy.fits === 'both');
+}
+
+/** If the old version was not read, no host need ever have had the old values, so only the new ones stay. */
+function keepRead(lines: readonly ChangeLine[], change: VersionChange): readonly ChangeLine[] {
+  if (hasReadOld(change)) return lines;
+  return lines
+    .filter(({ sign }) => sign !== '-')
+    .map((shown) =>
+      shown.newText === undefined ? shown : { sign: '+', text: shown.newText, key: shown.key },
+    );
+}
+
 function doubtFile(file: FileChange, change: VersionChange): FileChange {
-  const remarks = [...(file.status === 'added' ? [] : file.remarks), explain(file, change)];
-  return { ...file, status: 'may change', remarks, isHidden: false, bumped: change.name };
+  // Remarks such as `mode 0644 → 0600` have old values too.
+  const keepsRemarks = file.status === 'fails' || (file.status !== 'added' && hasReadOld(change));
+  const remarks = [...(keepsRemarks ? file.remarks : []), explain(file, change)];
+  const lines = keepRead(file.lines, change);
+  return { ...file, status: 'may change', remarks, lines, isHidden: false, bumped: change.name };
 }
 
 function doubtTask(task: CallChange, change: VersionChange): CallChange {
@@ -107,7 +152,10 @@ function doubtTask(task: CallChange, change: VersionChange): CallChange {
   return {
     ...task,
     status: 'may change',
-    lines: [...remarks.map((text) => line(' ', [text])), ...(isWholeRole ? [] : task.lines)],
+    lines: [
+      ...remarks.map((text) => line(' ', [text])),
+      ...(isWholeRole ? [] : keepRead(task.lines, change)),
+    ],
     reason: undefined,
     inheritedCondition: undefined,
     bumped: change.name,

@@ -1,0 +1,58 @@
+/**
+ * The words for files whose names are computed. A *word* is something that a task may read, and a changed file reaches
+ * the tasks that have one of its words. A computed path keeps its last fixed folder and its ending:
+ *
+ *     keys/{{ item }}.pub     a `.pub` file, somewhere below a folder `keys`
+ *     {{ stage }}.yml         any `.yml` file
+ *     {{ name }}              any file
+ *
+ * The computed parts are assumed to have no `..`.
+ */
+
+/** A `near` file is on the search path of the task, and a `far` one may be in any role. */
+export type Distance = 'near' | 'far';
+
+function toWord(distance: Distance, folder = '', ending = ''): string {
+  return `${distance} ${folder}/*${ending}`;
+}
+
+/** For names of which nothing is known. */
+export const nearFile = toWord('near');
+export const anyFile = toWord('far');
+
+/** Splits a text at the spaces outside its expressions, so that each part is at most one path. */
+export function splitPaths(text: string): readonly string[] {
+  return text.match(/(?:\{\{[^{}]*\}\}|\S)+/g) ?? [];
+}
+
+/** The word of a path as it is written, perhaps as the value in `key=value`. */
+export function wordOfComputed(distance: Distance, written: string): string {
+  const path = written.replaceAll(/\{\{[^{}/]*\}\}/g, '*').replace(/^\w+=/, '');
+  // A template may include a file with any other name.
+  if (!/^[\w./@+*-]+$/.test(path) || /\.j2$|\btemplates\b/.test(path)) return toWord(distance);
+  const names = path.split('/');
+  const folders = names.slice(names.lastIndexOf('..') + 1, -1);
+  const folder = folders.findLast((name) => /\w/.test(name) && !name.includes('*'));
+  return toWord(distance, folder, endingOf(path));
+}
+
+/** The words of all computed names that may lead to a file, or to a folder around it such as `conf.d`. */
+export function listComputedWords(distance: Distance, path: string): readonly string[] {
+  const names = [...new Set(['', ...path.split('/')])];
+  const endings = [...new Set(names.map(endingOf))];
+  return names.flatMap((folder) => endings.map((ending) => toWord(distance, folder, ending)));
+}
+
+function endingOf(name: string): string {
+  return /\.\w+$/.exec(name)?.[0] ?? '';
+}
+
+/** A string or a variable, with the `+` or `~` after it. The last one stands before the `)` of its call. */
+const operand = /\s*(?:'([^'\n]*)'|"([^"\n]*)"|([\w.]+))\s*([+~]|(?=\)))/gy;
+
+/** Reads the last argument of a call as a path: `'keys/' + item + '.pub')` gives `keys/{{ item }}.pub`. Undefined for other code. */
+export function readJoinedPath(code: string): string | undefined {
+  const operands = [...code.matchAll(operand)];
+  if (operands.at(-1)?.[4] !== '') return undefined;
+  return operands.map(([, single, double, name]) => single ?? double ?? `{{ ${name} }}`).join('');
+}
