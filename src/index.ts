@@ -38,7 +38,7 @@ export {
   validatePath,
   type LoadedInventory,
   type Resolution,
-} from './pipeline.js';
+} from './inventory/pipeline.js';
 export {
   explainLeaves,
   type Contribution,
@@ -53,6 +53,7 @@ export { parsePath, pathText } from './base/text/path-text.js';
 export type { ResolvedHost, ResolvedInventory } from './inventory/resolve/resolve.js';
 export { everything, type Selection } from './inventory/resolve/select.js';
 export type { Node } from './formats/yaml/node.js';
+export { findRoute } from './base/platform/network-route.js';
 export { nodeSystem, type System } from './base/platform/system.js';
 export { formatLocation, positionAt, type Position } from './base/source/position.js';
 export type { Source, Span } from './base/source/source.js';

@@ -74,7 +74,8 @@ inventory-script:
     INPUT_COMMENT: $[[ inputs.comment ]]
     INPUT_REPORT: inventory-report
   cache:
-    key: inventory-script-$[[ inputs.version ]]
+    # A key must not have `/`, which a version may. The cached folder is named after its sources instead.
+    key: inventory-script
     paths: [.inventory-script]
     when: always
   script:
@@ -86,6 +87,11 @@ inventory-script:
       fi
     - sources=$(mktemp -d)
     - git init --quiet "$sources"
+    # The runner tells only its own clone about a private certificate authority.
+    - |
+      if [ -n "${CI_SERVER_TLS_CA_FILE:-}" ]; then
+        git -C "$sources" config "http.$CI_SERVER_URL.sslCAInfo" "$CI_SERVER_TLS_CA_FILE"
+      fi
     # A server finds a commit only by its whole name, so a shortened one needs the history.
     - |
       if git -C "$sources" fetch --quiet --depth 1 -- "$INPUT_REPOSITORY" "$INPUT_VERSION" 2> /dev/null; then
@@ -96,6 +102,7 @@ inventory-script:
       fi
     - git -C "$sources" switch --quiet --detach -- "$commit"
     - folder=$(node "$sources/scripts/action/install.mjs" install .inventory-script)
+    - for build in .inventory-script/inventory-script-*; do [ "${build##*/}" = "${folder##*/}" ] || rm -rf "$build"; done
     - |
       install_with_apt() { apt-get update -qq && apt-get install -y -qq --no-install-recommends "$1"; }
       install_with_pip() {

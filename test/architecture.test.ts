@@ -24,9 +24,6 @@ function readWing(section: string): readonly string[] {
   return Array.from(wing.matchAll(/^\| `([^`]+)` \|/gm), ([, name = '']) => folder + name);
 }
 
-/** `pipeline.ts` joins the phases of a typed inventory, and what a play sees builds on its result. */
-const importsPipeline = /^(?:ansible\/(?!output\/)|tools\/)/;
-
 /** The folders and files that may import each external module. */
 const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   yaml: ['formats/yaml'],
@@ -60,6 +57,8 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   chokidar: ['cli/watch/watch-files.ts'],
   papaparse: ['inventory/host-sources/read-csv.ts'],
   'https-proxy-agent': ['base/platform/proxy-request.ts'],
+  ignore: ['ansible/playbooks/ignore-files.ts'],
+  'string-width': ['base/text/grapheme-width.ts'],
   picomatch: ['inventory/load/paths.ts'],
   'fastest-levenshtein': ['base/text/suggest.ts'],
   'node:fs': [
@@ -144,8 +143,7 @@ describe('in the sources,', () => {
         from,
         to: relative(root, resolve(root, dirname(from), to)).replace(/\.js$/, '.ts'),
       }))
-      .filter(({ from, to }) => layerOf(to) > layerOf(from))
-      .filter(({ from, to }) => to !== 'pipeline.ts' || !importsPipeline.test(from));
+      .filter(({ from, to }) => layerOf(to) > layerOf(from));
     expect(wrong).to.deep.equal([]);
   });
 

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { compileGlob } from '../src/ansible/output/glob.js';
 import { regexMatcher } from '../src/inventory/expr/expressions.js';
 import { expandGlob } from '../src/inventory/load/paths.js';
-import { resolvePath } from '../src/pipeline.js';
+import { resolvePath } from '../src/inventory/pipeline.js';
 import { composedOf, scopeMaker } from '../src/inventory/resolve/host-scope.js';
 import { everything } from '../src/inventory/resolve/select.js';
 import { limits, sharedWork } from '../packages/jinja/src/limits.js';

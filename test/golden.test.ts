@@ -15,7 +15,7 @@ import { explainText } from '../src/tools/query/explain/explain-text.js';
 import { layersOf } from '../src/ansible/layers/host-layers.js';
 import { showJson } from '../src/tools/query/show/show.js';
 import { parsePath } from '../src/base/text/path-text.js';
-import { resolvePath, validatePath } from '../src/pipeline.js';
+import { resolvePath, validatePath } from '../src/inventory/pipeline.js';
 import { reviewOf, sideOf } from './support/diff-sides.js';
 import {
   expectGolden,

@@ -1,6 +1,6 @@
 /** Input beyond a limit gets one error that names it. */
 import { expect } from 'chai';
-import { validatePath } from '../src/pipeline.js';
+import { validatePath } from '../src/inventory/pipeline.js';
 import { decodeState } from '../src/inventory/state/decode-state.js';
 import { memorySystem } from './support/memory-system.js';
 

@@ -10,7 +10,7 @@ import { findChromium } from '../scripts/tools/chromium.mjs';
 import { runProgram } from '../src/cli/program.js';
 import { withScreen } from '../src/cli/terminal/screen.js';
 import { renderText } from '../src/base/diagnostics/render-text.js';
-import { validatePath } from '../src/pipeline.js';
+import { validatePath } from '../src/inventory/pipeline.js';
 import { projectRoot, temporaryFolder, tool } from './support/ansible.js';
 import { expectGolden, fixtureFolder, systemIn } from './support/golden.js';
 import { terminalPicture } from './support/terminal-picture.js';

@@ -9,7 +9,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { emitList } from '../src/ansible/output/list.js';
 import { renderText } from '../src/base/diagnostics/render-text.js';
-import { validatePath } from '../src/pipeline.js';
+import { validatePath } from '../src/inventory/pipeline.js';
 import { explainLeaves } from '../src/ansible/layers/fold.js';
 import { explainText } from '../src/tools/query/explain/explain-text.js';
 import { layersOf } from '../src/ansible/layers/host-layers.js';

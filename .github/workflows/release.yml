@@ -15,17 +15,22 @@ jobs:
       all-versions: true
 
   # The throw-away host of these tests needs root, cgroups and namespaces. NetBox needs Python 3.12 or newer, and micromamba.
+  # The parts are those of `npm run test:release -- --list`, and run side by side.
   release-tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [host, deployments, artefacts, system, diff-law, task-laws, play-laws, slow-ansible, slow-rest, basic, other-nodes]
     runs-on: ubuntu-latest
     container:
       image: node:24-bookworm
       options: --init --privileged
-    timeout-minutes: 240
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -37,7 +42,7 @@ jobs:
       - name: Install the shells for the tests of completion
         run: apt-get update && apt-get install --yes --no-install-recommends zsh fish
       - run: npm ci
-      - run: npm run test:release
+      - run: npm run test:release -- ${{ matrix.part }}
 
   build:
     runs-on: ubuntu-latest

@@ -9,24 +9,21 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { files, findFormats, input, isOrdinary } from './inputs.mjs';
+import { git } from './checkout.mjs';
+import { files, findFormats, input, isOrdinary, linesOf, pathOf, requirements } from './inputs.mjs';
 import { installRequirements } from './install-requirements.mjs';
-import { withoutPrivate } from './public-sarif.mjs';
-import { reviewOf, updateComment } from './review-comment.mjs';
+import { explainFailure, reviewOf, updateComment } from './review-comment.mjs';
+import { joinChecks, withoutPrivate } from './sarif.mjs';
 
 const program = fileURLToPath(new URL('../../bin/inventory-script', import.meta.url));
 const { env } = process;
 const isGithub = env.GITHUB_ACTIONS === 'true';
 
 const inventories = files.map((file) => `--inventory=${file}`);
-const flagsOf = (name, flag) =>
-  input(name)
-    .split('\n')
-    .map((line) => line.trim())
-    .filter(Boolean)
-    .map((value) => `${flag}=${value}`);
-const playbooks = flagsOf('PLAYBOOK', '--playbook');
-const extraVars = flagsOf('EXTRA_VARS', '--extra-vars');
+const playbooks = linesOf('PLAYBOOK').map((path) => `--playbook=${pathOf(path)}`);
+const extraVars = linesOf('EXTRA_VARS').map(
+  (value) => `--extra-vars=${value.startsWith('@') ? `@${pathOf(value.slice(1))}` : value}`,
+);
 const onHosts = ['files', 'tasks'].flatMap((name) =>
   input(name.toUpperCase()) === 'true' ? `--${name}` : [],
 );
@@ -57,11 +54,9 @@ const flagsByCheck = new Map([
 
 if (!['', 'true', 'false'].includes(input('FILES')))
   log('warning', '`files` must be true or false; to name inventories, use `file`');
-if (input('REQUIREMENTS') !== '')
-  env.INVENTORY_SCRIPT_GALAXY_DIR = installRequirements(
-    input('REQUIREMENTS'),
-    findTarget(),
-    (message) => log('warning', message),
+if (requirements !== '')
+  env.INVENTORY_SCRIPT_GALAXY_DIR = installRequirements(requirements, findTarget(), (message) =>
+    log('warning', message),
   );
 const { range, selectsAffected = false } = findChange() ?? {};
 const checks = input('CHECKS')
@@ -70,8 +65,8 @@ const checks = input('CHECKS')
   .map((check) => (check === 'validate' ? validate : check));
 const exitCodes = [...new Set(checks)].map(runCheck);
 if (input('FAIL_ON') !== '') exitCodes.push(runGate(input('FAIL_ON')));
-if (input('SARIF') !== '') exitCodes.push(writeSarif(input('SARIF')));
-if (input('REPORT') !== '') exitCodes.push(writeReport(input('REPORT')));
+if (input('SARIF') !== '') exitCodes.push(writeSarif(pathOf(input('SARIF'))));
+if (input('REPORT') !== '') exitCodes.push(writeReport(pathOf(input('REPORT'))));
 if (range !== undefined && input('COMMENT') === 'true') await comment();
 if (input('COMMENT') === 'true' && env.CI_OPEN_MERGE_REQUESTS && !env.CI_MERGE_REQUEST_IID)
   log(
@@ -170,11 +165,17 @@ function printVerbatim(text) {
 
 /** Always covers all inventories: code scanning treats alerts that are missing from the file as fixed. */
 function writeSarif(path) {
-  const { stdout, stderr } = run([validate, ...strict, '--format', 'sarif'], 'pipe');
-  if (stdout === '') return fail(`the SARIF file was not written${explain(stderr)}`);
+  // `lint` reports all that `validate` does.
+  const commands = [[checks.includes('lint') ? 'lint' : validate, ...strict]];
+  if (checks.includes('format')) commands.push(['format', '--check']);
+  const outputs = commands.map((command) => run([...command, '--format', 'sarif'], 'pipe'));
+  const failed = outputs.find(({ stdout }) => stdout === '');
+  if (failed !== undefined) return fail(`the SARIF file was not written${explain(failed.stderr)}`);
+  const sarif = joinChecks(outputs.map(({ stdout }) => stdout));
   try {
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, hasPrivate ? withoutPrivate(stdout) : stdout);
+    const published = hasPrivate ? withoutPrivate(sarif) : sarif;
+    writeFileSync(path, `${JSON.stringify(published, undefined, 2)}\n`);
     return 0;
   } catch (error) {
     return fail(`the SARIF file was not written: ${error.message}`);
@@ -195,7 +196,7 @@ function findChange() {
   if (lacksPullRequest(base)) {
     log(
       'warning',
-      'the checkout does not have the commits of the pull request, so they are not checked and no comment is written; under `pull_request_target`, set `ref` of actions/checkout to the head of the request',
+      'the checkout does not have the commits of the pull request, so they are not checked and no comment is written; under `pull_request_target`, set `ref` of actions/checkout to the head of the request, and for a fork also `allow-unsafe-pr-checkout`',
     );
     return undefined;
   }
@@ -206,9 +207,7 @@ function findChange() {
     : runProgram(['affected', ...inventories, `${base}...HEAD`], 'pipe');
   if (affected?.status === 0) return { range: `${base}...HEAD`, selectsAffected: true };
   // `affected` also fails in a project without an inventory, which still gets its comment.
-  const history = spawnSync('git', ['merge-base', '--end-of-options', base, 'HEAD'], {
-    encoding: 'utf8',
-  });
+  const history = git('merge-base', '--end-of-options', base, 'HEAD');
   if (history.status === 0) return { range: `${base}...HEAD` };
   const { stderr } = affected ?? history;
   log(
@@ -222,8 +221,7 @@ function findChange() {
 function lacksPullRequest(base) {
   if (!isGithub || !env.GITHUB_EVENT_NAME?.startsWith('pull_request')) return false;
   const isPartOf = (commit) =>
-    spawnSync('git', ['merge-base', '--is-ancestor', '--end-of-options', 'HEAD', commit]).status ===
-    0;
+    git('merge-base', '--is-ancestor', '--end-of-options', 'HEAD', commit).status === 0;
   return (
     isPartOf(base) ||
     (env.GITHUB_EVENT_NAME === 'pull_request_target' && isPartOf(env.GITHUB_SHA ?? base))
@@ -252,10 +250,7 @@ async function comment() {
     const subject = [...files, ...playbooks].join('\n');
     await updateComment(review, { subject, secrets: extraVars.join('\n'), text, hasChanges });
   } catch (error) {
-    const help = error.isPassing
-      ? 'an earlier comment may be out of date, so run the job again'
-      : review.help;
-    log('warning', `the comment was not written: ${error.message}; ${help}`);
+    log('warning', `the comment was not written: ${explainFailure(review, error)}`);
   }
 }
 

@@ -3,17 +3,16 @@
  * reads. Ansible does not search it, so none of their plugins can run, and the checkout stays as it is.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { git, isFromFork } from './checkout.mjs';
 
 const { env } = process;
 
 const usualName = /requirements\/?[^/]*\.ya?ml$/;
 /** The requirements in these folders are those of tests, or of a single role or collection. */
 const foreignFolder = /(?:^|\/)(?:molecule|tests?|ansible_collections|roles\/[^/]+|\.[^/]+)\//;
-
-const git = (...args) => spawnSync('git', args, { encoding: 'utf8', maxBuffer: Infinity });
 
 /** The files that the input `requirements` names. `auto` stands for those that the revision has. */
 export function listRequirements(text, revision = 'HEAD') {
@@ -49,7 +48,7 @@ export function installRequirements(text, target, warn) {
     ANSIBLE_COLLECTIONS_SCAN_SYS_PATH: 'false',
     GIT_TERMINAL_PROMPT: '0',
   };
-  const isFork = isFromFork();
+  const isFork = isFromFork(env);
   const root = isFork ? join(scratch, 'target') : process.cwd();
   const files = isFork ? copyFromTarget(text, target, root, warn) : listRequirements(text);
   for (const file of files) {
@@ -60,17 +59,6 @@ export function installRequirements(text, target, warn) {
       warn(`not all of ${file} could be installed, so the checks may lack roles; see the log`);
   }
   return home;
-}
-
-/** A pull request whose origin is not known counts as one from a fork. */
-function isFromFork() {
-  if (env.GITHUB_ACTIONS !== 'true')
-    return env.CI_MERGE_REQUEST_SOURCE_PROJECT_ID !== env.CI_MERGE_REQUEST_PROJECT_ID;
-  if (!env.GITHUB_BASE_REF) return false;
-  const event = env.GITHUB_EVENT_PATH
-    ? JSON.parse(readFileSync(env.GITHUB_EVENT_PATH, 'utf8'))
-    : {};
-  return event.pull_request?.head?.repo?.full_name !== env.GITHUB_REPOSITORY;
 }
 
 /** Returns the files that the target has. */

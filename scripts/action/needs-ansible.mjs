@@ -1,9 +1,9 @@
 /** Exits with 0 if any environment or the requirements need ansible-core, so that a job installs it only then. */
-import { findFormats, input } from './inputs.mjs';
+import { findFormats, input, requirements } from './inputs.mjs';
 import { listRequirements } from './install-requirements.mjs';
 
 const { hasTyped, needsAnsible } = await findFormats();
-const needsGalaxy = listRequirements(input('REQUIREMENTS')).length > 0;
+const needsGalaxy = listRequirements(requirements).length > 0;
 // Without any inventory, Ansible reads the stand-ins for the comment and the gate.
 const compares = input('COMMENT') === 'true' || input('FAIL_ON') !== '';
 process.exitCode = needsAnsible || needsGalaxy || (!hasTyped && compares) ? 0 : 1;

@@ -1,10 +1,10 @@
 /** Keeps one comment up to date on a GitHub pull request or a GitLab merge request. */
 import { createHash, scryptSync } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
+import { isFromFork } from './checkout.mjs';
+import { RequestFailure, read, request } from './review-api.mjs';
 
-const { AbortSignal, fetch } = globalThis;
 const pageSize = 100;
-const timeoutMilliseconds = 30_000;
 /** Before each new attempt, in milliseconds. They are long, so that a comment which the server is still creating is found. */
 const defaultPauses = [10_000, 20_000];
 
@@ -13,21 +13,29 @@ export function reviewOf(env) {
   if (env.GITHUB_ACTIONS === 'true' && env.PULL_REQUEST) {
     const issues = `/repos/${env.GITHUB_REPOSITORY}/issues`;
     return {
+      env,
       api: env.GITHUB_API_URL,
       token: env.INPUT_TOKEN,
       comments: `${issues}/${env.PULL_REQUEST}/comments`,
       updateOf: (id) => ['PATCH', `${issues}/comments/${id}`],
-      help: 'the job needs the permission `pull-requests: write`',
+      ifDenied:
+        env.GITHUB_EVENT_NAME === 'pull_request' && isFromFork(env)
+          ? 'a request from a fork gets a token that cannot write, so see the summary of the job'
+          : 'the job needs the permission `pull-requests: write`',
     };
   }
   if (!env.CI_MERGE_REQUEST_IID) return undefined;
   const notes = `/projects/${env.CI_MERGE_REQUEST_PROJECT_ID}/merge_requests/${env.CI_MERGE_REQUEST_IID}/notes`;
   return {
+    env,
     api: env.CI_API_V4_URL,
     token: env.INVENTORY_SCRIPT_TOKEN,
     comments: notes,
     updateOf: (id) => ['PUT', `${notes}/${id}`],
-    help: 'set INVENTORY_SCRIPT_TOKEN to an access token with the scope `api`',
+    ifDenied:
+      isFromFork(env) && env.CI_PROJECT_ID !== env.CI_MERGE_REQUEST_PROJECT_ID
+        ? 'the pipeline of a fork does not get the variable INVENTORY_SCRIPT_TOKEN of your project'
+        : 'set INVENTORY_SCRIPT_TOKEN to an access token with the scope `api`',
   };
 }
 
@@ -40,7 +48,8 @@ export async function updateComment(
   { subject, secrets, text, hasChanges },
   pauses = defaultPauses,
 ) {
-  if (!/^[!-~]+$/.test(review.token ?? '')) throw new Error('the token is missing or malformed');
+  if (!/^[!-~]+$/.test(review.token ?? ''))
+    throw new RequestFailure('the token is missing or malformed', { kind: 'denied' });
   // Everyone can read the marker, so it must not let them try passwords quickly.
   const salt = `${review.comments}\n${subject}`;
   const hash = secrets
@@ -52,13 +61,23 @@ export async function updateComment(
   await persist(() => writeComment(review, { marker, body, hasChanges }), pauses);
 }
 
-/** Repeats `attempt` after each of the pauses, as long as it fails with a passing fault. */
+/** Says why `updateComment` has failed, and what to do. */
+export function explainFailure(review, { message, kind, help }) {
+  const advice = {
+    passing: 'an earlier comment may be out of date, so run the job again',
+    denied: review.ifDenied,
+    lasting: help,
+  }[kind];
+  return advice === undefined ? message : `${message}; ${advice}`;
+}
+
+/** Repeats `attempt` after each of the pauses, or after a rate limit has ended, as long as its failure may pass. */
 async function persist(attempt, [pause, ...later]) {
   try {
     await attempt();
   } catch (error) {
-    if (!error.isPassing || pause === undefined) throw error;
-    await setTimeout(pause);
+    if (error.kind !== 'passing' || pause === undefined) throw error;
+    await setTimeout(error.pause ?? pause);
     await persist(attempt, later);
   }
 }
@@ -72,40 +91,27 @@ async function writeComment(review, { marker, body, hasChanges }) {
 
 /** Finds the previous comment. Anyone can copy the marker, so the author must match too. */
 async function findComment(review, marker) {
-  // The token of a GitHub workflow belongs to a bot, which cannot look itself up.
-  const self = await request(review, ['GET', '/user']).catch((error) => {
-    if (error.isPassing) throw error;
-  });
-  const isSelf = (author) => (self === undefined ? author?.type === 'Bot' : author?.id === self.id);
+  const selfId = await findSelf(review);
+  const isSelf = (author) =>
+    selfId === undefined ? author?.type === 'Bot' : author?.id === selfId;
   for (let page = 1; ; page++) {
-    const comments = await request(review, [
-      'GET',
-      `${review.comments}?per_page=${pageSize}&page=${page}`,
-    ]);
+    const path = `${review.comments}?per_page=${pageSize}&page=${page}`;
+    const { value: comments, header } = await read(review, path, Array.isArray);
     const comment = comments.find(
       ({ body, user, author }) => body?.startsWith(marker) && isSelf(user ?? author),
     );
-    if (comment !== undefined || comments.length < pageSize) return comment;
+    // GitLab removes hidden notes after it has cut a page, so a short page need not be the last.
+    const hasNext = /rel="next"/.test(header('link') ?? '') || Boolean(header('x-next-page'));
+    if (comment !== undefined || (!hasNext && comments.length < pageSize)) return comment;
   }
 }
 
-/** The error has `isPassing` if the same request may succeed later. */
-async function request({ api, token }, [method, path], payload) {
-  const failure = (reason, isPassing) =>
-    Object.assign(new Error(`${method} ${path} failed ${reason}`), { isPassing });
-  let response, text;
+/** Undefined for the token of a GitHub workflow, which belongs to a bot that cannot look itself up. */
+async function findSelf(review) {
   try {
-    response = await fetch(api + path, {
-      method,
-      headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
-      body: payload && JSON.stringify(payload),
-      signal: AbortSignal.timeout(timeoutMilliseconds),
-    });
-    text = await response.text();
+    return (await read(review, '/user', (user) => user?.id !== undefined)).value.id;
   } catch (error) {
-    throw failure(`without an answer (${error.message})`, true);
+    if (error.kind !== 'denied') throw error;
+    return undefined;
   }
-  const { ok, status } = response;
-  if (!ok) throw failure(`with status ${status}`, status >= 500 || [408, 429].includes(status));
-  return JSON.parse(text);
 }

@@ -25,6 +25,7 @@ export function licensesOf(root, metafiles) {
       'license',
       'license.md',
       'LICENCE',
+      'LICENSE-MIT',
       'LICENSE-MIT.txt',
       'License.txt',
     ]

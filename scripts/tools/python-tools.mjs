@@ -32,3 +32,10 @@ export function findGalaxyImporter() {
 export function findWheelTools() {
   return findPythonTools('wheel-tools', ['auditwheel', 'pip', 'pipx', 'uv']);
 }
+
+/** Without a version, the newest. */
+export function findPreCommit(version) {
+  return findPythonTools(`pre-commit-${version ?? 'newest'}`, [
+    version === undefined ? 'pre-commit' : `pre-commit==${version}`,
+  ]);
+}

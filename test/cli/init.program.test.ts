@@ -10,7 +10,7 @@ import {
   starterInventory,
 } from '../../src/cli/init/starter.js';
 import { renderText } from '../../src/base/diagnostics/render-text.js';
-import { validatePath } from '../../src/pipeline.js';
+import { validatePath } from '../../src/inventory/pipeline.js';
 import { nodeSystem } from '../../src/base/platform/system.js';
 import { shellWord } from '../../src/base/text/shell-word.js';
 import { temporaryFolder } from '../support/ansible.js';

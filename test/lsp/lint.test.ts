@@ -10,7 +10,7 @@ import { complete } from '../../src/lsp/complete/complete.js';
 import type { QuickFix } from '../../src/lsp/actions/edits.js';
 import { removalsFor, ignoreFixesFor } from '../../src/lsp/actions/lint-fixes.js';
 import { createSession, type Session } from '../../src/lsp/session/session.js';
-import { validatePath } from '../../src/pipeline.js';
+import { validatePath } from '../../src/inventory/pipeline.js';
 import { edited } from '../../src/base/source/edits.js';
 import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';

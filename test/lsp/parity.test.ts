@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Diagnostic } from '../../src/base/diagnostics/diagnostic.js';
 import { createSession } from '../../src/lsp/session/session.js';
-import { validatePath } from '../../src/pipeline.js';
+import { validatePath } from '../../src/inventory/pipeline.js';
 import { decodeLeniently } from '../../src/base/source/decode.js';
 import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 

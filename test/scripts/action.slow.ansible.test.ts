@@ -80,6 +80,50 @@ describe('in the CI of examples/company,', function () {
     expect(isSarif(JSON.parse(textOf(repository.root, 'new/all.sarif')))).to.equal(true);
   });
 
+  it('GitHub puts the findings of the chosen checks into one run of SARIF', async () => {
+    repository.git('rm', '-rq', '.');
+    repository.commit({ 'inventory.yaml': 'tags:   {idle: {}}\nhosts: [{name: web1}]\n' });
+    for (const [checks, expected] of [
+      ['validate', []],
+      ['lint', ['lint/unused-tag']],
+      ['validate lint format', ['lint/unused-tag', 'syntax/unformatted']],
+    ] as const) {
+      await runAction({ base: 'none', checks, sarif: 'all.sarif' });
+      const sarif = JSON.parse(textOf(repository.root, 'all.sarif')) as {
+        runs: { tool: { driver: { rules: { id: string }[] } }; results: { ruleIndex: number }[] }[];
+      };
+      expect(isSarif(sarif)).to.equal(true);
+      const codes = sarif.runs.map(({ tool, results }) =>
+        results.map(({ ruleIndex }) => tool.driver.rules[ruleIndex]?.id),
+      );
+      expect(codes, checks).to.deep.equal([expected]);
+    }
+  });
+
+  it('GitHub works in a checkout with a `path`, and names its files from there', async () => {
+    const origin = repository;
+    const workspace = temporaryFolder('workspace');
+    commitChange('[base]', '[bsae]');
+    cpSync(origin.root, join(workspace, 'infra'), { recursive: true });
+    repository = { ...origin, root: workspace };
+    const machine = { GITHUB_WORKSPACE: workspace, GITHUB_EVENT_NAME: 'pull_request' };
+    try {
+      for (const file of ['.', 'infra/web']) {
+        const { exitCode, log } = await runAction({ file, sarif: 'all.sarif' }, machine);
+        expect(log).to.include(',file=web/common.yaml,').and.not.include('fetch-depth');
+        expect(textOf(workspace, 'all.sarif')).to.include('"uri": "web/common.yaml"');
+        expect(exitCode).to.equal(1);
+      }
+      const inputs = { checks: '', base: 'HEAD~1', comment: 'true', 'fail-on': 'failure' };
+      await shell('git -C infra reset --quiet --hard HEAD~1', {});
+      const { exitCode, log } = await runAction({ ...inputs, file: 'infra/web' }, machine);
+      expect(exitCode, log).to.equal(0);
+      expect(server.comments[0]?.body).to.include('nginx.workers  2 → 3');
+    } finally {
+      repository = origin;
+    }
+  });
+
   it('GitHub lints and compares an ordinary inventory', async () => {
     const { programs, environment } = (await ansibleVersions())[0] ?? expect.fail('no Ansible');
     repository.git('rm', '-rq', '.');
@@ -257,6 +301,7 @@ describe('in the CI of examples/company,', function () {
   it('GitLab does the same for a merge request', async () => {
     const { sources, spec, job } = prepareGitlabJob();
     expect(job, 'these would start a second pipeline').to.not.have.any.keys('rules', 'only');
+    expect(JSON.stringify(job), 'a cache key must not have `/`').to.match(/"key":"[\w-]+"/);
     const [{ include }] = documentsOf('examples/company/.gitlab-ci.yml') as [
       { include: [{ inputs: Values }] },
     ];
@@ -283,6 +328,8 @@ describe('in the CI of examples/company,', function () {
       'web.stg.example.org',
     );
     commitChange('workers: 3', 'workers: 4');
+    const oldBuild = '.inventory-script/inventory-script-old/bin';
+    repository.write({ [oldBuild]: '' });
     const pinned = sources.git('rev-parse', 'HEAD').trim();
     sources.commit({ 'scripts/action/check.mjs': 'process.exit(3);\n' });
     for (const version of [pinned, pinned.slice(0, 8)]) {
@@ -292,6 +339,7 @@ describe('in the CI of examples/company,', function () {
       });
     }
     expect(server.comments).to.have.length(1);
+    expect(existsSync(join(repository.root, oldBuild)), 'the cache grows').to.equal(false);
     expect(server.comments[0]?.body).to.include('nginx.workers  2 → 4');
 
     expect(existsSync(join(runner, 'apt.log')), 'installed without need').to.equal(false);

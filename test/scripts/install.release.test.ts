@@ -2,16 +2,14 @@
  * The installation blocks of the README and of `docs/install.md`, as they are printed. Each runs with
  * a new home folder, and must end with a program that Ansible can use.
  */
-import { spawnSync } from 'node:child_process';
-import { cpSync, rmSync, symlinkSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { delimiter, dirname, join, relative } from 'node:path';
+import { symlinkSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { findWheelTools } from '../../scripts/tools/python-tools.mjs';
-import { exampleVersions, projectRoot, quietly, temporaryFolder } from '../support/ansible.js';
+import { exampleVersions, quietly, temporaryFolder } from '../support/ansible.js';
+import { freshCheckout, paste, removeLargeFolders } from '../support/installation.js';
 import { testedBlock } from '../support/pages/tested-blocks.js';
 import { writeFolder } from '../support/plugin.js';
-import { testRepository } from '../support/repository.js';
 
 const project = writeFolder({
   'inventory.yaml*': `#!/usr/bin/env inventory-script
@@ -28,52 +26,6 @@ hosts: [{name: gena, tags: [web]}]
 const listInventory = `ansible-inventory -i '${project}/inventory.yaml' --graph web`;
 const listing = '@web:\n  |--gena\n';
 
-const largeFolders: string[] = [];
-
-/** A repository with the sources, in which nothing is installed or built. */
-function freshCheckout(): string {
-  const { root, commit } = testRepository();
-  largeFolders.push(root);
-  const omitted = /^(?:\.git|\.cache|build|dist|test)$|(?:^|\/)node_modules$|\.generated\./;
-  cpSync(projectRoot, root, {
-    recursive: true,
-    verbatimSymlinks: true,
-    filter: (path) => !omitted.test(relative(projectRoot, path)),
-  });
-  commit({});
-  return root;
-}
-
-/** Runs commands that must all succeed. npm and pip keep the user's settings, to download. */
-function paste(commands: string, cwd: string): { stdout: string; home: string } {
-  const home = temporaryFolder('home');
-  largeFolders.push(home);
-  const { env } = process;
-  // In a list with `&&`, `-e` ignores a failure.
-  const script = commands.replaceAll(' && ', '\n');
-  const { status, stdout, stderr } = spawnSync('bash', ['-ec', script], {
-    cwd,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'pipe'],
-    env: {
-      NODE_EXTRA_CA_CERTS: env.DOWNLOAD_CA_CERTS,
-      ...env,
-      HOME: home,
-      PATH: [join(home, '.local/bin'), env.PATH].join(delimiter),
-      LC_ALL: 'C.UTF-8',
-      XDG_CONFIG_HOME: env.XDG_CONFIG_HOME ?? join(homedir(), '.config'),
-      XDG_DATA_HOME: undefined,
-      npm_config_userconfig: env.npm_config_userconfig ?? join(homedir(), '.npmrc'),
-      npm_config_cache: env.npm_config_cache ?? join(homedir(), '.npm'),
-      npm_config_prefix: join(home, '.local'),
-      npm_config_audit: 'false',
-      npm_config_prefer_offline: 'true',
-    },
-  });
-  expect(status, `${commands}\n${stdout}${stderr}`).to.equal(0);
-  return { stdout, home };
-}
-
 /** The commands must install the program in `~/.local/bin`. */
 async function installAndPlay(commands: string, cwd: string): Promise<void> {
   const programs = join(paste(commands, cwd).home, '.local/bin');
@@ -89,9 +41,7 @@ async function installAndPlay(commands: string, cwd: string): Promise<void> {
 describe('the installation, as the documentation prints it,', function () {
   this.timeout(900_000);
 
-  after(() => {
-    for (const folder of largeFolders) rmSync(folder, { recursive: true });
-  });
+  after(removeLargeFolders);
 
   it('works in the README', () => {
     const block = testedBlock(import.meta.url, 'README.md: Install');

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect } from 'chai';
 import { projectRoot } from '../support/ansible.js';
+import { documentsOf } from '../support/ci-jobs.js';
 
 function runRelease(...words: string[]) {
   const args = ['scripts/test.mjs', '--release', ...words];
@@ -9,7 +10,7 @@ function runRelease(...words: string[]) {
 }
 
 describe('the parts of the release tests', () => {
-  it('are listed, each with the number of its files, which add up to all test files', () => {
+  it('are listed, also in the workflow, each with the number of its files, which add up to all test files', () => {
     const { status, stdout } = runRelease('--list');
     expect(status).to.equal(0);
     const counts = new Map(
@@ -20,6 +21,10 @@ describe('the parts of the release tests', () => {
     );
     expect(counts.get('diff-law')).to.equal(2);
     expect([...counts.values()]).to.not.include(0);
+    const [workflow] = documentsOf('.github/workflows/release.yml') as [
+      { jobs: { 'release-tests': { strategy: { matrix: { part: string[] } } } } },
+    ];
+    expect(workflow.jobs['release-tests'].strategy.matrix.part).to.deep.equal([...counts.keys()]);
     counts.delete('other-nodes');
     const search = spawnSync(
       'find',

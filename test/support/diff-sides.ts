@@ -7,7 +7,7 @@ import type { Review } from '../../src/tools/diff/review.js';
 import type { Diff, Side } from '../../src/tools/diff/model.js';
 import { composePage } from '../../src/tools/diff/output/compose-page.js';
 import { renderRow } from '../../src/tools/diff/output/render-text.js';
-import { resolvePath, type Resolution } from '../../src/pipeline.js';
+import { resolvePath, type Resolution } from '../../src/inventory/pipeline.js';
 import { formatDiagnostics } from './golden.js';
 import { memorySystem } from './memory-system.js';
 

@@ -18,7 +18,7 @@ import {
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { System } from '../../src/base/platform/system.js';
 import { serveConnection } from '../../src/lsp/server.js';
-import { validatePath } from '../../src/pipeline.js';
+import { validatePath } from '../../src/inventory/pipeline.js';
 import { usualCapabilities } from './client-capabilities.js';
 import { memorySystem, type MemoryEntry } from './memory-system.js';
 

@@ -83,14 +83,11 @@ export function isFatal({ kind }: { readonly kind: ErrorKind }): boolean {
 }
 
 export class UnknownSignal extends Error {
-  readonly unknown: Unknown;
+  declare readonly unknown: Unknown;
 
-  constructor(unknown: Unknown) {
-    const { stackTraceLimit } = Error;
-    Error.stackTraceLimit = 0;
-    super('unknown value');
-    Error.stackTraceLimit = stackTraceLimit;
-    this.unknown = unknown;
+  /** A large project throws very many, so this avoids the constructor of `Error`, which is slow even without a stack trace. */
+  static of(unknown: Unknown): UnknownSignal {
+    return Object.assign(Object.create(UnknownSignal.prototype) as UnknownSignal, { unknown });
   }
 }
 
@@ -141,12 +138,17 @@ export function failTooDeep(message: string, isSafeToShow = false): never {
   throw Object.assign(new JinjaError('limit', message), { isTooDeep: true, isSafeToShow });
 }
 
-/** Runs `action`, and adds this position to an error that has none yet. */
+/** Adds this position to an error that has none yet. */
+export function locate(error: unknown, { start, end }: Span): void {
+  if (error instanceof JinjaError) error.span ??= { start, end };
+}
+
+/** Runs `action`, and locates its error. */
 export function withSpan<T>(span: Span, action: () => T): T {
   try {
     return action();
   } catch (error) {
-    if (error instanceof JinjaError) error.span ??= { start: span.start, end: span.end };
+    locate(error, span);
     throw error;
   }
 }

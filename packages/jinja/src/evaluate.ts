@@ -9,6 +9,7 @@ import {
   UnknownSignal,
   culpritAt,
   blame,
+  locate,
   withSpan,
   fail,
   isFatal,
@@ -64,6 +65,18 @@ function evaluateEntry(names: Names, node: Node): Raw {
   }
 }
 
+/** An error in these expressions has their position. The others name a part of themselves, or cannot fail. */
+const failsAsWhole: ReadonlySet<Node['type']> = new Set([
+  'dict',
+  'attribute',
+  'item',
+  'slice',
+  'unary',
+  'binary',
+  'compare',
+  'concat',
+]);
+
 export function evaluateNode(names: Names, node: Node): Value {
   const { run } = names;
   spend(run.budget);
@@ -77,6 +90,8 @@ export function evaluateNode(names: Names, node: Node): Value {
     spendText(run.budget, value);
     return isUndefined(value) ? attachCulprit(names, node, value) : value;
   } catch (error) {
+    // One handler does both, because every unknown value passes through it, and each `throw` is slow.
+    if (failsAsWhole.has(node.type)) locate(error, node);
     blame(error, names.text, node);
     throw error;
   }
@@ -98,31 +113,22 @@ function evaluateType(names: Names, node: Exclude<Node, { type: 'constant' | 'na
     case 'tuple':
       return tuple(node.items.map(value));
     case 'dict':
-      return withSpan(node, () =>
-        dictFrom(
-          run,
-          node.pairs.map((pair) => [value(pair.key), evaluateEntry(names, pair.value)]),
-        ),
+      return dictFrom(
+        run,
+        node.pairs.map((pair) => [value(pair.key), evaluateEntry(names, pair.value)]),
       );
     case 'attribute':
-      return attachSpan(
-        node,
-        withSpan(node, () => getAttribute(run, value(node.object), node.name)),
-      );
+      return attachSpan(node, getAttribute(run, value(node.object), node.name));
     case 'item':
       return attachSpan(
         node,
-        withSpan(node, () =>
-          getItem(run, value(node.object), value(node.key), node.key.type === 'constant'),
-        ),
+        getItem(run, value(node.object), value(node.key), node.key.type === 'constant'),
       );
     case 'slice':
-      return withSpan(node, () =>
-        getSlice(
-          run,
-          value(node.object),
-          [node.from, node.to, node.step].map((bound) => optional(names, bound)),
-        ),
+      return getSlice(
+        run,
+        value(node.object),
+        [node.from, node.to, node.step].map((bound) => optional(names, bound)),
       );
     case 'call':
       return evaluateCall(names, node);
@@ -130,19 +136,17 @@ function evaluateType(names: Names, node: Exclude<Node, { type: 'constant' | 'na
     case 'test':
       return evaluatePlugin(names, node);
     case 'unary':
-      return withSpan(node, () =>
-        node.operator === 'not'
-          ? !truthy(value(node.operand))
-          : negate(node.operator, value(node.operand)),
-      );
+      return node.operator === 'not'
+        ? !truthy(value(node.operand))
+        : negate(node.operator, value(node.operand));
     case 'binary':
-      return withSpan(node, () => binary(run, node.operator, value(node.left), value(node.right)));
+      return binary(run, node.operator, value(node.left), value(node.right));
     case 'logic':
       return evaluateLogic(names, node);
     case 'compare':
-      return withSpan(node, () => evaluateCompare(names, node));
+      return evaluateCompare(names, node);
     case 'concat':
-      return withSpan(node, () => concatenate(run, node.parts.map(value)));
+      return concatenate(run, node.parts.map(value));
     case 'conditional':
       return evaluateConditional(names, node);
   }

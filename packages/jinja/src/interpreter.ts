@@ -105,7 +105,7 @@ function render(run: Run, { statements, text }: TemplateText, lookup: Scope['loo
 
 /** Ends the evaluation with an unknown value. Call it only from a function that the engine calls. */
 export function stopAt(unknown: Unknown): never {
-  throw new UnknownSignal(unknown);
+  throw UnknownSignal.of(unknown);
 }
 
 /** A dict with string keys that looks up only the entries that an expression reads. */

@@ -98,7 +98,7 @@ export function force(run: Run, raw: Raw): Value {
   visit(run.budget, raw);
   if (!isObject(raw)) return raw;
   if (raw.kind === 'template') return force(run, run.resolve(raw));
-  if (raw.kind === 'unknown') throw new UnknownSignal(raw);
+  if (raw.kind === 'unknown') throw UnknownSignal.of(raw);
   return run.changed?.get(raw)?.read() ?? raw;
 }
 

@@ -1,7 +1,7 @@
 /** Checks that the extension's snippets are valid and its settings and commands are documented. */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import { memorySystem } from '../../../test/support/memory-system.js';
 import manifest from '../manifest.json' with { type: 'json' };
 import snippets from '../snippets.json' with { type: 'json' };

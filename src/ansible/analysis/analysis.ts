@@ -6,7 +6,7 @@
  */
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
-import { loadApplied } from '../../pipeline.js';
+import { loadApplied } from '../../inventory/pipeline.js';
 import type { Environment } from '../environments/environment.js';
 import { findEnvironments } from '../environments/find-environments.js';
 import { listUnignored } from '../environments/search-folders.js';

@@ -1,6 +1,6 @@
 /** Checks the values that `group_vars` and `host_vars` give to hosts against the declared variables. */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { inReadingOrder, type Resolution } from '../../pipeline.js';
+import { inReadingOrder, type Resolution } from '../../inventory/pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { checkDeclaredVariables } from '../../inventory/resolve/declared-variables.js';
 import { hostDescriber } from '../../inventory/resolve/host-list.js';

@@ -15,9 +15,9 @@ import type { VarsFile, HostFiles, HostStages } from '../../inventory/resolve/ho
 import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { type Selection, everything } from '../../inventory/resolve/select.js';
-import { type LoadedInventory, inReadingOrder, resolveHosts } from '../../pipeline.js';
+import { type LoadedInventory, inReadingOrder, resolveHosts } from '../../inventory/pipeline.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
-import { findGroupVariables } from '../output/group-variables.js';
+import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
 import { buildGroups } from '../output/groups.js';
 import { renameGroups } from '../output/rename-groups.js';
 import { constructedGroup } from '../../inventory/model/safe-name.js';

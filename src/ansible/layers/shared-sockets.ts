@@ -13,7 +13,7 @@ import { findEndpoint, socketKey, type Endpoint } from '../../inventory/resolve/
 import { hostDescriber } from '../../inventory/resolve/host-list.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import { openFiles } from '../files/files.js';
 import { openTyped } from './open-inventory.js';
 import { viewAsPlay } from './play-view.js';

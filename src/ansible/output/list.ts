@@ -15,7 +15,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { buildGroups, groupOfAll, type Group } from './groups.js';
 import { carriersOf, onlyKnown } from './host-carriers.js';
 import { entriesWriter, hostVariablesWriter } from './host-variables.js';
-import { withGroupVariables } from './group-variables.js';
+import { withGroupVariables } from './group-entries.js';
 
 /** Indentation by 4 spaces, or everything on one line. */
 function styleFor(compact: boolean): JsonStyle {

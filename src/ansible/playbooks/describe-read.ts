@@ -1,4 +1,5 @@
 /** Turns a value that a template reads into the inputs of its result. */
+import { memo } from '../../base/data/memo.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { textAt } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';
@@ -10,6 +11,8 @@ import type { Path } from '../templates/convert-value.js';
 import { originOfResult, type Origin } from '../templates/origin.js';
 import { keyOfValue } from './nodes.js';
 
+const ownTexts = new WeakMap<Node, boolean>();
+
 export function describeRead(node: Node, path: Path, isTemplate: boolean): readonly Input[] {
   // What a task has written itself is no variable, and has no name.
   const name = path[0] === '' ? '' : pathText(path);
@@ -20,7 +23,8 @@ export function describeRead(node: Node, path: Path, isTemplate: boolean): reado
     ];
   if (!('value' in node)) return [];
   const text = String(node.value);
-  if (isTemplate) return hasOwnText(text) ? [{ kind: 'string', name, text }] : [];
+  if (isTemplate)
+    return memo(ownTexts, node, () => hasOwnText(text)) ? [{ kind: 'string', name, text }] : [];
   if (typeof node.value !== 'string') return [{ kind: 'scalar', name, text }];
   // The result of a task may be made of other strings, and so does not pass for the value of a variable.
   return [

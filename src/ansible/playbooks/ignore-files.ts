@@ -1,69 +1,43 @@
-/** Whether the `.gitignore` files of a project cover a path. Git is not asked, so a copy without `.git` gives the same answer. */
+/**
+ * Whether the `.gitignore` files of a project cover a path. Git is not asked, so a copy without `.git` gives the same answer.
+ * Loads late: only a missing or untracked file raises the question.
+ */
 import { join } from 'node:path';
+import ignore, { type Ignore } from 'ignore';
 import type { Files } from '../files/files.js';
-import { compileGlob, type Matches } from '../output/glob.js';
 import { relativePath } from '../../base/source/relative-path.js';
 
-interface IgnoreRule {
-  readonly isNegated: boolean;
-  readonly isForFolders: boolean;
-  /** One for each part of a path. Undefined stands for `**`. */
-  readonly segments: readonly (Matches | undefined)[];
-}
+/** The library throws if a line is too long for a regular expression. */
+const maxLineLength = 1000;
 
 /** `file` is in `root`, and need not exist. */
 export function isIgnoredByGit(files: Files, root: string, file: string): boolean {
   const names = relativePath(root, file).split('/');
-  const read = (path: string, depth: number): readonly (readonly [IgnoreRule, number])[] =>
-    files.keep(isIgnoredByGit, path, () => readRules(files, path)).map((rule) => [rule, depth]);
-  const rules = [...read(join(root, '.git/info/exclude'), 0)];
+  if (!ignore.isPathValid(names.join('/'))) return false;
+  /** The files with rules, each with the depth of its folder. A later one wins. */
+  const lists = [{ path: join(root, '.git/info/exclude'), depth: 0 }];
   // Nothing below an ignored folder can be included again.
   return names.some((_name, index) => {
-    for (const rule of read(join(root, names.slice(0, index).join('/'), '.gitignore'), index))
-      rules.push(rule);
-    const isFolder = index < names.length - 1;
-    const last = rules.findLast(
-      ([rule, depth]) =>
-        (isFolder || !rule.isForFolders) && fits(rule, names.slice(depth, index + 1)),
+    lists.push({ path: join(root, names.slice(0, index).join('/'), '.gitignore'), depth: index });
+    const ending = index < names.length - 1 ? '/' : '';
+    const verdicts = lists.map(({ path, depth }) =>
+      findRules(files, path, index - depth).test(names.slice(depth, index + 1).join('/') + ending),
     );
-    return last?.[0].isNegated === false;
+    return verdicts.findLast(({ ignored, unignored }) => ignored || unignored)?.ignored === true;
   });
 }
 
-function readRules(files: Files, path: string): readonly IgnoreRule[] {
-  const read = files.read(path);
-  const lines = read.ok ? read.value.text.split('\n').map((line) => line.trimEnd()) : [];
-  return lines
-    .filter((line) => line !== '' && !line.startsWith('#'))
-    .map((line) => {
-      const pattern = line.replace(/^!|\/$/g, '');
-      const whole = pattern.includes('/') ? pattern.replace(/^\//, '') : `**/${pattern}`;
-      const globs = whole
-        .replace(/\/\*\*$/, '/**/*')
-        .replaceAll('[^', '[!')
-        .replace(/\\(.)/g, escapeGlob);
-      return {
-        isNegated: line.startsWith('!'),
-        isForFolders: line.endsWith('/'),
-        segments: globs.split('/').map((glob) => (glob === '**' ? undefined : compileGlob(glob))),
-      };
-    });
-}
-
-function escapeGlob(_escape: string, character: string): string {
-  return '*?['.includes(character) ? `[${character}]` : character;
-}
-
-function fits({ segments }: IgnoreRule, names: readonly string[]): boolean {
-  /** How many names the segments so far can stand for, in rising order. */
-  let counts = [0];
-  for (const matches of segments) {
-    const [least = Infinity] = counts;
-    counts = matches
-      ? counts.flatMap((count) =>
-          count < names.length && matches(names[count] ?? '') ? count + 1 : [],
-        )
-      : [...names.keys(), names.length].filter((count) => count >= least);
-  }
-  return counts.includes(names.length);
+/**
+ * The rules of a file, for a path that lies `folderCount` folders below it. Those folders are known not to be ignored,
+ * perhaps through another file, so the library must not judge them again.
+ */
+function findRules(files: Files, path: string, folderCount: number): Ignore {
+  return files.keep(findRules, `${folderCount} ${path}`, () => {
+    const read = files.read(path);
+    const lines = read.ok ? read.value.text.split(/\r?\n/) : [];
+    const folders = Array.from({ length: folderCount }, (_, n) => `!/${'*/'.repeat(n + 1)}`);
+    return ignore({ ignorecase: false })
+      .add(lines.filter((line) => line.length <= maxLineLength))
+      .add(lines.length === 0 ? [] : folders);
+  });
 }

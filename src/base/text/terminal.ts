@@ -1,10 +1,9 @@
 /**
  * Escapes and measures text for a terminal. Control characters, characters that reorder or hide
  * text, and lone surrogates are escaped, so that input cannot control the terminal or mislead the
- * reader. All user input passes through here before it is displayed. Widths follow Unicode's East
- * Asian Width, as terminals apply it.
+ * reader. All user input passes through here before it is displayed.
  */
-import { unicodePattern } from './unicode-pattern.js';
+import { measureGrapheme } from './grapheme-width.js';
 
 /**
  * Control characters, line separators, bidirectional and invisible formatting characters, Unicode
@@ -103,41 +102,7 @@ function segmentsOf(line: string): Iterable<{ readonly segment: string; readonly
   return graphemes.segment(line);
 }
 
-const emoji = unicodePattern(String.raw`[\p{Emoji_Presentation}\ufe0f]`);
-const zeroWidth = unicodePattern(String.raw`[\p{Mn}\p{Me}\p{Cf}]`);
-
-/** A grapheme is as wide as its widest character, since the others combine with it. */
+/** ASCII and our own signs, which nearly all output has, need no library. */
 function widthOf(grapheme: string): number {
-  if (emoji.test(grapheme)) return 2;
-  let width = 0;
-  for (const character of grapheme) width = Math.max(width, characterWidth(character));
-  return width;
+  return /^[\x20-\x7e→…⟦⟧]$/.test(grapheme) ? 1 : measureGrapheme(grapheme);
 }
-
-function characterWidth(character: string): number {
-  if (zeroWidth.test(character)) return 0;
-  const code = character.codePointAt(0) ?? 0;
-  return wideRanges.some(([first, last]) => code >= first && code <= last) ? 2 : 1;
-}
-
-/**
- * Ranges with East Asian Width W or F. Ranges separated only by unassigned code points are merged.
- */
-const wideRanges: readonly (readonly [number, number])[] = [
-  [0x1100, 0x115f],
-  [0x2e80, 0x303e],
-  [0x3041, 0x33ff],
-  [0x3400, 0x4dbf],
-  [0x4e00, 0xa4cf],
-  [0xa960, 0xa97f],
-  [0xac00, 0xd7a3],
-  [0xf900, 0xfaff],
-  [0xfe10, 0xfe19],
-  [0xfe30, 0xfe6f],
-  [0xff00, 0xff60],
-  [0xffe0, 0xffe6],
-  [0x16fe0, 0x18fff],
-  [0x1aff0, 0x1b2ff],
-  [0x1f200, 0x1f2ff],
-  [0x20000, 0x3fffd],
-];

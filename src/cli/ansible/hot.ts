@@ -12,7 +12,12 @@ import { observe, type Observer } from '../../tools/cache/observe.js';
 import { minOf } from '../../base/data/arrays.js';
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { findUnknown } from '../../ansible/output/unknown.js';
-import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
+import {
+  inReadingOrder,
+  loadApplied,
+  resolveHosts,
+  type LoadedInventory,
+} from '../../inventory/pipeline.js';
 import type { LoadedSource } from '../../inventory/model/host-source.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { everything, suggestHost } from '../../inventory/resolve/select.js';

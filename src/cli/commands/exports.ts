@@ -8,7 +8,7 @@ import { resolve } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { jsonObject, nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
-import { loadInventory } from '../../pipeline.js';
+import { loadInventory } from '../../inventory/pipeline.js';
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import { displayValue } from '../../inventory/state/changes.js';
 import { locationOfState } from '../../inventory/state/declaration.js';

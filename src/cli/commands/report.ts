@@ -9,7 +9,7 @@ import { dirname, join, resolve } from 'node:path';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { validateApplied, type LoadedInventory } from '../../pipeline.js';
+import { validateApplied, type LoadedInventory } from '../../inventory/pipeline.js';
 import { isReport } from '../../base/text/report-mark.js';
 import { renderPage, renderSite, type ReportInput } from '../../tools/report/page.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';

@@ -5,7 +5,7 @@
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
-import { loadInventory, type LoadedInventory } from '../../pipeline.js';
+import { loadInventory, type LoadedInventory } from '../../inventory/pipeline.js';
 import { jsonSchema, type SchemaNames } from '../../inventory/schema/json-schema.js';
 import type { System } from '../../base/platform/system.js';
 import { typeText } from '../../inventory/types/type.js';

@@ -1,7 +1,7 @@
 /** `validate`: reports the errors and warnings of inventories, with a summary line for each. */
 import { findNameClashes } from '../../ansible/output/name-clashes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { validatePath, type Resolution } from '../../pipeline.js';
+import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';

@@ -7,7 +7,7 @@ import { expandRange } from '../../inventory/model/host-range.js';
 import { loadWorkspace } from '../../inventory/load/load.js';
 import type { System } from '../../base/platform/system.js';
 import type { InventoryNames } from './scan-names.js';
-import { loadInventory } from '../../pipeline.js';
+import { loadInventory } from '../../inventory/pipeline.js';
 
 /** The names that could be read; none if the file is not YAML. */
 export function loadNames(system: System, path: string): InventoryNames {

@@ -21,7 +21,7 @@ import { isWithin } from '../../base/source/relative-path.js';
 import type { Span } from '../../base/source/source.js';
 import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { validatePath } from '../../pipeline.js';
+import { validatePath } from '../../inventory/pipeline.js';
 import type { GateWarning } from '../../tools/diff/gate-warning.js';
 import type {
   LintedSide,

@@ -3,7 +3,7 @@
  * directory.
  */
 import type { ExportUse } from '../../tools/diff/inventory/exports.js';
-import type { LoadedInventory } from '../../pipeline.js';
+import type { LoadedInventory } from '../../inventory/pipeline.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';

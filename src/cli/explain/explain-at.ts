@@ -5,7 +5,7 @@
  */
 import { basename, resolve } from 'node:path';
 import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { inReadingOrder, type LoadedInventory } from '../../pipeline.js';
+import { inReadingOrder, type LoadedInventory } from '../../inventory/pipeline.js';
 import { originText, valueText } from '../../tools/query/explain/explain-text.js';
 import { consumersAt, consumersJson, consumersText } from './consumers-at.js';
 import {

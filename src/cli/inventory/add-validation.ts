@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { Selection } from '../../inventory/resolve/select.js';
-import { validateApplied } from '../../pipeline.js';
+import { validateApplied } from '../../inventory/pipeline.js';
 import type { OpenResolution } from './with-inventory.js';
 
 export async function addValidation(

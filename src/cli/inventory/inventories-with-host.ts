@@ -10,7 +10,7 @@ import {
 import { isMixed, type Environment } from '../../ansible/environments/environment.js';
 import type { FoundProject } from '../../ansible/environments/find-project.js';
 import { withDisabled } from '../../inventory/model/disabled-hosts.js';
-import { validatePath } from '../../pipeline.js';
+import { validatePath } from '../../inventory/pipeline.js';
 
 /** Empty if any environment cannot be read whole, or if the default one is missing, since that may have the host too. */
 export async function listInventoriesWith(

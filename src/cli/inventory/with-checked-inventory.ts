@@ -6,7 +6,7 @@ import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { Selection } from '../../inventory/resolve/select.js';
-import { validateApplied } from '../../pipeline.js';
+import { validateApplied } from '../../inventory/pipeline.js';
 import { lintUnconverted } from '../../tools/lint/lint-project.js';
 import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
 import type { CommandRequest } from '../arguments/context.js';

@@ -4,7 +4,7 @@
  */
 import { addIfImplicit } from '../../ansible/unconverted/implicit-localhost.js';
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import { resolveApplied, type Resolution } from '../../pipeline.js';
+import { resolveApplied, type Resolution } from '../../inventory/pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import type { CommandRequest } from '../arguments/context.js';

@@ -11,7 +11,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { validatePath, type Resolution } from '../../pipeline.js';
+import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { editedFiles, type EditedFiles } from '../../tools/fix/edited-files.js';
 import { adaptRules } from '../../tools/lint/adapt-rules.js';

@@ -9,7 +9,7 @@ import { composePage } from '../../tools/diff/output/compose-page.js';
 import { renderText } from '../../tools/diff/output/render-text.js';
 import { toComparison } from '../../tools/diff/comparison.js';
 import { publish } from '../../tools/diff/publish/publish.js';
-import { resolvePath } from '../../pipeline.js';
+import { resolvePath } from '../../inventory/pipeline.js';
 import { isolateFetch } from '../../tools/refresh/isolate-fetch.js';
 import {
   chooseSources,

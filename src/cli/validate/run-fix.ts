@@ -10,7 +10,7 @@ import {
 } from '../../tools/fix/apply-suggestions.js';
 import { changeOf, hasSecret, unifiedDiff } from '../../tools/fix/changed-lines.js';
 import { lintOptionsFor, cutShortNote } from '../../tools/lint/neighbours.js';
-import { resolvePath } from '../../pipeline.js';
+import { resolvePath } from '../../inventory/pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';
 import { formatLocation, positionAt } from '../../base/source/position.js';

@@ -12,7 +12,7 @@ import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { validatePath, type Resolution } from '../../pipeline.js';
+import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import type { NamedEnvironment } from './list-environments.js';
 import type { Snapshot } from './workspace.js';
 

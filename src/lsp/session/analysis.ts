@@ -12,7 +12,7 @@ import type { Member } from '../../inventory/load/named-files.js';
 import { buildDefinitions } from '../../inventory/model/build.js';
 import type { FileDefinitions } from '../../inventory/model/inventory.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
-import { resolvePath, validateSteps, type Resolution } from '../../pipeline.js';
+import { resolvePath, validateSteps, type Resolution } from '../../inventory/pipeline.js';
 import type { Declarations } from '../../inventory/check/types.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';

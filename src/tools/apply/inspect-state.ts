@@ -1,7 +1,7 @@
 /** Reads what `state show` prints: the state, whether it is up to date, and its lock. */
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { loadInventory } from '../../pipeline.js';
+import { loadInventory } from '../../inventory/pipeline.js';
 import { lockTime } from '../../inventory/state/backend.js';
 import { staleness } from '../../inventory/state/lock-record.js';
 import { withDeclaredSecrets } from '../../inventory/state/protection.js';

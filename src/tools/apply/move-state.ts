@@ -15,7 +15,7 @@ import { changesBetween } from '../../inventory/state/changes.js';
 import { locationOfState } from '../../inventory/state/declaration.js';
 import { envelopeText, readEnvelope } from '../../inventory/state/envelope.js';
 import { rekeyRestored } from '../../inventory/state/match-passwords.js';
-import { loadInventory } from '../../pipeline.js';
+import { loadInventory } from '../../inventory/pipeline.js';
 import { openKeyring } from '../../formats/vault/keyring.js';
 import { exposesSecrets } from '../../inventory/state/protection.js';
 import { readState } from '../../inventory/state/read-state.js';

@@ -21,7 +21,7 @@ import {
   loadInventory,
   type LoadedInventory,
   type AppliedOptions,
-} from '../../pipeline.js';
+} from '../../inventory/pipeline.js';
 import { spanConcealer } from '../../base/secrecy/secret-sources.js';
 import {
   locationOfState,

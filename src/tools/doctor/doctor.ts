@@ -5,7 +5,7 @@
 import { resolve } from 'node:path';
 import { cacheFolder, planCache } from '../cache/cache.js';
 import type { Disk } from '../cache/disk.js';
-import { validatePath, type Resolution } from '../../pipeline.js';
+import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';

@@ -3,7 +3,7 @@ import { nowhere, type Source, spanOf } from '../../base/source/source.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import { foldValue } from '../../ansible/layers/fold.js';
 import { findNeeded, isSameWithout } from '../../ansible/layers/removal.js';
-import { findGroupVariables } from '../../ansible/output/group-variables.js';
+import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
 import { oncePerObject, memo } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { type FileLayer, listFiles } from '../../inventory/resolve/host-files.js';

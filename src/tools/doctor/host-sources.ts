@@ -1,6 +1,6 @@
 /** Checks whether each host source has the snapshot that `--list` needs. Fetches nothing. */
 import type { System } from '../../base/platform/system.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import type { Span } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
 import { findNewerStates } from '../refresh/newer-states.js';

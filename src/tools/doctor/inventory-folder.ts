@@ -13,7 +13,7 @@ import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { textAt } from '../../inventory/model/read.js';
 import { serviceFiles, taskFiles } from '../../inventory/model/service-files.js';
-import type { LoadedInventory } from '../../pipeline.js';
+import type { LoadedInventory } from '../../inventory/pipeline.js';
 import type { CheckResult } from './finding.js';
 
 /** Checks the folders in Ansible's `inventory` setting, and the one that the user has named. */

@@ -1,5 +1,5 @@
 /** Checks whether the next commit would publish secrets in the inventory's own state. */
-import type { LoadedInventory } from '../../pipeline.js';
+import type { LoadedInventory } from '../../inventory/pipeline.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
 import { exposuresOf } from '../../inventory/state/exposed-state.js';
 import { readState } from '../../inventory/state/read-state.js';

@@ -4,7 +4,7 @@
  * host variable from any inventory overrides.
  */
 import { resolve } from 'node:path';
-import { validatePath, type Resolution } from '../../pipeline.js';
+import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { CheckResult } from './finding.js';

@@ -1,6 +1,6 @@
 /** Checks whether each upstream has been applied and its state can be read from here. */
 import type { FileStore } from '../../inventory/load/file-store.js';
-import { readUpstreamStates, type UpstreamState } from '../../pipeline.js';
+import { readUpstreamStates, type UpstreamState } from '../../inventory/pipeline.js';
 import { ok, type CheckResult } from './finding.js';
 import { inspectLogins } from './s3-login.js';
 

@@ -6,7 +6,7 @@
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Suggestion } from '../../base/diagnostics/suggestion.js';
 import { createFileStore } from '../../inventory/load/file-store.js';
-import { validatePath, type Resolution } from '../../pipeline.js';
+import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';

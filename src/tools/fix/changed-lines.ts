@@ -4,7 +4,7 @@
  */
 import { secretsOf } from '../../base/diagnostics/conceal.js';
 import { secretRanges } from '../../base/diagnostics/redact.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import { redactRanges } from '../../base/secrecy/redact-text.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import { lineRange, positionAt } from '../../base/source/position.js';

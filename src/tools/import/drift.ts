@@ -1,6 +1,6 @@
 /** `import --check`: finds differences between an existing inventory and its sources. */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { resolveApplied } from '../../pipeline.js';
+import { resolveApplied } from '../../inventory/pipeline.js';
 import { receivedValues } from '../../inventory/resolve/received-values.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';

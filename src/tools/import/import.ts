@@ -27,7 +27,7 @@ import { findRetypedVariables } from './retyped-keys.js';
 import type { SplitFolders } from './write/split.js';
 import { writeInventory, type WrittenInventory } from './write/write-inventory.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
-import { loadInventory } from '../../pipeline.js';
+import { loadInventory } from '../../inventory/pipeline.js';
 import { findLostOverrides } from './lost-overrides.js';
 import { findEncryptedAgain, findMovedPaths } from './play-caveats.js';
 import { findProjectCaveats } from './project-caveats.js';

@@ -10,7 +10,7 @@ import {
   type Outcome,
   type Related,
 } from '../../base/diagnostics/diagnostic.js';
-import { resolvePath } from '../../pipeline.js';
+import { resolvePath } from '../../inventory/pipeline.js';
 import { searchPathOf } from '../../base/platform/find-program.js';
 import type { System } from '../../base/platform/system.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

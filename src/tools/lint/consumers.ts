@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { mayHoldReferences, parseReferences } from '../../inventory/upstream/reference-text.js';

@@ -3,7 +3,7 @@
  * definition counts as used if any record could use it.
  */
 import { oncePerObject } from '../../base/data/memo.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import type { Span } from '../../base/source/source.js';
 import type { Linted } from './linted.js';
 

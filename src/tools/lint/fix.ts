@@ -12,7 +12,7 @@ import { emitList } from '../../ansible/output/list.js';
 import { editableFiles } from '../fix/editable-files.js';
 import { editedFiles, type FixedFile, type EditedFiles } from '../fix/edited-files.js';
 import { safeSubset } from '../fix/safe-subset.js';
-import { validatePath, type Resolution } from '../../pipeline.js';
+import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { System } from '../../base/platform/system.js';
 import type { TextEdit } from '../../base/source/edits.js';

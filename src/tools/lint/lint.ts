@@ -7,7 +7,7 @@
 import { inFileOrder, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { identify } from '../../base/diagnostics/folding.js';
 import { isLintCode } from '../../base/diagnostics/lint-codes.js';
-import { inReadingOrder, type Resolution } from '../../pipeline.js';
+import { inReadingOrder, type Resolution } from '../../inventory/pipeline.js';
 import { runSteps } from '../../base/data/steps.js';
 import { fixOfAdopted } from './adopted.js';
 import type { Finding } from './finding.js';

@@ -5,7 +5,7 @@
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { dirname, join } from 'node:path';
 import type { FileDefinitions, Inventory, Service, Tag } from '../../inventory/model/inventory.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import { memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { Decrypter } from '../../ansible/files/files.js';

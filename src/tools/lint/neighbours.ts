@@ -5,7 +5,7 @@
  */
 import { dirname } from 'node:path';
 import { searchFolders } from '../../ansible/environments/search-folders.js';
-import { resolvePath, type Resolution } from '../../pipeline.js';
+import { resolvePath, type Resolution } from '../../inventory/pipeline.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { decodeLeniently } from '../../base/source/decode.js';

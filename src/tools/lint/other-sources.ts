@@ -13,7 +13,7 @@ import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostic
 import { isWithin } from '../../base/source/relative-path.js';
 import { listLeftOut, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import type { Host } from '../../inventory/model/inventory.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import { asHint } from './seriousness.js';
 import { readConfiguredLevels, withLintLevel } from './settings.js';
 import { withDisabledHosts } from './with-disabled.js';

@@ -15,7 +15,7 @@ import { once } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import { constructedGroup } from '../../inventory/model/safe-name.js';
-import type { LoadedInventory } from '../../pipeline.js';
+import type { LoadedInventory } from '../../inventory/pipeline.js';
 import type { LintedHosts, UnreadSource } from './inputs.js';
 
 export function describeUnread({

@@ -3,7 +3,7 @@ import { once } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { transportNames } from '../../inventory/model/transport-names.js';
 import { variableLayers } from '../../inventory/model/variable-layers.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { DeclaredVariable } from '../../inventory/types/declared-variables.js';

@@ -5,7 +5,7 @@
  */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { FileDefinitions } from '../../inventory/model/inventory.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import { parseVariables } from '../../inventory/types/declared-variables.js';
 import { parseType } from '../../inventory/types/parse.js';

@@ -4,7 +4,7 @@
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { withDisabled } from '../../inventory/model/disabled-hosts.js';
-import type { Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 
 export const withDisabledHosts = oncePerObject((resolution: Resolution): Resolution => {
   const { loaded, resolved } = resolution;

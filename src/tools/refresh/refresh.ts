@@ -20,7 +20,7 @@ import {
 import type { Snapshot } from '../../inventory/host-sources/snapshot.js';
 import { createFileStore } from '../../inventory/load/file-store.js';
 import { snapshotPath, type HostSource } from '../../inventory/model/host-source.js';
-import { resolvePath, type Resolution } from '../../pipeline.js';
+import { resolvePath, type Resolution } from '../../inventory/pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../../base/source/source.js';

@@ -17,7 +17,7 @@ import { diagnostic } from '../../../src/base/diagnostics/diagnostic.js';
 import { startOf } from '../../../src/base/source/source.js';
 import type { Layer } from '../../../src/inventory/resolve/layer.js';
 import { everything } from '../../../src/inventory/resolve/select.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { plainText } from '../../../src/tools/query/show/look-up-value.js';
 import { layerOf } from '../../support/layers.js';
 import { memorySystem } from '../../support/memory-system.js';

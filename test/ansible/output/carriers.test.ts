@@ -10,7 +10,7 @@ import { carrierPrefix, shareValues } from '../../../src/ansible/output/carriers
 import { carriedVariables } from '../../../src/ansible/output/host-carriers.js';
 import { HostEntries } from '../../../src/ansible/output/host-entries.js';
 import { emitHost, emitList } from '../../../src/ansible/output/list.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import type { ResolvedInventory } from '../../../src/inventory/resolve/resolve.js';
 import { draft, draftText, type Draft } from '../../support/arbitrary-inventories.js';
 import { resolutionOf } from '../../support/diff-sides.js';

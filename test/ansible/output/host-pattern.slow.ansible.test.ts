@@ -11,7 +11,7 @@ import { matchHosts } from '../../../src/ansible/output/host-pattern.js';
 import { readBack, type ReadInventory } from '../../../src/ansible/output/read-back.js';
 import { splitPattern } from '../../../src/ansible/output/split-pattern.js';
 import { hasErrors } from '../../../src/base/diagnostics/diagnostic.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { ansibleVersions, projectRoot, temporaryFolder } from '../../support/ansible.js';
 import type { Spanned } from '../../../src/base/source/source.js';
 import { runCommandLine } from '../../support/command-line.js';

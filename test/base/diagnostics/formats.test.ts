@@ -60,6 +60,28 @@ describe('validate --format', () => {
     );
   });
 
+  for (const [title, more, cwd, workspace, expected] of [
+    ['behind a link', {}, '/repo/current', '/repo', 'fleet/inventory.yaml'],
+    ['outside a workflow', {}, '/repo', '', 'fleet/inventory.yaml'],
+    ['in a workspace that is a link', {}, '/repo/fleet', '/repo/current', 'inventory.yaml'],
+    ['in a checkout with a path', { '/repo/fleet/.git': '' }, '/repo', '/repo', 'inventory.yaml'],
+    [
+      'in a submodule',
+      { '/repo/.git': '', '/repo/fleet/.git': '' },
+      '/repo',
+      '/repo',
+      'fleet/inventory.yaml',
+    ],
+  ] as const)
+    it(`github and sarif name a file ${title} as Git does`, async () => {
+      const entries = { ...files, ...more, '/repo/current': { linkTo: '/repo/fleet' } };
+      const system = memorySystem(entries, { cwd, env: { GITHUB_WORKSPACE: workspace } });
+      const run = async (format: string) =>
+        (await runCommandLine(system, ['validate', '/repo/current', '--format', format])).stdout;
+      expect(await run('github')).to.include(`,file=${expected},`);
+      expect(await run('sarif')).to.include(`"uri": "${expected}"`);
+    });
+
   it('sarif prints one document, even if there is no inventory', async () => {
     for (const [entries, exit] of [
       [files, 1],

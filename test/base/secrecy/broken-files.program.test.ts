@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { renderText } from '../../../src/base/diagnostics/render-text.js';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import { temporaryFolder, tool } from '../../support/ansible.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { printed } from '../../support/secret-fleet.js';

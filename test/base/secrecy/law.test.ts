@@ -11,7 +11,7 @@ import { complete } from '../../../src/lsp/complete/complete.js';
 import { hoverAt } from '../../../src/lsp/navigate/hover.js';
 import { hintsIn } from '../../../src/lsp/navigate/outline.js';
 import { createSession } from '../../../src/lsp/session/session.js';
-import { validateApplied } from '../../../src/pipeline.js';
+import { validateApplied } from '../../../src/inventory/pipeline.js';
 import { crashText } from '../../../src/base/secrecy/crash-text.js';
 import { redacted } from '../../../src/base/secrecy/secrecy.js';
 import { projectRoot } from '../../support/ansible.js';

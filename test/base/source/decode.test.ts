@@ -1,7 +1,7 @@
 /** Bytes become the text that the user saved, or a failure that names the encoding. */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import type { Machine } from '../../../src/base/platform/machine.js';
 import { overlay } from '../../../src/base/platform/system.js';
 import { positionAt } from '../../../src/base/source/position.js';

@@ -4,7 +4,7 @@
  * accepts the character as part of a string.
  */
 import { expect } from 'chai';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import { formatLocation } from '../../../src/base/source/position.js';
 import { memorySystem } from '../../support/memory-system.js';
 

@@ -1,6 +1,6 @@
 /** Which similar variable names count as typos, and which are intentional pairs. */
 import { expect } from 'chai';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const warnings = (yaml: string): string[] =>

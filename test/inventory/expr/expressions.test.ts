@@ -7,7 +7,7 @@ import {
   expressionAt,
   type Expression,
 } from '../../../src/inventory/expr/expressions.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { startOf } from '../../../src/base/source/source.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { parseInventory } from '../../support/inventory-json.js';

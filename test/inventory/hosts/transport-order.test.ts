@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { transportVariables } from '../../../src/inventory/resolve/transport.js';
 import { nodeToJson } from '../../../src/inventory/model/json.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const hosts = ['gate1', 'gate2', 'web1', 'web2', 'web3'];

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { createFileStore } from '../../../src/inventory/load/file-store.js';
 import { loadWorkspace } from '../../../src/inventory/load/load.js';
 import { sketchOf } from '../../../src/formats/yaml/read/sketch.js';
-import { loadApplied } from '../../../src/pipeline.js';
+import { loadApplied } from '../../../src/inventory/pipeline.js';
 import { parseDocument } from '../../../src/formats/yaml/read/parse.js';
 import { overlay } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';

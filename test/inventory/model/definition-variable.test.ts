@@ -4,7 +4,7 @@ import { emitList } from '../../../src/ansible/output/list.js';
 import { componentData } from '../../../src/inventory/model/component-data.js';
 import { definitionVariable } from '../../../src/inventory/model/definition-variable.js';
 import { dataToJson } from '../../../src/inventory/model/json.js';
-import { resolvePath, type Resolution } from '../../../src/pipeline.js';
+import { resolvePath, type Resolution } from '../../../src/inventory/pipeline.js';
 import { layersOf } from '../../../src/ansible/layers/host-layers.js';
 import { shortHash } from '../../../src/base/data/short-hash.js';
 import { diffOf, linesOf } from '../../support/diff-sides.js';

@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { emitList } from '../../../src/ansible/output/list.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import {
   ansibleVersions,

@@ -1,7 +1,7 @@
 /** The first mistakes of someone who knows Ansible's own inventories get one error each, with advice that works. */
 import { expect } from 'chai';
 import type { Diagnostic } from '../../../src/base/diagnostics/diagnostic.js';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const hosts = 'hosts: [{name: web1}]\n';

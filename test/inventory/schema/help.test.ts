@@ -1,6 +1,6 @@
 /** If the help suggests a replacement, applying it must fix the error. */
 import { expect } from 'chai';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import type { Diagnostic } from '../../../src/base/diagnostics/diagnostic.js';
 import { memorySystem } from '../../support/memory-system.js';
 

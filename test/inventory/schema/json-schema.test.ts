@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { Ajv, type ValidateFunction } from 'ajv';
 import { expect } from 'chai';
 import { hasErrors } from '../../../src/base/diagnostics/diagnostic.js';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import { jsonSchema } from '../../../src/inventory/schema/json-schema.js';
 import { toPlain } from '../../../src/inventory/schema/plain.js';
 import { parseDocument } from '../../../src/formats/yaml/read/parse.js';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { run } from '../../../scripts/tools/ansible-core.mjs';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import { tool } from '../../support/ansible.js';
 import { systemIn } from '../../support/golden.js';

@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { expect } from 'chai';
 import { revalidate, observe } from '../../../src/tools/cache/observe.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { entryOf, fresh, list, run, createSandbox, type Sandbox } from '../../support/cached.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { files, warm } from '../../support/cached-fleet.js';

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { revalidate, observe } from '../../../src/tools/cache/observe.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { emitList } from '../../../src/ansible/output/list.js';
 import { memorySystem } from '../../support/memory-system.js';
 

@@ -9,7 +9,7 @@ import { compareInventories } from '../../../src/tools/diff/compare.js';
 import type { DisplayedChange as Change } from '../../../src/tools/diff/publish/display.js';
 import { hidePlainText } from '../../../src/tools/diff/publish/hide-plain-text.js';
 import { safeName } from '../../../src/inventory/model/safe-name.js';
-import type { Resolution } from '../../../src/pipeline.js';
+import type { Resolution } from '../../../src/inventory/pipeline.js';
 import { pathText } from '../../../src/base/text/path-text.js';
 import { draft, draftText, type Draft } from '../../support/arbitrary-inventories.js';
 import { resolutionOf, sideOf } from '../../support/diff-sides.js';

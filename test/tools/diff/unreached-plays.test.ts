@@ -1,7 +1,7 @@
 /** `diff` does not follow the tasks of a play that no changed variable can reach. */
 import { expect } from 'chai';
 import { openAnalysis } from '../../../src/ansible/analysis/analysis.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { comparePlays } from '../../../src/tools/diff/plays/compare-plays.js';
 import { openPlaySides, type OpenSide } from '../../../src/tools/diff/plays/play-side.js';
 import { sideOf } from '../../support/diff-sides.js';

@@ -7,7 +7,7 @@ import { searchBelow } from '../../../src/ansible/environments/find-project.js';
 import { fail } from '../../../src/base/data/result.js';
 import { lintOptionsFor } from '../../../src/tools/lint/neighbours.js';
 import { inventoryFinder } from '../../../src/lsp/session/find-inventories.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { overlay } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';

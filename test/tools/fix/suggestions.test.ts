@@ -9,7 +9,7 @@ import { renderSarif } from '../../../src/base/diagnostics/render-sarif.js';
 import { applySuggestions } from '../../../src/tools/fix/apply-suggestions.js';
 import { fixesFor } from '../../../src/lsp/actions/fixes.js';
 import { createSession } from '../../../src/lsp/session/session.js';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import { fixtureFolder, systemIn } from '../../support/golden.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { isSarif } from '../../support/sarif.js';

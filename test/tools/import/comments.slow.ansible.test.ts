@@ -12,7 +12,7 @@ import { findDifferences } from '../../../src/tools/import/compare.js';
 import { planImport } from '../../../src/tools/import/plan.js';
 import { readSources } from '../../../src/tools/import/read-sources.js';
 import { writeInventory } from '../../../src/tools/import/write/write-inventory.js';
-import { resolvePath } from '../../../src/pipeline.js';
+import { resolvePath } from '../../../src/inventory/pipeline.js';
 import { temporaryFolder } from '../../support/ansible.js';
 import { importServers } from '../../support/import.js';
 import { memorySystem } from '../../support/memory-system.js';

@@ -11,7 +11,7 @@ import { fixInventory } from '../../../src/tools/lint/fix.js';
 import { lintOptionsFor } from '../../../src/tools/lint/neighbours.js';
 import { lint } from '../../../src/tools/lint/lint.js';
 import { editsFor } from '../../../src/tools/lint/removal-edits.js';
-import { validatePath, type Resolution } from '../../../src/pipeline.js';
+import { validatePath, type Resolution } from '../../../src/inventory/pipeline.js';
 import { parseDocument } from '../../../src/formats/yaml/read/parse.js';
 import { edited } from '../../../src/base/source/edits.js';
 import { formatLocation } from '../../../src/base/source/position.js';

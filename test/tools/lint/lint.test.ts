@@ -8,7 +8,7 @@ import { expect } from 'chai';
 import { starterInventory } from '../../../src/cli/init/starter.js';
 import { adoptedFrom, findingsWithAdopted, lint } from '../../../src/tools/lint/lint.js';
 import { lintOptionsFor } from '../../../src/tools/lint/neighbours.js';
-import { inReadingOrder, validatePath } from '../../../src/pipeline.js';
+import { inReadingOrder, validatePath } from '../../../src/inventory/pipeline.js';
 import { projectRoot } from '../../support/ansible.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { expectGolden, fixtureFolder, systemIn, formatDiagnostics } from '../../support/golden.js';

@@ -231,11 +231,11 @@ describe('lint of values that do not arrive', () => {
   it('reads `.gitignore` as Git does', () => {
     const { root } = testRepository({
       '.gitignore':
-        '# note\n*.key\n!keep.key\n/top.yml\nsecret/\n!secret/a.yml\na/**/z.yml\nb/**\nc/*.yml\nv[0-9].yml \n\\#x\nstar\\*\r\n',
-      'd/.gitignore': '!d.key\n/own.yml\n',
+        '# note\n*.key\n!keep.key\n/top.yml\nsecret/\n!secret/a.yml\na/**/z.yml\nb/**\nc/*.yml\nv[0-9].yml \n\\#x\nstar\\*\r\nout/\nn[[:digit:]]\n',
+      'd/.gitignore': `!d.key\n/own.yml\n!out/\n${'a*'.repeat(50_000)}\n`,
     });
     const paths =
-      'x.key d/x.key keep.key d/d.key d.key top.yml d/top.yml secret secret/a.yml d/secret/a.yml a/z.yml a/b/c/z.yml d/a/z.yml b b/c/d c/a.yml c/d/a.yml v1.yml vx.yml #x star* stars d/own.yml d/e/own.yml own.yml'.split(
+      'x.key d/x.key keep.key d/d.key d.key top.yml d/top.yml secret secret/a.yml d/secret/a.yml a/z.yml a/b/c/z.yml d/a/z.yml b b/c/d c/a.yml c/d/a.yml v1.yml vx.yml #x star* stars d/own.yml d/e/own.yml own.yml out/a d/out/a d/out/a.key n1 nx X.KEY'.split(
         ' ',
       );
     const { stdout } = spawnSync('git', ['check-ignore', '--', ...paths], {

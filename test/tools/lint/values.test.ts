@@ -5,7 +5,7 @@
 import { expect } from 'chai';
 import { lintOptionsFor } from '../../../src/tools/lint/neighbours.js';
 import { lint } from '../../../src/tools/lint/lint.js';
-import { validatePath } from '../../../src/pipeline.js';
+import { validatePath } from '../../../src/inventory/pipeline.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 /**

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { openModel, type Leaf } from '@inventory-script/report-page/model';
-import { resolveApplied } from '../../../src/pipeline.js';
+import { resolveApplied } from '../../../src/inventory/pipeline.js';
 import {
   explainLeaves,
   type Contribution,

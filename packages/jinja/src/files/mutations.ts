@@ -137,7 +137,7 @@ function copy(
   const own: Value = isList(original) ? { kind: 'list', items } : { kind: 'dict', entries };
   const read = (): Value => {
     host.inputs().push(change.inputs);
-    if (change.unknown !== undefined) throw new UnknownSignal(change.unknown);
+    if (change.unknown !== undefined) throw UnknownSignal.of(change.unknown);
     return own;
   };
   const change: Change = { read, items, entries, inputs: [], unknown: undefined };

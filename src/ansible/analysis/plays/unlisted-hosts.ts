@@ -12,7 +12,7 @@ import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host
 import { foldValue } from '../../layers/fold.js';
 import { listSharedLayers } from '../../layers/host-layers.js';
 import type { OpenInventory } from '../../layers/open-inventory.js';
-import { findGroupVariables } from '../../output/group-variables.js';
+import { findGroupVariables } from '../../../inventory/resolve/group-variables.js';
 import { itemsOf, stringsIn } from '../../playbooks/fields.js';
 import type { Play, Project } from '../../playbooks/model.js';
 import { keyOfValue } from '../../playbooks/nodes.js';

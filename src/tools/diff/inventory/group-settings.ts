@@ -1,5 +1,5 @@
 /** Compares what only groups show: the order of their children, and their variables under `group_variables`. */
-import { findGroupVariables } from '../../../ansible/output/group-variables.js';
+import { findGroupVariables } from '../../../inventory/resolve/group-variables.js';
 import { buildGroups } from '../../../ansible/output/groups.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { tagGroup, variableName } from '../../../inventory/model/safe-name.js';

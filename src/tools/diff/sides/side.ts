@@ -42,7 +42,7 @@ import { readState } from '../../../inventory/state/read-state.js';
 import { findApplied } from '../../../inventory/state/state.js';
 import { markSecrets } from '../../../inventory/types/sensitive-fields.js';
 import type { OwnExport } from '../../../inventory/upstream/own-exports.js';
-import type { LoadedInventory } from '../../../pipeline.js';
+import type { LoadedInventory } from '../../../inventory/pipeline.js';
 import type { Both } from '../both.js';
 import type { Side, SideName } from '../model.js';
 import { readServiceTasks, readTemplates } from './service-files.js';

@@ -10,7 +10,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { regexMatcher } from '../../../inventory/expr/expressions.js';
-import type { Resolution } from '../../../pipeline.js';
+import type { Resolution } from '../../../inventory/pipeline.js';
 import type { ProjectRules } from '../linted.js';
 
 /** Returns a function that finds a play that targets a group, or a task that fills or reads it. */

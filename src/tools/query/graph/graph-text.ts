@@ -17,7 +17,7 @@ import { byCodePoint } from '../../../base/data/order.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import type { Focus } from './picture-focus.js';
 import { isTooLarge, maxDepth } from './tree-bound.js';
-import { findGroupVariables } from '../../../ansible/output/group-variables.js';
+import { findGroupVariables } from '../../../inventory/resolve/group-variables.js';
 
 /** The kinds of elements in the tree, for colouring. */
 export type TreePart = 'frame' | 'group' | 'host' | 'variable';

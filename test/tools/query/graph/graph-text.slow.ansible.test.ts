@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { emitList } from '../../../../src/ansible/output/list.js';
-import { resolveApplied } from '../../../../src/pipeline.js';
+import { resolveApplied } from '../../../../src/inventory/pipeline.js';
 import { ansibleVersions, projectRoot, temporaryFolder } from '../../../support/ansible.js';
 import { startAnsible } from '../../../support/ansible-server.js';
 import { draft, draftText, type Draft } from '../../../support/arbitrary-inventories.js';

@@ -4,40 +4,32 @@
  * skipped, so that one run reports all independent errors. Everything that needs hosts or
  * diagnostics goes through this module. Completion reads its names from the loaded files.
  */
-import { withoutSecrets } from './base/diagnostics/conceal.js';
+import { withoutSecrets } from '../base/diagnostics/conceal.js';
 import {
   hasErrors,
   inFileOrder,
   withoutRepeats,
   type Diagnostic,
   type Outcome,
-} from './base/diagnostics/diagnostic.js';
-import { checkTypes, type Declarations } from './inventory/check/types.js';
-import {
-  loadWorkspace,
-  startLoading,
-  type LoadOptions,
-  type Workspace,
-} from './inventory/load/load.js';
-import type { FileDefinitions, Inventory } from './inventory/model/inventory.js';
-import { layersLackedBy, type LacksLayer } from './inventory/resolve/broken-layers.js';
-import { resolveInventory, type ResolvedInventory } from './inventory/resolve/resolve.js';
-import { everything, type Selection } from './inventory/resolve/select.js';
-import type { System } from './base/platform/system.js';
-import type { StateRead } from './inventory/state/state.js';
-import { ownExports, type OwnExport } from './inventory/upstream/own-exports.js';
-import type { StateSources } from './inventory/upstream/state-sources.js';
-import { runSteps, type Steps } from './base/data/steps.js';
-import {
-  addSourceHosts,
-  type SourcedDefinitions,
-} from './inventory/host-sources/add-source-hosts.js';
-import type { HostSources } from './inventory/model/host-source.js';
-import { findOmittedFromGroups } from './ansible/output/group-variables.js';
-import { includesDisabled } from './base/platform/include-disabled.js';
-import { assembleInventory } from './inventory/hosts/assemble-inventory.js';
-import { withoutDisabled } from './inventory/model/disabled-hosts.js';
-import { type Silencing, addWarnings } from './inventory/resolve/add-warnings.js';
+} from '../base/diagnostics/diagnostic.js';
+import { checkTypes, type Declarations } from './check/types.js';
+import { loadWorkspace, startLoading, type LoadOptions, type Workspace } from './load/load.js';
+import type { FileDefinitions, Inventory } from './model/inventory.js';
+import { layersLackedBy, type LacksLayer } from './resolve/broken-layers.js';
+import { resolveInventory, type ResolvedInventory } from './resolve/resolve.js';
+import { everything, type Selection } from './resolve/select.js';
+import type { System } from '../base/platform/system.js';
+import type { StateRead } from './state/state.js';
+import { ownExports, type OwnExport } from './upstream/own-exports.js';
+import type { StateSources } from './upstream/state-sources.js';
+import { runSteps, type Steps } from '../base/data/steps.js';
+import { addSourceHosts, type SourcedDefinitions } from './host-sources/add-source-hosts.js';
+import type { HostSources } from './model/host-source.js';
+import { findOmittedFromGroups } from './resolve/group-variables.js';
+import { includesDisabled } from '../base/platform/include-disabled.js';
+import { assembleInventory } from './hosts/assemble-inventory.js';
+import { withoutDisabled } from './model/disabled-hosts.js';
+import { type Silencing, addWarnings } from './resolve/add-warnings.js';
 
 /** An inventory that was loaded and checked. */
 export interface LoadedInventory {

@@ -6,37 +6,16 @@
  */
 import { byCodePoint } from '../../base/data/order.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { withDisabled } from '../../inventory/model/disabled-hosts.js';
-import type { Inventory, Tag } from '../../inventory/model/inventory.js';
-import { tagGroup, variableName } from '../../inventory/model/safe-name.js';
-import { settle } from '../../inventory/resolve/overlay.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { unify } from '../../inventory/resolve/unify.js';
+import { withDisabled } from '../model/disabled-hosts.js';
+import type { Inventory, Tag } from '../model/inventory.js';
+import { tagGroup, variableName } from '../model/safe-name.js';
+import { settle } from './overlay.js';
+import type { ResolvedInventory } from './resolve.js';
+import { unify } from './unify.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
-import type { Group } from './groups.js';
-import { knownValues } from './unknown.js';
 
 /** On a group, it would change the order in which Ansible reads `group_vars`. */
 const priority = 'ansible_group_priority';
-
-export function withGroupVariables(
-  resolved: ResolvedInventory,
-  groups: readonly Group[],
-  style: JsonStyle,
-): readonly Group[] {
-  const variables = findGroupVariables(resolved);
-  const hasUpstreams = resolved.inventory.upstreams.length > 0;
-  return groups.map((group) => {
-    const values = variables.get(group.name);
-    if (values === undefined) return group;
-    const entries = [...(hasUpstreams ? knownValues(values) : values)].map(
-      ([name, value]) =>
-        `${JSON.stringify(name)}: ${nodeToJson(value, style, style.unit.repeat(3))}`,
-    );
-    return { ...group, entries };
-  });
-}
 
 /** Group → its variables, sorted by their names in Ansible. Groups without any are omitted. */
 export function findGroupVariables(

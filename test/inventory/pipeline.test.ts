@@ -3,19 +3,19 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { emitHost, emitList } from '../src/ansible/output/list.js';
-import { safeName } from '../src/inventory/model/safe-name.js';
-import { resolvePath, validatePath, type Resolution } from '../src/pipeline.js';
-import { explainLeaves } from '../src/ansible/layers/fold.js';
-import { explainJson } from '../src/tools/query/explain/explain-text.js';
-import { layersOf } from '../src/ansible/layers/host-layers.js';
-import { parsePath } from '../src/base/text/path-text.js';
-import { everything } from '../src/inventory/resolve/select.js';
-import { byCodePoint } from '../src/base/data/order.js';
-import { draft, draftText, type Draft } from './support/arbitrary-inventories.js';
-import { parseExactJson, type ExactJson } from './support/exact-json.js';
-import { parseInventory } from './support/inventory-json.js';
-import { memorySystem } from './support/memory-system.js';
+import { emitHost, emitList } from '../../src/ansible/output/list.js';
+import { safeName } from '../../src/inventory/model/safe-name.js';
+import { resolvePath, validatePath, type Resolution } from '../../src/inventory/pipeline.js';
+import { explainLeaves } from '../../src/ansible/layers/fold.js';
+import { explainJson } from '../../src/tools/query/explain/explain-text.js';
+import { layersOf } from '../../src/ansible/layers/host-layers.js';
+import { parsePath } from '../../src/base/text/path-text.js';
+import { everything } from '../../src/inventory/resolve/select.js';
+import { byCodePoint } from '../../src/base/data/order.js';
+import { draft, draftText, type Draft } from '../support/arbitrary-inventories.js';
+import { parseExactJson, type ExactJson } from '../support/exact-json.js';
+import { parseInventory } from '../support/inventory-json.js';
+import { memorySystem } from '../support/memory-system.js';
 
 const runs = { numRuns: 100 };
 

@@ -1,0 +1,27 @@
+/**
+ * Writes the variables that `group_variables: true` gives to `all` and to the groups of tags.
+ * Loads late: only inventories with this setting need it.
+ */
+import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
+import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import type { Group } from './groups.js';
+import { knownValues } from './unknown.js';
+
+export function withGroupVariables(
+  resolved: ResolvedInventory,
+  groups: readonly Group[],
+  style: JsonStyle,
+): readonly Group[] {
+  const variables = findGroupVariables(resolved);
+  const hasUpstreams = resolved.inventory.upstreams.length > 0;
+  return groups.map((group) => {
+    const values = variables.get(group.name);
+    if (values === undefined) return group;
+    const entries = [...(hasUpstreams ? knownValues(values) : values)].map(
+      ([name, value]) =>
+        `${JSON.stringify(name)}: ${nodeToJson(value, style, style.unit.repeat(3))}`,
+    );
+    return { ...group, entries };
+  });
+}
