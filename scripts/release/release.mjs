@@ -15,10 +15,10 @@ const steps = ['build', 'docs', 'test:release', 'test:guides'];
  * of this repository.
  */
 const pinnedVersion =
-  /(inventory-script(?:\.git)?[@#/]v?|inventory-script.*\n(?:.*inputs:\n)?[\s#]*(?:rev|version): v)\d+\.\d+\.\d+/g;
+  /(inventory-script(?:\.git)?[@#/]v?|inventory-script.*\n(?:.*inputs:\n)?[\s#]*(?:rev|ref|version): v)\d+\.\d+\.\d+/g;
 /** Until there is a tag, the pages name the branch. */
 const pinnedBranch =
-  /(inventory-script(?:\.git)?[@#/]|inventory-script.*\n(?:.*inputs:\n)?[\s#]*(?:rev|version): )main\b/;
+  /(inventory-script(?:\.git)?[@#/]|inventory-script.*\n(?:.*inputs:\n)?[\s#]*(?:rev|ref|version): )main\b/;
 
 const args = process.argv.slice(2);
 // npm consumes the flag if it comes before `--`.

@@ -95,7 +95,8 @@ collections: ["git+file://${collection.root}"]\n`;
         expect(exitCode, log).to.equal(0);
         expect(log).to.not.include('molecule');
         expect(server.comments[0]?.body, log)
-          .to.include('board 80 → board 81')
+          // Only the old version of a role has old values.
+          .to.match(isFork ? /board 80 → board 81/ : /^\+ +cmd +board 81$/m)
           .and.include(' …/acme/web/roles/proxy/tasks/main.yml:1')
           .and.include(`the installed version ${isFork ? 'v1' : 'v2'},`);
         expect(existsSync(marker)).to.equal(false);

@@ -56,9 +56,10 @@ hosts:
 
   - name: db1
     tags: [office]
+    transport:                  # Ansible connects with ssh, unless a play says \`connection: local\`
+      host: 192.0.2.7
+      user: admin
     vars:                       # variables of a host have the highest precedence
-      ansible_host: 192.0.2.7   # Ansible connects to it with ssh, unless a play says \`connection: local\`
-      ansible_user: admin
       rack: a3
 
   # Many similar hosts: web01.example.org to web12.example.org.

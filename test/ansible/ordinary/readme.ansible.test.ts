@@ -17,7 +17,7 @@ it('the README lints and compares an existing project', async () => {
   await reader.run(`cd '${root}'`);
 
   const results = [];
-  const block = testedBlock(import.meta.url, 'README.md: Try it on your project');
+  const block = testedBlock(import.meta.url, 'README.md: Check the project that you have');
   for (const line of block.trim().split('\n')) results.push(await reader.run(line));
   expect(results.map(({ exitCode }) => exitCode)).to.deep.equal([0, 1]);
   const [linted, compared] = results.map(({ output }) => output);
