@@ -184,7 +184,8 @@ import/unrelated-depth:
       web: {hosts: {web1: }, vars: {tier: two}}
   command: import -i hosts.yml
   fix: >-
-    Check that the right value wins. If not, change the `order` of the tags in the result.
+    Check that the right value wins. If not, nest the other group more deeply, because a priority cannot beat depth. After an import,
+    change the `order` of the tags.
 
 import/file-over-inline:
   cause: >-
@@ -200,7 +201,7 @@ import/file-over-inline:
       http_port: 80
   command: import -i hosts
   fix: >-
-    Check that the right value wins. If not, change it in the result.
+    Check that the right value wins. If not, move the other value into `group_vars` too. After an import, change it in the result.
 
 import/unused-value:
   cause: >-

@@ -128,7 +128,7 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
   if (unrendered !== undefined)
     return remark(false, `not compared: ${nameOf(unrendered.segments, String)}`);
   const whole = { old: old.segments, new: current.segments };
-  const { shown: contents, exact } = openTemplates(whole, tools);
+  const { shown: contents, exact, remarks: ofLines } = openTemplates(whole, tools);
   const isCertain =
     certainlyDiffer(texts.old, texts.new) ||
     areOtherBytes(old, current) ||
@@ -149,6 +149,7 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
     ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),
     ...(hasMoved ? ['lines change their order'] : []),
     ...compareHoles(contents, digests),
+    ...(lines.length > 0 ? ofLines : []),
   ];
   if (remarks.length + lines.length === 0)
     remarks.push(isCertain ? 'its last newline changes' : 'its holes change their order');

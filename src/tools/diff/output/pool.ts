@@ -117,9 +117,12 @@ export function unite<Item>(
 export function joinScopes(scopes: readonly Scope[]): Scope {
   // The longest list has the most hosts in their order.
   const bySize = scopes.toSorted((left, right) => right.hosts.length - left.hosts.length);
+  const hosts = unite(bySize, (scope) => scope.hosts);
+  // Real hosts are named in place of a made-up one, and must not seem to be in its inventory.
+  const named = scopes.filter((scope) => scope.hosts.length > 0 || !scope.standIn || !hosts.length);
   return {
-    hosts: unite(bySize, ({ hosts }) => hosts),
-    inventories: unite(scopes, ({ inventories }) => inventories),
+    hosts,
+    inventories: unite(named, ({ inventories }) => inventories),
     standIn: unite(scopes, ({ standIn }) => (standIn ? [standIn] : [])).join(' or ') || undefined,
   };
 }

@@ -260,7 +260,9 @@ export function listSettingEffects({ tasks, files }: Pool): readonly Effect[] {
   const given = [...tasks, ...files].flatMap((entry) =>
     (entry.settings ?? []).map((settings) => ({ ...entry, given: settings })),
   );
-  const bySettings = groupedBy(given, (entry) => JSON.stringify(entry.given));
+  const bySettings = groupedBy(given, (entry) =>
+    JSON.stringify([entry.given, entry.hosts.length === 0]),
+  );
   return Array.from(bySettings.values(), (group) => {
     const { role, isAdded, lines } = group[0].given;
     const sign = isAdded ? '+' : '~';

@@ -24,6 +24,8 @@ export interface OpenedTemplates {
   readonly shown: Contents;
   /** The same, unless a filter may undo a difference. */
   readonly exact: Contents;
+  /** Says so if the lines are not yet those that the host gets. */
+  readonly remarks: readonly string[];
 }
 
 /**
@@ -45,31 +47,36 @@ export function openTemplates(
   publicity: Publicity,
   depth = 0,
 ): OpenedTemplates {
-  if (depth === maxDepth) return { shown: contents, exact: contents };
+  const closed = { shown: contents, exact: contents, remarks: [] };
+  if (depth === maxDepth) return closed;
   const opened = mapBoth(contents, (segments) =>
     segments.map(
       (segment) =>
         openBlock(segment, segments, publicity) ?? openTemplate(segment, segments, publicity),
     ),
   );
-  if (![...opened.old, ...opened.new].some(Boolean)) return { shown: contents, exact: contents };
+  if (![...opened.old, ...opened.new].some(Boolean)) return closed;
   const filters = mapBoth(opened, (parts) => parts.map((part) => part?.filters ?? '').join(''));
   // Against nothing, every line of a template would be a changed one.
   const isEmpty = [contents.old, contents.new].some(
     (segments) => splitLines(segments).length === 0,
   );
-  if (isEmpty || filters.old !== filters.new) return { shown: contents, exact: contents };
+  if (isEmpty || filters.old !== filters.new) return closed;
   const shown = mapBoth(contents, (segments, key) =>
     segments.flatMap((segment, index) => opened[key][index]?.segments ?? segment),
   );
   const inner = openTemplates(shown, publicity, depth + 1);
-  return { shown: inner.shown, exact: filters.new === '' ? inner.exact : contents };
+  const remarks = opened.new.some((part) => part?.isBlock && part.filters !== '')
+    ? ['the lines of a block are shown without its filters']
+    : inner.remarks;
+  return { shown: inner.shown, exact: filters.new === '' ? inner.exact : contents, remarks };
 }
 
 interface Opened {
   readonly segments: readonly Segment[];
   /** The filters that are still to be applied to them. */
   readonly filters: string;
+  readonly isBlock?: boolean;
 }
 
 /** A name or the word `filter`, with filters that mostly keep the lines of a block: `body | trim` or `filter indent(2)`. */
@@ -96,7 +103,9 @@ function openBlock(
     .find(({ kind, name }) => kind === 'rendered' && name.split(' ')[0] === word);
   if (!block?.rendering || findLabelled(all).has(segment)) return undefined;
   if (isSecret({ kind: 'string', name: word, text: '' }) || classifyName(word)) return undefined;
-  return { segments: block.rendering.segments, filters };
+  // The text before the block must not look like a part of its first line, which a filter may treat otherwise.
+  const start = filters === '' ? [] : [{ kind: 'text', text: '\n' } as const];
+  return { segments: [...start, ...block.rendering.segments], filters, isBlock: true };
 }
 
 function openTemplate(

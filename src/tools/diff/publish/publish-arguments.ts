@@ -18,6 +18,7 @@ import {
   contrast,
   listSome,
   line,
+  remarkLine,
   maxValueLength,
   type ChangeLine,
 } from '../change-line.js';
@@ -132,7 +133,17 @@ function publishLeaves(
   leaves: Both<readonly Segment[]>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  const { shown } = openTemplates(mapBoth(leaves, asYaml), publicity);
+  const { shown, remarks } = openTemplates(mapBoth(leaves, asYaml), publicity);
+  const lines = publishOpened(label, leaves, shown, publicity);
+  return lines.length === 0 ? [] : [...lines, ...remarks.map(remarkLine)];
+}
+
+function publishOpened(
+  label: string,
+  leaves: Both<readonly Segment[]>,
+  shown: Both<readonly Segment[]>,
+  publicity: Publicity,
+): readonly ChangeLine[] {
   const { lines, hiddenChanges, hasMoved } = publishWithTemplates(shown, publicity);
   const types = mapBoth(leaves, typeOfLeaf);
   const hidden =

@@ -2,7 +2,7 @@
 import { isPrivate } from '../../../ansible/analysis/catalog/make-call.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { findLoop } from '../../../ansible/playbooks/tasks.js';
-import { conditionLine, type ChangeLine } from '../change-line.js';
+import { conditionLine, remarkLine, type ChangeLine } from '../change-line.js';
 import { publishCall } from '../publish/publish-arguments.js';
 import { publishWhen } from '../publish/publish-conditions.js';
 import type { Publicity } from '../publish/publish-lines.js';
@@ -25,6 +25,11 @@ export function describeLone(
       status: 'may change',
       lines: [],
       reason: (calls.new ? '' : 'before the change, ') + call.gap.message,
+    };
+  if (call.isIdle && !call.refusal && !calls.new && !isOfRole)
+    return {
+      status: 'changed',
+      lines: [remarkLine('it no longer fails; its condition was false anyway')],
     };
   if (difference.hasOtherEntry)
     return {

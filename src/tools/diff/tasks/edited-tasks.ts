@@ -16,34 +16,37 @@ import type { CatalogDiff } from './differences.js';
 import type { Edits } from './edits.js';
 import type { CallComparer } from './call-comparer.js';
 
-/** A task is edited if the edited files have its text more often on one side. */
+/** A task is edited if one side has its text more often, both in its own file and in all edited files together. */
 export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['isEdited'] {
-  const counts = mapBoth(sides, (side, key) =>
-    once(() => {
-      const roots = files.flatMap(({ paths, kind }) =>
-        kind !== 'variables' && /\.ya?ml$/.test(paths[key])
-          ? (side.plays().project.files.parseIf(paths[key]).root ?? [])
-          : [],
-      );
-      return groupedBy(
-        collectFromNodes(roots, (node, entry) =>
-          node.kind === 'map' && entry === undefined ? node : undefined,
-        ),
-        keyOfValue,
-      );
-    }),
-  );
-  const tests = mapBoth(counts, (own, key) =>
-    oncePerObject(
-      (node: Node) =>
-        (own().get(keyOfValue(node))?.length ?? 0) >
-        (counts[otherOf(key)]().get(keyOfValue(node))?.length ?? 0),
-    ),
-  );
-  const paths = mapBoth(sides, (_side, key) => new Set(files.map((file) => file.paths[key])));
-  return ({ node }, key) =>
-    paths[key].has(sides[key].inventory.files.system.realPath(node.source.path)) &&
-    tests[key](node);
+  const indexTexts = (among: Edits['files']): Both<() => ReadonlyMap<string, readonly Node[]>> =>
+    mapBoth(sides, (side, key) =>
+      once(() => {
+        const roots = among.flatMap(({ paths, kind }) =>
+          kind !== 'variables' && /\.ya?ml$/.test(paths[key])
+            ? (side.plays().project.files.parseIf(paths[key]).root ?? [])
+            : [],
+        );
+        return groupedBy(
+          collectFromNodes(roots, (node, entry) =>
+            node.kind === 'map' && entry === undefined ? node : undefined,
+          ),
+          keyOfValue,
+        );
+      }),
+    );
+  const inAll = indexTexts(files);
+  const ofFiles = files.map((file) => ({ paths: file.paths, texts: indexTexts([file]) }));
+  const tests = mapBoth(sides, (side, key) => {
+    const byPath = new Map(ofFiles.map(({ paths, texts }) => [paths[key], texts]));
+    return oncePerObject((node: Node): boolean => {
+      const inFile = byPath.get(side.inventory.files.system.realPath(node.source.path));
+      const isMoreOften = (texts: typeof inAll): boolean =>
+        (texts[key]().get(keyOfValue(node))?.length ?? 0) >
+        (texts[otherOf(key)]().get(keyOfValue(node))?.length ?? 0);
+      return inFile !== undefined && isMoreOften(inAll) && isMoreOften(inFile);
+    });
+  });
+  return ({ node }, key) => tests[key](node);
 }
 
 /** Equal for a task before and after most edits. */
