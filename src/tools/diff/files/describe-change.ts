@@ -22,7 +22,7 @@ import { showCode, showCondition } from '../../render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { splitLines } from '../file-lines.js';
 import type { FileChange } from '../file-changes.js';
-import { openTemplates } from '../publish/looked-up-templates.js';
+import { openTemplates, type OpenedTemplates } from '../publish/looked-up-templates.js';
 import { publishName } from '../publish/rendered-secrets.js';
 import { publishLines, type Publicity } from '../publish/publish-lines.js';
 import { describeReason, explainOnce } from './changed-inputs.js';
@@ -128,7 +128,8 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
   if (unrendered !== undefined)
     return remark(false, `not compared: ${nameOf(unrendered.segments, String)}`);
   const whole = { old: old.segments, new: current.segments };
-  const { shown: contents, exact, remarks: ofLines } = openTemplates(whole, tools);
+  const opened = openTemplates(whole, tools);
+  const { exact } = opened;
   const isCertain =
     certainlyDiffer(texts.old, texts.new) ||
     areOtherBytes(old, current) ||
@@ -144,16 +145,20 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
       ...remark(isCertain, `${isCertain ? 'changed' : 'may change'} (not shown)`),
       isHidden: true,
     };
-  const { lines, hiddenChanges, hasMoved } = publishLines(contents, tools);
+  return describeLines(opened, isCertain, tools);
+}
+
+function describeLines(opened: OpenedTemplates, isCertain: boolean, tools: Tools): Finding {
+  const { lines, hiddenChanges, hasMoved } = publishLines(opened.shown, tools);
   const remarks = [
     ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),
     ...(hasMoved ? ['lines change their order'] : []),
-    ...compareHoles(contents, digests),
-    ...(lines.length > 0 ? ofLines : []),
+    ...compareHoles(opened.shown, tools.digests),
   ];
-  if (remarks.length + lines.length === 0)
-    remarks.push(isCertain ? 'its last newline changes' : 'its holes change their order');
-  return { status: isCertain ? 'changed' : 'may change', remarks, lines };
+  const status = isCertain ? 'changed' : 'may change';
+  if (lines.length > 0) return { status, remarks: [...remarks, ...opened.remarks], lines };
+  const otherwise = isCertain ? 'its last newline changes' : 'its holes change their order';
+  return { status, remarks: remarks.length > 0 ? remarks : [otherwise], lines };
 }
 
 /** Two binary files are holes, but their bytes are known. */
