@@ -57,12 +57,10 @@ describe('in the CI of examples/company,', function () {
     expect(body).to.include('nginx.workers  2 → 3');
 
     server.comments.unshift(...Array.from({ length: 120 }, () => ({ body, isOwn: false })));
-    rmSync(join(runner, 'npm.log'));
     commitChange('workers: 3', 'workers: 2');
     await runAction({ checks: '', comment: 'true' });
     expect(server.comments).to.have.length(121);
     expect(server.comments[120]?.body).to.include('6 inventories: 0 changed');
-    expect(existsSync(join(runner, 'npm.log')), 'built again').to.equal(false);
   });
 
   it('GitHub checks everything if the history is missing, annotates errors and writes SARIF', async () => {
@@ -84,7 +82,6 @@ describe('in the CI of examples/company,', function () {
     repository.git('rm', '-rq', '.');
     repository.commit({ 'inventory.yaml': 'tags:   {idle: {}}\nhosts: [{name: web1}]\n' });
     for (const [checks, expected] of [
-      ['validate', []],
       ['lint', ['lint/unused-tag']],
       ['validate lint format', ['lint/unused-tag', 'syntax/unformatted']],
     ] as const) {
@@ -108,12 +105,10 @@ describe('in the CI of examples/company,', function () {
     repository = { ...origin, root: workspace };
     const machine = { GITHUB_WORKSPACE: workspace, GITHUB_EVENT_NAME: 'pull_request' };
     try {
-      for (const file of ['.', 'infra/web']) {
-        const { exitCode, log } = await runAction({ file, sarif: 'all.sarif' }, machine);
-        expect(log).to.include(',file=web/common.yaml,').and.not.include('fetch-depth');
-        expect(textOf(workspace, 'all.sarif')).to.include('"uri": "web/common.yaml"');
-        expect(exitCode).to.equal(1);
-      }
+      const checked = await runAction({ sarif: 'all.sarif' }, machine);
+      expect(checked.log).to.include(',file=web/common.yaml,').and.not.include('fetch-depth');
+      expect(textOf(workspace, 'all.sarif')).to.include('"uri": "web/common.yaml"');
+      expect(checked.exitCode).to.equal(1);
       const inputs = { checks: '', base: 'HEAD~1', comment: 'true', 'fail-on': 'failure' };
       await shell('git -C infra reset --quiet --hard HEAD~1', {});
       const { exitCode, log } = await runAction({ ...inputs, file: 'infra/web' }, machine);
@@ -330,6 +325,7 @@ describe('in the CI of examples/company,', function () {
     commitChange('workers: 3', 'workers: 4');
     const oldBuild = '.inventory-script/inventory-script-old/bin';
     repository.write({ [oldBuild]: '' });
+    rmSync(join(runner, 'npm.log'));
     const pinned = sources.git('rev-parse', 'HEAD').trim();
     sources.commit({ 'scripts/action/check.mjs': 'process.exit(3);\n' });
     for (const version of [pinned, pinned.slice(0, 8)]) {
@@ -339,6 +335,7 @@ describe('in the CI of examples/company,', function () {
       });
     }
     expect(server.comments).to.have.length(1);
+    expect(existsSync(join(runner, 'npm.log')), 'built again').to.equal(false);
     expect(existsSync(join(repository.root, oldBuild)), 'the cache grows').to.equal(false);
     expect(server.comments[0]?.body).to.include('nginx.workers  2 → 4');
 

@@ -182,7 +182,7 @@ describe('the workflows', () => {
     ];
     for (const name of ['github', 'npm', 'pypi'])
       expect(listCommands(name), name).to.include.members([
-        'npm run test:release',
+        'npm run test:release -- ${{ matrix.part }}',
         'npm run package -- all',
       ]);
   });

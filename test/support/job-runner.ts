@@ -47,14 +47,19 @@ export function createJobRunner(
       : { exitCode: run.exitCode, log: run.stdout + run.stderr };
   }
 
+  const outputs: Record<string, string> = {};
+
   async function runAction(inputs: Values, machine: Values = {}): Promise<JobResult> {
     const values: Record<string, string> = {
+      ...outputs,
       ...inputValues(action.inputs, inputs),
       'github.token': 'secret',
       'github.event.pull_request.number': '7',
     };
     let result: JobResult = { exitCode: 0, log: '' };
-    for (const { id = '', run, env = {}, with: options = {} } of action.runs.steps) {
+    // The program is located and installed once, and later jobs find it in the cache.
+    const steps = Object.keys(outputs).length > 0 ? action.runs.steps.slice(-1) : action.runs.steps;
+    for (const { id = '', run, env = {}, with: options = {} } of steps) {
       const variables = expand({ ...env, ...options }, values);
       if (run === undefined || result.exitCode !== 0) continue;
       writeFiles(runner, { output: '' });
@@ -71,7 +76,7 @@ export function createJobRunner(
         RUNNER_TEMP: runner,
       });
       for (const [, name = '', value = ''] of textOf(runner, 'output').matchAll(/^(\w+)=(.*)$/gm))
-        values[`steps.${id}.outputs.${name}`] = value;
+        values[`steps.${id}.outputs.${name}`] = outputs[`steps.${id}.outputs.${name}`] = value;
     }
     return result;
   }

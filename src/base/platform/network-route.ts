@@ -6,12 +6,19 @@ import { fail, ok, type Result } from '../data/result.js';
 import type { Route } from './http-request.js';
 import type { System } from './system.js';
 
+/** The parts of a `URL` that count. The library's types must compile without those of Node.js. */
+interface Server {
+  readonly protocol: string;
+  readonly hostname: string;
+  readonly port: string;
+}
+
 const bundleVariables = ['REQUESTS_CA_BUNDLE', 'CURL_CA_BUNDLE', 'SSL_CERT_FILE'];
 
 /** `bundles` names the variables that can hold the path of a file of authorities, the strongest first. */
 export function findRoute(
   system: System,
-  url: URL,
+  url: Server,
   bundles: readonly string[] = bundleVariables,
 ): Result<Route> {
   const proxy = findProxy(system, url);
@@ -41,7 +48,7 @@ function readAuthorities(system: System, variable: string): Result<string[]> {
   return ok(texts);
 }
 
-function findProxy({ env }: System, url: URL): Result<string | undefined> {
+function findProxy({ env }: System, url: Server): Result<string | undefined> {
   const variable = [`${url.protocol.slice(0, -1)}_proxy`, 'all_proxy']
     .flatMap((name) => [name, name.toUpperCase()])
     .find((name) => env[name]);
@@ -57,7 +64,7 @@ function findProxy({ env }: System, url: URL): Result<string | undefined> {
 }
 
 /** A rule is `*`, a range of addresses, or a host or domain with an optional port. */
-function isExcepted({ hostname, port, protocol }: URL, rule: string): boolean {
+function isExcepted({ hostname, port, protocol }: Server, rule: string): boolean {
   const host = hostname.replace(/^\[|\]$/g, '');
   const [, network, prefix] = /^(.+)\/(\d{1,3})$/.exec(rule) ?? [];
   if (network !== undefined) return isInRange(host, network, Number(prefix));
