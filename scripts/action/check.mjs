@@ -54,7 +54,7 @@ const flagsByCheck = new Map([
 
 if (!['', 'true', 'false'].includes(input('FILES')))
   log('warning', '`files` must be true or false; to name inventories, use `file`');
-if (requirements !== '')
+if (input('REQUIREMENTS') !== '')
   env.INVENTORY_SCRIPT_GALAXY_DIR = installRequirements(requirements, findTarget(), (message) =>
     log('warning', message),
   );

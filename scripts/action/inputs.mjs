@@ -27,8 +27,9 @@ export function pathOf(written) {
 
 export const files = linesOf('FILE').map(pathOf);
 
+/** The paths of the files, or `auto`. */
 export const requirements =
-  input('REQUIREMENTS') === 'auto' ? 'auto' : linesOf('REQUIREMENTS').map(pathOf).join('\n');
+  input('REQUIREMENTS') === 'auto' ? 'auto' : linesOf('REQUIREMENTS').map(pathOf);
 
 /** True if the inputs, or else `ansible.cfg`, name an ordinary inventory, and none is typed. */
 export const isOrdinary = isOrdinaryInventory(nodeSystem, files);

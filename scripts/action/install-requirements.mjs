@@ -15,12 +15,8 @@ const usualName = /requirements\/?[^/]*\.ya?ml$/;
 const foreignFolder = /(?:^|\/)(?:molecule|tests?|ansible_collections|roles\/[^/]+|\.[^/]+)\//;
 
 /** The files that the input `requirements` names. `auto` stands for those that the revision has. */
-export function listRequirements(text, revision = 'HEAD') {
-  if (text !== 'auto')
-    return text
-      .split('\n')
-      .map((line) => line.trim())
-      .filter(Boolean);
+export function listRequirements(requirements, revision = 'HEAD') {
+  if (requirements !== 'auto') return requirements;
   const { stdout } = git('ls-tree', '-rz', '--name-only', '--end-of-options', revision);
   return (stdout ?? '')
     .split('\0')
@@ -31,7 +27,7 @@ export function listRequirements(text, revision = 'HEAD') {
  * Returns the folder that has `roles/` and `collections/`. `ansible-galaxy` passes the sources in a file to Git, with
  * the job's credentials, so a request from a fork gets the requirements of its `target` revision.
  */
-export function installRequirements(text, target, warn) {
+export function installRequirements(requirements, target, warn) {
   const scratch = mkdtempSync(join(env.RUNNER_TEMP ?? tmpdir(), 'inventory-script-galaxy-'));
   process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
   const home = join(scratch, '.ansible');
@@ -50,7 +46,9 @@ export function installRequirements(text, target, warn) {
   };
   const isFork = isFromFork(env);
   const root = isFork ? join(scratch, 'target') : process.cwd();
-  const files = isFork ? copyFromTarget(text, target, root, warn) : listRequirements(text);
+  const files = isFork
+    ? copyFromTarget(requirements, target, root, warn)
+    : listRequirements(requirements);
   for (const file of files) {
     console.log(
       `ansible-galaxy install -r ${file}${isFork ? ', as it is on the target branch' : ''}`,
@@ -62,7 +60,7 @@ export function installRequirements(text, target, warn) {
 }
 
 /** Returns the files that the target has. */
-function copyFromTarget(text, target, root, warn) {
+function copyFromTarget(requirements, target, root, warn) {
   if (
     !target ||
     git('rev-parse', '--verify', '--end-of-options', `${target}^{commit}`).status !== 0
@@ -70,7 +68,7 @@ function copyFromTarget(text, target, root, warn) {
     warn('no roles are installed for a request from a fork unless its target branch is fetched');
     return [];
   }
-  return listRequirements(text, target).flatMap((file) => {
+  return listRequirements(requirements, target).flatMap((file) => {
     const { status, stdout } = git('show', '--end-of-options', `${target}:./${file}`);
     if (status !== 0) {
       warn(`${file} is not installed, because the target branch does not have it`);
