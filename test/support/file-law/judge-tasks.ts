@@ -6,8 +6,7 @@ import { isMap } from '../law/draft.js';
 import { show } from '../law/verdict.js';
 import type { RealCall } from './real-calls.js';
 
-/** Without the tasks that Ansible does not record. */
-export async function listCalls(
+export async function listTasks(
   system: System,
   host: string,
   flags: readonly string[],
@@ -21,10 +20,20 @@ export async function listCalls(
     ...flags,
   ]);
   if (stdout === '') throw new Error(stderr);
-  return (JSON.parse(stdout) as { tasks: ListedTask[] }).tasks.filter(
-    ({ module, status }) =>
-      status !== 'skipped' && !/^(?:meta|setup|group_by|add_host)$/.test(module ?? ''),
-  );
+  return (JSON.parse(stdout) as { tasks: ListedTask[] }).tasks;
+}
+
+/** Ansible records neither a skipped task nor those of a few modules. */
+export function isCall({ module, status }: ListedTask): boolean {
+  return status !== 'skipped' && !/^(?:meta|setup|group_by|add_host)$/.test(module ?? '');
+}
+
+export async function listCalls(
+  system: System,
+  host: string,
+  flags: readonly string[],
+): Promise<readonly ListedTask[]> {
+  return (await listTasks(system, host, flags)).filter(isCall);
 }
 
 /** A hole matches any text, and so does an open block. */

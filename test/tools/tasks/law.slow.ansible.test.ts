@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem } from '../../../src/base/platform/system.js';
+import type { ListedTask } from '../../../src/tools/tasks/describe-entry.js';
 import {
   exampleVersions,
   projectRoot,
@@ -13,7 +14,7 @@ import {
 } from '../../support/ansible.js';
 import { describeMachine } from '../../support/file-law/machine.js';
 import { buildFlags, buildProjectWithCalls } from '../../support/file-law/calls.js';
-import { findMisfit, listCalls } from '../../support/file-law/judge-tasks.js';
+import { findMisfit, isCall, listTasks } from '../../support/file-law/judge-tasks.js';
 import { hostNames, renderProject, worlds } from '../../support/file-law/project.js';
 import { jobOf, recordCalls } from '../../support/file-law/real-calls.js';
 import { startVerdicts } from '../../support/law/verdict.js';
@@ -22,11 +23,21 @@ import { writeFiles } from '../../support/repository.js';
 const projectCount = Number(process.env.TASK_PROJECTS ?? 3);
 const firstSeed = Number(process.env.SEED ?? 1);
 
-/** Which hosts have run a role through a task with `run_once` is left open. */
-function isJustified(condition: string, files: ReturnType<typeof renderProject>): boolean {
-  if (condition !== 'its role has not run yet')
-    return /handler|block fails|first host/.test(condition);
-  return String(files['roles/shared/tasks/main.yml']).includes('run_once');
+/** The block may have gone on to its `rescue` before it gets to this task. */
+function endsHostInRescuedBlock({ module, args, keywords }: ListedTask): boolean {
+  return module === 'meta' && /end_host.*rescued/.test(JSON.stringify([args, keywords]));
+}
+
+function isJustified(
+  condition: string,
+  files: ReturnType<typeof renderProject>,
+  tasks: readonly ListedTask[],
+): boolean {
+  if (condition === 'no `meta` task skips it') return tasks.some(endsHostInRescuedBlock);
+  // Which hosts have run a role through a task with `run_once` is left open.
+  if (condition === 'its role has not run yet')
+    return String(files['roles/shared/tasks/main.yml']).includes('run_once');
+  return /handler|block fails|first host/.test(condition);
 }
 
 async function judgeBatch(
@@ -56,10 +67,11 @@ async function judgeBatch(
     writeFiles(system.cwd, files);
     if (error !== undefined) verdict.fail('Ansible fails', error);
     for (const host of error === undefined ? hostNames : []) {
-      const listed = await listCalls(system, host, [
+      const tasks = await listTasks(system, host, [
         ...flags,
         ...(world === 0 ? ['--reveal', '--vault-password-file', 'password.txt'] : []),
       ]);
+      const listed = tasks.filter(isCall);
       const misfit = findMisfit(listed, calls[host] ?? []);
       if (misfit !== undefined)
         verdict.fail('the calls do not fit', `${host} ${flags.join(' ')}: ${misfit}`);
@@ -67,7 +79,7 @@ async function judgeBatch(
         verdict.count(`calls with the status ${status}`);
         if (status === 'fails' || status === 'unknown')
           verdict.fail(`a task has the status ${status}`, `${task}: ${reason}`);
-        const needless = conditions.find((text) => !isJustified(text, files));
+        const needless = conditions.find((text) => !isJustified(text, files, tasks));
         if (project.draft.isDecided && needless)
           verdict.fail(
             'a condition does not depend on a run',
