@@ -146,7 +146,8 @@ async function runOnOtherNodes(isRelease) {
 /** With as many random cases as `--all` tries. */
 async function renewRecords() {
   Object.assign(process.env, lawCases.all, { UPDATE_GOLDEN: '1' });
-  const keepsRecords = (path) => mentions(path, /support\/(?:recorded|confirmed)\.js/);
+  const keepsRecords = (path) =>
+    mentions(path, /support\/(?:recorded|confirmed[\w-]*)\.js|testReviewLaw/);
   await shareAnsibles();
   await runMocha(process.execPath, listFiles('slow').filter(keepsRecords));
 }

@@ -20,13 +20,18 @@ export function useConfirmations(name: string, sources: readonly (string | URL)[
   const code = digest(...sources.map((source) => readFileSync(source, 'utf8')));
   const records = openRecords(name, code);
   after(function () {
-    let isComplete = true;
-    this.test?.parent?.eachTest((test) => (isComplete &&= test.isPassed()));
-    records.save(isComplete);
+    records.save(haveAllPassed(this));
   });
   return async ({ version }, cases, check) => {
     const open = cases.filter((each) => records.find([version, each]) === undefined);
     if (open.length > 0) await check(open);
     for (const each of open) records.confirm([version, each], 'confirmed');
   };
+}
+
+/** In an `after` hook, whether each test of its `describe` has run and passed. */
+export function haveAllPassed(hook: Mocha.Context): boolean {
+  let isComplete = true;
+  hook.test?.parent?.eachTest((test) => (isComplete &&= test.isPassed()));
+  return isComplete;
 }

@@ -5,6 +5,8 @@ import { projectRoot, type ansibleVersions } from './ansible.js';
 
 type Ansible = Awaited<ReturnType<typeof ansibleVersions>>[number];
 
+export const playRunner = join(projectRoot, 'test/support/run-plays.py');
+
 /** For each folder, host → the value that it printed, and the whole output. */
 export async function runPlays(
   ansible: Ansible,
@@ -13,8 +15,7 @@ export async function runPlays(
   env: Record<string, string>,
 ) {
   const input = JSON.stringify(folders.map((folder) => [folder, args]));
-  const runner = join(projectRoot, 'test/support/run-plays.py');
-  const { stdout, stderr } = await ansible.run('python', [runner], { env, input });
+  const { stdout, stderr } = await ansible.run('python', [playRunner], { env, input });
   const outputs = stdout.split(/^PROJECT /m).slice(1);
   expect(outputs, stderr).to.have.length(folders.length);
   return outputs.map((output) => {

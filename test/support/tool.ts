@@ -33,6 +33,15 @@ export async function listOf(inventory: string): Promise<string> {
   return stdout;
 }
 
+/** The `--list` of an inventory, the same in any folder. The digests in names may depend on the folder, so they are numbered instead. */
+export async function listAnywhere(cwd: string, inventory: string): Promise<string> {
+  const { code, stdout, stderr } = await runInProcess([inventory, '--list'], cwd);
+  if (code !== 0) throw new Error(`--list of ${inventory} ended with ${code}:\n${stderr}`);
+  const digest = /_[\da-f]{8}(?=")/g;
+  const digests = [...new Set(stdout.match(digest))];
+  return stdout.replaceAll(cwd, '/PROJECT').replace(digest, (text) => `_${digests.indexOf(text)}`);
+}
+
 /** Writes an executable inventory with shebang and guard, and returns its path. */
 export function writeInventory(folder: string, body: string, name = 'inventory.yaml'): string {
   const path = join(folder, name);

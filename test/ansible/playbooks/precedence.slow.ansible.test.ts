@@ -3,7 +3,6 @@
  * and plays only the rows for which `support/recorded.ts` has no answer.
  */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect } from 'chai';
 import { groupedBy } from '../../../src/base/data/grouped-by.js';
 import { oncePerObject } from '../../../src/base/data/memo.js';
@@ -11,7 +10,6 @@ import { emitList, resolvePath } from '../../../src/index.js';
 import {
   ansibleVersions,
   isAtLeast,
-  projectRoot,
   temporaryFolder,
   type Ansible,
 } from '../../support/ansible.js';
@@ -21,13 +19,13 @@ import { ordinaryRows } from '../../support/precedence/layers.js';
 import type { PrecedenceRow } from '../../support/precedence/row.js';
 import { openRecords } from '../../support/recorded.js';
 import { writeFiles } from '../../support/repository.js';
-import { runPlays } from '../../support/seen-values.js';
+import { playRunner, runPlays } from '../../support/seen-values.js';
 
 const batches = groupedBy([...typedRows, ...ordinaryRows], ({ env, inventory, playbook }) =>
   [...Object.entries(env).flat(), inventory, playbook].join(' '),
 );
 
-const runner = readFileSync(join(projectRoot, 'test/support/run-plays.py'), 'utf8');
+const runner = readFileSync(playRunner, 'utf8');
 
 function listArguments({ inventory, playbook }: PrecedenceRow): string[] {
   return ['-i', inventory, '-c', 'local', playbook];

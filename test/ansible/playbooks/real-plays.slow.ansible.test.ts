@@ -4,9 +4,10 @@ import fc from 'fast-check';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
+import { useConfirmations } from '../../support/confirmed.js';
 import { writeFiles } from '../../support/repository.js';
 import { hostNames, roleProject, variableNames } from '../../support/role-projects.js';
-import { runPlays } from '../../support/seen-values.js';
+import { playRunner, runPlays } from '../../support/seen-values.js';
 
 const count = Number(process.env.PLAY_PROJECTS ?? 10);
 
@@ -100,6 +101,7 @@ function checkClaims(claims: readonly Claim[], output: string, label: string): n
 describe('a real play sees what get states as certain, and one of the values that explain lists', function () {
   this.timeout(60_000 + count * 30_000);
   const projects = fc.sample(roleProject, count);
+  const confirm = useConfirmations('role-values', [new URL(import.meta.url), playRunner]);
   const settings: Record<string, string>[] = [
     {},
     {},
@@ -121,26 +123,33 @@ describe('a real play sees what get states as certain, and one of the values tha
       }
       const versions = await ansibleVersions();
       expect(versions).to.not.be.empty;
-      for (const ansible of versions) {
-        const plays = await runPlays(
-          ansible,
-          [...claims.keys()],
-          ['-i', 'inventory/hosts.ini', '-c', 'local', 'site.yml'],
-          env,
-        );
-        const counts = [...claims.values()].map((own, index) =>
-          checkClaims(
-            own,
-            plays[index]?.output ?? '',
-            `on ${ansible.label} in\n${JSON.stringify(share[index])}`,
-          ),
-        );
-        const confirmed = counts.reduce((sum, number) => sum + number, 0);
-        expect(confirmed, 'certain values').to.be.at.least(1);
-        if (process.env.PLAY_PROJECTS !== undefined)
-          console.log(
-            `      ${ansible.label}: ${confirmed} certain values in ${share.length} projects`,
+      // The projects of a setting are one case, since each alone need not have a certain value.
+      const all = JSON.stringify([env, share, [...claims.values()]]);
+      const anywhere = [...claims.keys()].reduce(
+        (text, folder) => text.replaceAll(folder, ''),
+        all,
+      );
+      for (const ansible of versions)
+        await confirm(ansible, [anywhere], async () => {
+          const plays = await runPlays(
+            ansible,
+            [...claims.keys()],
+            ['-i', 'inventory/hosts.ini', '-c', 'local', 'site.yml'],
+            env,
           );
-      }
+          const counts = [...claims.values()].map((own, index) =>
+            checkClaims(
+              own,
+              plays[index]?.output ?? '',
+              `on ${ansible.label} in\n${JSON.stringify(share[index])}`,
+            ),
+          );
+          const confirmed = counts.reduce((sum, number) => sum + number, 0);
+          expect(confirmed, 'certain values').to.be.at.least(1);
+          if (process.env.PLAY_PROJECTS !== undefined)
+            console.log(
+              `      ${ansible.label}: ${confirmed} certain values in ${share.length} projects`,
+            );
+        });
     });
 });

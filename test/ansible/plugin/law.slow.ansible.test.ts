@@ -13,6 +13,7 @@ import { ansibleVersions, moreAnsibleVersions, projectRoot } from '../../support
 import { draft, draftText } from '../../support/arbitrary-inventories.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { useConfirmations } from '../../support/confirmed.js';
+import { listCollectionFiles } from '../../support/confirmed-roles.js';
 import {
   readInventories,
   pluginConfig,
@@ -166,20 +167,12 @@ function toRequest({ outputs, sources, hashBehaviour }: Case, ours: string): Rea
 const versions = [...(await ansibleVersions()), ...(await moreAnsibleVersions(['2.16', '2.18']))];
 
 /** The code of the collection, from which the plugin may import anything. */
-function listPluginFiles(): string[] {
-  const folder = join(projectRoot, 'packages/collection/plugins');
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.py'))
-    .sort()
-    .map((name) => join(folder, name));
-}
-
 describe('the plugin and the script give the same inventory', function () {
   this.timeout(1_200_000);
   const confirm = useConfirmations('plugin', [
     new URL(import.meta.url),
     join(projectRoot, 'test/support/read-inventories.py'),
-    ...listPluginFiles(),
+    ...listCollectionFiles('plugins'),
   ]);
 
   for (const [kind, listCases, minCount] of [

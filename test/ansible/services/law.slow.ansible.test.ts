@@ -5,13 +5,13 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { ansibleVersions, isAtLeast } from '../../support/ansible.js';
+import { useRoleConfirmations } from '../../support/confirmed-roles.js';
 import {
   deploy,
   event,
   notifying,
   ownPlay,
   runPlay,
-  writeRoleProject,
   type PlayResult,
   type RoleProject,
 } from '../../support/service-roles.js';
@@ -157,6 +157,8 @@ function listRunOnce({ events }: PlayResult): PlayResult['events'] {
   return events.filter(({ text }) => text.startsWith('once'));
 }
 
+const confirm = useRoleConfirmations('service-law', import.meta.url);
+
 for (const ansible of await ansibleVersions())
   describe(`the roles of services run as in a plain playbook, with ${ansible.label}`, function () {
     this.timeout(300_000);
@@ -172,19 +174,21 @@ for (const ansible of await ansibleVersions())
         const [fleet] = fc.sample(arbitraryFleet, { seed, numRuns: 1 });
         if (fleet === undefined) throw new Error('no sample');
         const project = describeProject(fleet, serial);
-        const cwd = writeRoleProject(project);
-        const plain = await runPlay(ansible, cwd, ['plain.yml', ...tags]);
-        expect([plain.code, plain.events.length > 0], plain.output).to.deep.equal([0, true]);
-        const batches = serial === 0 ? [] : ['-e', `services_serial=${serial}`];
-        for (const args of [[deploy, ...batches], [ownPlay]]) {
-          const result = await runPlay(ansible, cwd, [...args, ...tags]);
-          const title = `${args.join(' ')}: ${JSON.stringify([project.services, project.hosts])}`;
-          expect(result.code, result.output).to.equal(0);
-          expect(normalise(fleet, result.byHost), title).to.deep.equal(
-            normalise(fleet, dropRepeatedDependencies(plain)),
-          );
-          expect(listRunOnce(result), title).to.deep.equal(listRunOnce(plain));
-        }
+        const check = async (cwd: string): Promise<void> => {
+          const plain = await runPlay(ansible, cwd, ['plain.yml', ...tags]);
+          expect([plain.code, plain.events.length > 0], plain.output).to.deep.equal([0, true]);
+          const batches = serial === 0 ? [] : ['-e', `services_serial=${serial}`];
+          for (const args of [[deploy, ...batches], [ownPlay]]) {
+            const result = await runPlay(ansible, cwd, [...args, ...tags]);
+            const title = `${args.join(' ')}: ${JSON.stringify([project.services, project.hosts])}`;
+            expect(result.code, result.output).to.equal(0);
+            expect(normalise(fleet, result.byHost), title).to.deep.equal(
+              normalise(fleet, dropRepeatedDependencies(plain)),
+            );
+            expect(listRunOnce(result), title).to.deep.equal(listRunOnce(plain));
+          }
+        };
+        await confirm(ansible, project, check, seed);
       });
     }
   });

@@ -3,13 +3,13 @@ import { expect } from 'chai';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ansibleVersions, exampleVersions } from '../../support/ansible.js';
+import { useRoleConfirmations } from '../../support/confirmed-roles.js';
 import { rivalHandlers } from '../../support/role-fleets.js';
 import {
   deploy,
   event,
   notifying,
   runPlay,
-  writeRoleProject,
   type RoleProject,
 } from '../../support/service-roles.js';
 
@@ -56,12 +56,14 @@ const withParameter = (target: string): RoleProject =>
     { last: { order: 4, roles: [{ role: 'site', vars: { target } }] } },
   );
 
+const confirm = useRoleConfirmations('service-names', import.meta.url);
+
 for (const ansible of await ansibleVersions())
   describe(`templated names in services, with ${ansible.label}`, function () {
     this.timeout(300_000);
 
     it('run the handlers that the host has, whoever loaded them last, and no others', async () => {
-      const cwd = writeRoleProject({
+      const project = {
         services: {
           gateway: { order: 1, roles: ['gateway'], post_tasks: 'post.yml' },
           mirror: { order: 2, roles: ['mirror'] },
@@ -90,26 +92,29 @@ for (const ansible of await ansibleVersions())
           ],
           'pages.yml': [notifying('pages', ['a', 'b', 'c', 'foreign'])],
         },
+      };
+      await confirm(ansible, project, async (cwd) => {
+        const { code, output, byHost } = await runPlay(ansible, cwd, [deploy]);
+        expect([code, Object.keys(byHost)], output).to.deep.equal([0, ['h1']]);
+        expect(byHost.h1).to.have.members(['pages', 'a', 'b', 'c']);
       });
-      const { code, output, byHost } = await runPlay(ansible, cwd, [deploy]);
-      expect([code, Object.keys(byHost)], output).to.deep.equal([0, ['h1']]);
-      expect(byHost.h1).to.have.members(['pages', 'a', 'b', 'c']);
     });
 
     it('are no reason to refuse rival handlers that they do not reach, and run no lookup', async () => {
-      const cwd = writeRoleProject(withParameter("{{ 'RENEW' }}"));
-      const { code, output, byHost } = await runPlay(ansible, cwd, [deploy]);
-      expect([code, byHost], output).to.deep.equal([0, { h1: ['site', 'renew'] }]);
-      expect(existsSync(join(cwd, 'ran'))).to.equal(false);
+      await confirm(ansible, withParameter("{{ 'RENEW' }}"), async (cwd) => {
+        const { code, output, byHost } = await runPlay(ansible, cwd, [deploy]);
+        expect([code, byHost], output).to.deep.equal([0, { h1: ['site', 'renew'] }]);
+        expect(existsSync(join(cwd, 'ran'))).to.equal(false);
+      });
     });
 
     it('fail the host if only the run shows that its handler is hidden', async () => {
-      const { code, output } = await runPlay(ansible, writeRoleProject(including(computed)), [
-        deploy,
-      ]);
-      expect(output, output).to.include('the handler `restart` of the role `one` cannot run');
-      expect(output).to.not.include('event h1 restart');
-      expect(code).to.equal(2);
+      await confirm(ansible, including(computed), async (cwd) => {
+        const { code, output } = await runPlay(ansible, cwd, [deploy]);
+        expect(output, output).to.include('the handler `restart` of the role `one` cannot run');
+        expect(output).to.not.include('event h1 restart');
+        expect(code).to.equal(2);
+      });
     });
   });
 
@@ -136,10 +141,10 @@ for (const ansible of await exampleVersions())
       ],
     ] as const)
       it(`if ${title}`, async () => {
-        const { code, output, events } = await runPlay(ansible, writeRoleProject(project), [
-          deploy,
-        ]);
-        expect(output).to.include(`on h1, ${message} reach the one that this host lacks`);
-        expect([code, events]).to.deep.equal([2, []]);
+        await confirm(ansible, project, async (cwd) => {
+          const { code, output, events } = await runPlay(ansible, cwd, [deploy]);
+          expect(output).to.include(`on h1, ${message} reach the one that this host lacks`);
+          expect([code, events]).to.deep.equal([2, []]);
+        });
       });
   });

@@ -6,9 +6,11 @@ import fc from 'fast-check';
 import { nodeSystem } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
+import { useConfirmations } from '../../support/confirmed.js';
 import { hostNames, playProject, variableNames } from '../../support/play-projects.js';
-import { runPlays } from '../../support/seen-values.js';
+import { playRunner, runPlays } from '../../support/seen-values.js';
 import { writeFiles } from '../../support/repository.js';
+import { listAnywhere } from '../../support/tool.js';
 
 const count = Number(process.env.PLAY_PROJECTS ?? 24);
 const where = ['-i', 'inventory', '--playbook-dir', 'playbooks'];
@@ -42,6 +44,7 @@ async function predict(cwd: string, env: Record<string, string>, host: string): 
 describe('get and explain give the values of a real play', function () {
   this.timeout(30_000 + count * 10_000);
   const projects = fc.sample(playProject, count);
+  const confirm = useConfirmations('vars-files', [new URL(import.meta.url), playRunner]);
 
   for (const [behaviour, share] of [
     ['replace', projects.filter((_, index) => index % 2 > 0)],
@@ -49,24 +52,30 @@ describe('get and explain give the values of a real play', function () {
   ] as const)
     it(`with hash_behaviour = ${behaviour}`, async () => {
       const env = { ANSIBLE_HASH_BEHAVIOUR: behaviour };
-      const predicted = new Map<string, { hosts: Values; files: Values }>();
+      const predicted = new Map<
+        { env: Values; files: Values; list: string; hosts: Values },
+        string
+      >();
       for (const files of share) {
         const folder = temporaryFolder('project');
         writeFiles(folder, files);
         chmodSync(join(folder, 'inventory/inventory.yaml'), 0o755);
         const hosts: Values = {};
         for (const host of hostNames) hosts[host] = await predict(folder, env, host);
-        predicted.set(folder, { hosts, files });
+        const list = await listAnywhere(folder, 'inventory/inventory.yaml');
+        predicted.set({ env, files, list, hosts }, folder);
       }
       const args = ['-i', 'inventory/inventory.yaml', '-i', 'more/hosts', 'playbooks/site.yml'];
       const versions = await ansibleVersions();
       expect(versions).to.not.be.empty;
-      for (const ansible of versions) {
-        const plays = await runPlays(ansible, [...predicted.keys()], args, env);
-        for (const [index, { hosts, files }] of [...predicted.values()].entries()) {
-          const label = `${ansible.label}\n${JSON.stringify(files, null, 1)}\n${plays[index]?.output}`;
-          expect(hosts, label).to.deep.equal(plays[index]?.seen);
-        }
-      }
+      for (const ansible of versions)
+        await confirm(ansible, [...predicted.keys()], async (open) => {
+          const folders = open.map((each) => predicted.get(each) ?? '');
+          const plays = await runPlays(ansible, folders, args, env);
+          for (const [index, { hosts, files }] of open.entries()) {
+            const label = `${ansible.label}\n${JSON.stringify(files, null, 1)}\n${plays[index]?.output}`;
+            expect(hosts, label).to.deep.equal(plays[index]?.seen);
+          }
+        });
     });
 });

@@ -13,10 +13,10 @@ import { editProject, type Edit } from './edits.js';
 import { hideHosts } from './hide-hosts.js';
 import { describeMachine } from './machine.js';
 import { hostNames, renderProject, type Project } from './project.js';
-import { jobOf, recordCalls, type RealCalls } from './real-calls.js';
+import { useRealEdits, type RealEdit } from './real-edits.js';
 import { buildSystemRole, systemEdits } from './system-role.js';
 import { secretPattern } from './templates.js';
-import { show, startVerdicts, type Verdict } from '../law/verdict.js';
+import { startVerdicts, type Verdict } from '../law/verdict.js';
 import { testRepository } from '../repository.js';
 
 const firstSeed = Number(process.env.SEED ?? 1);
@@ -130,7 +130,7 @@ function hidesGuardedName(sides: Sides, veiled: Sides): boolean {
 async function judgeVeiled(
   diff: Diff,
   { what, hidesName }: { what: string; hidesName: boolean },
-  runs: readonly RealCalls[],
+  real: RealEdit,
   verdict: Verdict,
 ): Promise<void> {
   const output = await diff(['--tasks', '--json']).catch((error: unknown) => {
@@ -153,20 +153,19 @@ async function judgeVeiled(
   );
   const isAssumed = (host: string): boolean =>
     !touched.includes(host) && review.assumptions.some((text) => text.includes('of other hosts'));
-  for (const host of listChanged(runs))
+  for (const host of real.changed)
     if (review.equal || (!named.includes(host) && !isAssumed(host)))
       verdict.fail('knowing less gives an all-clear', `${what}: ${host}`);
-  if (await clearsChangedFiles(diff, runs, [])) verdict.fail('--files gives an all-clear', what);
+  if (await clearsChangedFiles(diff, real, [])) verdict.fail('--files gives an all-clear', what);
 }
 
 async function clearsChangedFiles(
   diff: Diff,
-  runs: readonly RealCalls[],
+  real: RealEdit,
   flags: readonly string[],
 ): Promise<boolean> {
-  const [before, after] = runs.map(describeFiles);
   const allClear = /no file on a host changes|^no differences/;
-  return before !== after && findLine(await diff(['--files', ...flags]), allClear) !== undefined;
+  return real.changesFiles && findLine(await diff(['--files', ...flags]), allClear) !== undefined;
 }
 
 /** A hole such as `⟦port⟧` has the same brackets, but no variable has the name of a group. */
@@ -175,7 +174,7 @@ const standInName = /⟦(?:all|web|db|\*|stand-ins)(?:⟧|:&)/;
 async function judgeWithoutHosts(
   diff: Diff,
   edit: string,
-  runs: readonly RealCalls[],
+  real: RealEdit,
   verdict: Verdict,
 ): Promise<void> {
   const fail = (kind: string, detail = ''): void => {
@@ -187,7 +186,7 @@ async function judgeWithoutHosts(
   const entries = review.tasks.length + review.host_files.length;
   const doubts = review.not_compared.length + review.unexplained.length;
   const answer = (entries > 0 && 'an entry') || (doubts > 0 && 'a doubt') || 'neither';
-  const differs = listChanged(runs).length > 0;
+  const differs = real.changed.length > 0;
   verdict.count(`without hosts, edits that ${differs ? 'change a' : 'change no'} call: ${answer}`);
   if (review.hosts_known !== false) fail('the hosts count as known');
   if (differs && (exitCode !== 1 || answer === 'neither')) fail('a change is missed');
@@ -197,30 +196,21 @@ async function judgeWithoutHosts(
     if (secret !== undefined) fail('a secret is shown', secret);
     if (name !== undefined) fail('a stand-in is named', name);
   }
-  if (await clearsChangedFiles(diff, runs, ['--without-hosts'])) fail('--files gives an all-clear');
+  if (await clearsChangedFiles(diff, real, ['--without-hosts'])) fail('--files gives an all-clear');
 }
 
 function findLine({ stdout }: CommandOutput, pattern: RegExp): string | undefined {
   return stdout.split('\n').find((line) => pattern.test(line));
 }
 
-/** Of several texts for one destination, the last stays. */
-function describeFiles({ calls }: RealCalls): string {
-  const texts = Object.entries(calls).flatMap(([host, own]) =>
-    own
-      .filter(({ module }) => module === 'template' || module === 'copy')
-      .map(({ args, text }) => [`${host} ${show(args.dest)}`, text ?? args.content] as const),
-  );
-  return show([...new Map(texts)].map(show).sort());
-}
-
-function listChanged([before, after]: readonly RealCalls[]): readonly string[] {
-  return hostNames.filter((host) => show(before?.calls[host]) !== show(after?.calls[host]));
+interface Judge {
+  readonly ansible: Ansible;
+  readonly playEdits: ReturnType<typeof useRealEdits>;
 }
 
 async function judgeBatch(
   { build, edits, seeds }: Family & { seeds: readonly number[] },
-  ansible: Ansible,
+  { ansible, playEdits }: Judge,
   server: AnsibleServer,
   verdicts: ReturnType<typeof startVerdicts>,
 ): Promise<void> {
@@ -230,27 +220,24 @@ async function judgeBatch(
       seed,
       edit: editProject(edited, edits),
       projects: [build(seed), edited],
+      world: seed % 2,
     };
   });
-  const all = await recordCalls(
-    ansible,
-    cases.flatMap(({ seed, projects }) => projects.map((one) => jobOf(one, seed % 2))),
-  );
+  const all = await playEdits(cases);
   for (const [index, { seed, edit, projects }] of cases.entries()) {
-    const [runs, verdict] = [all.slice(index * 2, index * 2 + 2), verdicts.about(seed)];
+    const [real = expect.fail('no answer'), verdict] = [all[index], verdicts.about(seed)];
     const sides = projects.map((project) => renderProject(project, 0));
     try {
-      const error = runs.find((run) => run.error)?.error;
-      if (error !== undefined) throw new Error(`${edit}: Ansible says ${error}`);
-      await judgeReview(openDiff(ansible, sides), edit, listChanged(runs), verdict);
-      await judgeWithoutHosts(openDiff(ansible, hideHosts(sides), server), edit, runs, verdict);
-      const veiled = listChanged(runs).length === 0 ? undefined : veil(sides, seed);
+      if (real.error !== undefined) throw new Error(`${edit}: Ansible says ${real.error}`);
+      await judgeReview(openDiff(ansible, sides), edit, real.changed, verdict);
+      await judgeWithoutHosts(openDiff(ansible, hideHosts(sides), server), edit, real, verdict);
+      const veiled = real.changed.length === 0 ? undefined : veil(sides, seed);
       if (veiled) verdict.count(`edits in which ${veiled.name}`);
       if (veiled)
         await judgeVeiled(
           openDiff(ansible, veiled.sides),
           { what: `${edit}, and ${veiled.name}`, hidesName: hidesGuardedName(sides, veiled.sides) },
-          runs,
+          real,
           verdict,
         );
     } catch (error) {
@@ -260,11 +247,13 @@ async function judgeBatch(
   }
 }
 
-export function testReviewLaw(ansible: Ansible): void {
-  for (const family of families) testFamily(ansible, family);
+export function testReviewLaw(ansible: Ansible, age: 'oldest' | 'newest'): void {
+  const playEdits = useRealEdits(`review-law-${age}`, ansible);
+  for (const family of families) testFamily({ ansible, playEdits }, family);
 }
 
-function testFamily(ansible: Ansible, family: Family): void {
+function testFamily(judge: Judge, family: Family): void {
+  const { ansible } = judge;
   const { name, count: editCount } = family;
   it(`diff --tasks names each host whose real calls differ, in ${editCount} edits of ${name} from SEED=${firstSeed} on ansible-core ${ansible.version}`, async function () {
     this.timeout(120_000 + editCount * 60_000);
@@ -275,7 +264,7 @@ function testFamily(ansible: Ansible, family: Family): void {
     const server = await startAnsible(ansible);
     try {
       while (seeds.length > 0)
-        await judgeBatch({ ...family, seeds: seeds.splice(0, 10) }, ansible, server, verdicts);
+        await judgeBatch({ ...family, seeds: seeds.splice(0, 10) }, judge, server, verdicts);
     } finally {
       server.stop();
     }

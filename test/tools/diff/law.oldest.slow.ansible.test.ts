@@ -4,4 +4,4 @@ import { testReviewLaw } from '../../support/file-law/review-law.js';
 
 const [oldest] = await ansibleVersions();
 if (oldest === undefined) throw new Error('no ansible-core is available');
-testReviewLaw(oldest);
+testReviewLaw(oldest, 'oldest');

@@ -4,4 +4,4 @@ import { testReviewLaw } from '../../support/file-law/review-law.js';
 
 const newest = (await ansibleVersions()).at(-1);
 if (newest === undefined) throw new Error('no ansible-core is available');
-testReviewLaw(newest);
+testReviewLaw(newest, 'newest');

@@ -68,43 +68,52 @@ const rows: readonly Row[] = [
   },
 ];
 
-for (const { title, files, add, isPrivate } of rows)
+const places = [
+  ['the top', '.'],
+  ['a subfolder', 'roles/app'],
+] as const;
+
+/** Each row runs from both places, and with and without `-r`. The pairs of these take turns, and a release tries them all. */
+const listRuns = (row: number) =>
+  places.flatMap(([place, folder], at) =>
+    ['', '-r']
+      .filter((_, turn) => process.env.ALL_RECORDS === '1' || (row + at) % 2 === turn)
+      .map((search) => ({ place, folder, search })),
+  );
+
+for (const [index, { title, files, add, isPrivate }] of rows.entries())
   describe(`an inventory that is ${title}`, () => {
-    for (const [place, folder] of [
-      ['the top', '.'],
-      ['a subfolder', 'roles/app'],
-    ] as const)
-      for (const search of ['', '-r'])
-        it(`is ${isPrivate ? 'private' : 'public'} for \`diff ${search}\` from ${place}`, async () => {
-          const repository = testRepository({ ...plays, ...files });
-          add?.(repository);
-          const diff = (flags: string) =>
-            runIn(join(repository.root, folder), `HEAD ${search} ${flags}`);
-          repository.write({ ...task('enrol'), 'group_vars/web.yml': 'port: 8080\n' });
+    for (const { place, folder, search } of listRuns(index))
+      it(`is ${isPrivate ? 'private' : 'public'} for \`diff ${search}\` from ${place}`, async () => {
+        const repository = testRepository({ ...plays, ...files });
+        add?.(repository);
+        const diff = (flags: string) =>
+          runIn(join(repository.root, folder), `HEAD ${search} ${flags}`);
+        repository.write({ ...task('enrol'), 'group_vars/web.yml': 'port: 8080\n' });
 
-          const tasks = await diff('--tasks');
-          expect(tasks.exitCode, tasks.stderr).to.equal(1);
-          expect(tasks.stdout).to.include('planted1').and.include('enrol');
-          expect(tasks.stdout.includes('from outside Git'), tasks.stdout).to.equal(isPrivate);
+        const tasks = await diff('--tasks');
+        expect(tasks.exitCode, tasks.stderr).to.equal(1);
+        expect(tasks.stdout).to.include('planted1').and.include('enrol');
+        expect(tasks.stdout.includes('from outside Git'), tasks.stdout).to.equal(isPrivate);
 
-          for (const flags of ['--markdown', '--markdown --tasks --without-hosts']) {
-            const { exitCode, stdout, stderr } = await diff(flags);
-            const hasHosts = !isPrivate || flags.includes('--without-hosts');
-            expect(exitCode, flags + stdout + stderr).to.equal(hasHosts ? 1 : 2);
-            expect(stdout, flags).to.include(flags.includes('--tasks') ? 'enrol' : '8080');
-            expect(anyPlanted.test(stdout + stderr), stdout + stderr).to.equal(!isPrivate);
-          }
+        for (const flags of ['--markdown', '--markdown --tasks --without-hosts']) {
+          const { exitCode, stdout, stderr } = await diff(flags);
+          const hasHosts = !isPrivate || flags.includes('--without-hosts');
+          expect(exitCode, flags + stdout + stderr).to.equal(hasHosts ? 1 : 2);
+          expect(stdout, flags).to.include(flags.includes('--tasks') ? 'enrol' : '8080');
+          expect(anyPlanted.test(stdout + stderr), stdout + stderr).to.equal(!isPrivate);
+        }
 
-          // Without `--tasks`, the revisions may be those of the inventory, which the review then says.
-          const plain = await diff('');
-          expect(plain.exitCode, plain.stderr).to.be.below(2);
-          expect(plain.stdout).to.match(/8080|edits outside it are not compared/);
+        // Without `--tasks`, the revisions may be those of the inventory, which the review then says.
+        const plain = await diff('');
+        expect(plain.exitCode, plain.stderr).to.be.below(2);
+        expect(plain.stdout).to.match(/8080|edits outside it are not compared/);
 
-          repository.write({ 'roles/app/tasks/main.yml': '- command: "enrol {{ sise }}"\n' });
-          const gate = await diff('--tasks --fail-on failure');
-          expect(gate.exitCode, gate.stdout + gate.stderr).to.equal(1);
-          expect(gate.stdout).to.include('sise');
-        });
+        repository.write({ 'roles/app/tasks/main.yml': '- command: "enrol {{ sise }}"\n' });
+        const gate = await diff('--tasks --fail-on failure');
+        expect(gate.exitCode, gate.stdout + gate.stderr).to.equal(1);
+        expect(gate.stdout).to.include('sise');
+      });
   });
 
 describe('Markdown', () => {
