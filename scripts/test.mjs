@@ -216,6 +216,8 @@ async function runMocha(node, args, { isQuiet = false, omitted = [] } = {}) {
   const words = [
     fileURLToPath(import.meta.resolve('mocha/bin/mocha.js')),
     '--parallel',
+    // Tests make many short-lived objects, which a larger young generation collects less often.
+    '--node-option=max-semi-space-size=64',
     '--require=./test/support/time-files.mjs',
     // One job more than there are cores, because many tests wait for timers or other programs.
     `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
@@ -228,6 +230,9 @@ async function runMocha(node, args, { isQuiet = false, omitted = [] } = {}) {
     // Extra certificates triple the start-up time of Node.js. Tests that download restore them.
     NODE_EXTRA_CA_CERTS: undefined,
     DOWNLOAD_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
+    // Each start of Git copies the page tables of the test process, which huge pages keep small.
+    // Only Linux reads this, and the programs that tests start do not inherit it.
+    GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1',
   };
   return (await run(node, words, { isQuiet, env })).output;
 }
