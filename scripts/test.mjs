@@ -230,9 +230,6 @@ async function runMocha(node, args, { isQuiet = false, omitted = [] } = {}) {
     // Extra certificates triple the start-up time of Node.js. Tests that download restore them.
     NODE_EXTRA_CA_CERTS: undefined,
     DOWNLOAD_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
-    // Each start of Git copies the page tables of the test process, which huge pages keep small.
-    // Only Linux reads this, and the programs that tests start do not inherit it.
-    GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1',
   };
   return (await run(node, words, { isQuiet, env })).output;
 }
