@@ -23,6 +23,8 @@ export interface Group {
   /** Child groups, in the order of `child_order`. */
   readonly children: readonly string[];
   readonly vars: Readonly<Record<string, Data>> | undefined;
+  /** The `priority` of its tag. */
+  readonly priority?: number | undefined;
   /** The variables that it carries for hosts, as they are printed. */
   readonly entries?: readonly string[];
 }
@@ -84,7 +86,7 @@ function tagGroups(
 ): Map<string, Group> {
   const children = childGroups(inventory);
   const tags = new Map<string, Group>();
-  for (const tag of inventory.tags.keys()) {
+  for (const [tag, { priority }] of inventory.tags) {
     const name = tagGroup(tag, inventory.ansible);
     tags.set(tag, {
       name,
@@ -94,6 +96,7 @@ function tagGroups(
         ...(expressionGroups.get(name)?.children.keys() ?? []),
       ]),
       vars: undefined,
+      priority,
     });
   }
   return tags;

@@ -172,7 +172,7 @@ function* emitMeta(
 
 /** The JSON object of a group, in chunks. */
 export function emitGroup(
-  { hosts, children, vars, entries }: Group,
+  { hosts, children, vars, priority = 1, entries = [] }: Group,
   style: JsonStyle,
 ): Iterable<ListChunk> {
   const inner = style.unit.repeat(2);
@@ -181,7 +181,11 @@ export function emitGroup(
   if (children.length > 0) add('children', namesJson(children, style, inner));
   members.push(['hosts', emitHostNames(hosts, style, inner)]);
   if (vars !== undefined) add('vars', dataToJson(vars, style, inner));
-  if (entries !== undefined) add('vars', entriesWriter(style, inner)([...entries], ''));
+  const printed =
+    priority === 1
+      ? [...entries]
+      : [...entries, `"ansible_group_priority": ${priority}`].sort(byCodePoint);
+  if (printed.length > 0) add('vars', entriesWriter(style, inner)(printed, ''));
   return emitObject(members, style, style.unit);
 }
 

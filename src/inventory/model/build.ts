@@ -194,7 +194,8 @@ function buildTag(entry: Entry): Tag {
   const { key: name, value, source, start, end } = entry;
   const map = value.kind === 'map' ? value : undefined;
   const orderNode = map && findEntry(map, 'order')?.value;
-  const order = orderOf(orderNode);
+  const order = integerOf(orderNode);
+  const priority = map && findEntry(map, 'priority')?.value;
   const transport = map && findEntry(map, 'transport');
   const hosts = map && findEntry(map, 'hosts')?.value;
   return {
@@ -204,6 +205,8 @@ function buildTag(entry: Entry): Tag {
     end,
     order: order ?? 0,
     orderKnown: orderNode === undefined || order !== undefined,
+    priority: integerOf(priority),
+    prioritySpan: priority,
     includes: map ? namesOf(map, 'includes') : [],
     services: map ? entriesOf(map, 'services').map(buildTagService) : [],
     vars: map && childMap(map, 'vars'),
@@ -213,7 +216,7 @@ function buildTag(entry: Entry): Tag {
   };
 }
 
-function orderOf(node: Node | undefined): number | undefined {
+function integerOf(node: Node | undefined): number | undefined {
   return node?.kind === 'int' && typeof node.value === 'number' ? node.value : undefined;
 }
 
@@ -233,7 +236,7 @@ function buildService(path: string, entry: Entry): Service {
     source,
     start,
     end,
-    order: orderOf(order),
+    order: integerOf(order),
     orderSpan: order,
     file: file && pathOf(file.value),
     components: buildComponents(path, map, map !== undefined && file === undefined),

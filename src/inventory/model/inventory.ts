@@ -78,6 +78,9 @@ export interface Tag extends Name {
   readonly order: number;
   /** False if `order` is invalid. Checks that depend on it are then skipped. */
   readonly orderKnown: boolean;
+  /** Ranks the `group_vars` of its group, and never its `vars`. Undefined if it is not written, which counts as 1. */
+  readonly priority?: number | undefined;
+  readonly prioritySpan?: Span | undefined;
   readonly includes: readonly Name[];
   readonly services: readonly TagService[];
   readonly vars: MapNode | undefined;

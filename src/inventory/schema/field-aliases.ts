@@ -55,11 +55,8 @@ const fieldAliases: readonly FieldAlias[] = [
     names: /^(?:bastion|jump|jump_host)$/,
     field: 'proxy_jump',
   },
-  {
-    parentPattern: '/tags/*',
-    names: /^(?:(?:ansible_group_)?priority|precedence|weight)$/,
-    field: 'order',
-  },
+  { parentPattern: '/tags/*', names: /^(?:precedence|weight)$/, field: 'order' },
+  { parentPattern: '/tags/*', names: /^(?:ansible_)?group_priority$/, field: 'priority' },
   { parentPattern: '/tags/*', names: /^(?:parents?|inherits|extends)$/, field: 'includes' },
   { parentPattern: '/tags/*', names: /^(?:group_vars|variables)$/, field: 'vars' },
   { parentPattern: '/services/*', names: /^priority$/, field: 'order' },

@@ -48,7 +48,7 @@ const texts: readonly string[] = [
   'hosts: [{name: gena, transport: {typ: local}}]\n',
   'hosts: [{name: gena, transport: {type: ssh, username: admin, address: 192.0.2.1}}]\n',
   'hosts: [{name: gena, host_vars: {a: 1}}]\n',
-  'hosts: []\ntags: {web: {priority: 5}}\n',
+  'hosts: []\ntags: {web: {precedence: 5}}\n',
   'hosts: []\ntags: {web: {ansible_group_priority: 5}}\n',
   'hosts: []\ntags: {web: {order: 5.0}}\n',
   'hosts: []\ntags: {web: {parents: [base]}, base: {order: -1}}\n',
