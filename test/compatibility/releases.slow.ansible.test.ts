@@ -38,6 +38,7 @@ const digests = {
   '5ed37c89': '11413bc7675cdb1147254c7a769382c9',
   '0595ac76': '30752b89a66e32adf64804079d519802',
   bb91f34f: '7d9e84c98d72eac9242a4111de3a1519',
+  '86539c19': '85bad0f39f6863068c1780813761f326',
 };
 
 const newest = Object.keys(digests).at(-1);
