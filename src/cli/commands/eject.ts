@@ -15,24 +15,37 @@ export const ejectCommand = defineCommand({
     output: {
       kind: 'text',
       short: 'o',
-      value: 'DIR',
-      description: 'the new or empty folder for hosts.yml, group_vars and host_vars; required',
-      offers: 'folders',
+      value: 'PATH',
+      description:
+        'the new or empty folder for hosts.yml, group_vars and host_vars, or with --keep-files the new file; required',
+      offers: 'files',
+    },
+    'keep-files': {
+      kind: 'switch',
+      description:
+        'write only a YAML inventory, with the values of tags inline; group_vars and host_vars stay as they are',
     },
     ...playFlags,
     format: formatFlag('text', 'json'),
   },
-  examples: ['inventory-script eject --output plain'],
+  examples: [
+    'inventory-script eject --keep-files --output hosts.yml',
+    'inventory-script eject --output plain',
+  ],
   prints: printsByFormat({ json: 'json' }),
   yieldsToFile: true,
   logsProgress: true,
   run(context, options) {
-    const { output, format } = options;
+    const { output, format, 'keep-files': keepsFiles } = options;
     if (output === undefined || output === '')
-      throw new Misuse('eject requires --output DIR, the folder for the ordinary inventory');
+      throw new Misuse(
+        keepsFiles
+          ? 'eject --keep-files requires --output FILE, such as hosts.yml beside the typed inventory'
+          : 'eject requires --output DIR, the folder for the ordinary inventory',
+      );
     if (output.includes('\0')) throw new Misuse('a name cannot contain a NUL character');
     const { playbookDir } = readPlayFlags(context.system, options);
     const { system, flags: vault } = passPipes(context.system, vaultArguments(options));
-    return runEject(system, { ...context, output, format, playbookDir, vault });
+    return runEject(system, { ...context, output, keepsFiles, format, playbookDir, vault });
   },
 });

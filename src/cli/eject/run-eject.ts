@@ -3,16 +3,14 @@
  * existing file is replaced.
  * Loads late: only `eject` needs it.
  */
-import { basename, dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
 import { withSignalsHeld } from '../../base/platform/replace-file.js';
 import type { System } from '../../base/platform/system.js';
-import { displayName } from '../../base/source/display-name.js';
-import { isWithin } from '../../base/source/relative-path.js';
-import { nowhere } from '../../base/source/source.js';
 import { readAnsibleConfig, startWithConfig } from '../../formats/ansible-config/read-config.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { ejectInventory, type Ejected } from '../../tools/eject/eject.js';
@@ -23,10 +21,12 @@ import { createDerived, originOf, type FileOrigin } from '../files/derived-file.
 import { withInventoryPath, withResolvedInventory } from '../inventory/with-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
+import { checkFile, checkFolder, listNewFolders, listUpTo, notWritten } from './check-output.js';
 import { describeResult, type Written } from './summary.js';
 
 export interface EjectOptions extends CommandRequest {
   readonly output: string;
+  readonly keepsFiles: boolean;
   readonly format: 'text' | 'json';
   readonly playbookDir: string | undefined;
   /** Ansible's options for vault passwords. */
@@ -40,8 +40,9 @@ export async function runEject(machine: System, options: EjectOptions): Promise<
     const request = { ...options, file: path };
     return withResolvedInventory(system, request, everything, async (resolution) => {
       const { inventory, valid, diagnostics } = resolution;
+      const checkOutput = options.keepsFiles ? checkFile : checkFolder;
       const errors = valid
-        ? checkFolder(system, options.output, inventory)
+        ? checkOutput(system, options.output, inventory)
         : diagnostics.filter(({ severity }) => severity === 'error');
       const outcome =
         errors.length > 0
@@ -60,42 +61,19 @@ function withProjectSettings(system: System, inventory: string): System {
   return nearest === undefined ? system : startWithConfig(system, nearest);
 }
 
-function checkFolder(system: System, output: string, { path }: OpenInventory): Diagnostic[] {
-  const folder = resolve(system.cwd, output);
-  const help = 'name a new or empty folder';
-  const existing = dirname(listNewFolders(system, folder).at(-1) ?? join(folder, 'any'));
-  if (system.kindOf(existing) !== 'folder')
-    return [
-      notWritten(system, folder, `\`${displayName(system, existing)}\` is not a folder`, help),
-    ];
-  if (existing === folder && system.listFolder(folder)?.length !== 0)
-    return [notWritten(system, folder, 'it has files already', help)];
-  const isAmongVariables = ['group_vars', 'host_vars'].some((name) =>
-    isWithin(join(dirname(path), name), folder),
-  );
-  return isAmongVariables
-    ? [notWritten(system, folder, 'Ansible would read it as variables', 'name another folder')]
-    : [];
-}
-
-/** The folders that must be created, the innermost first. A link without a target exists, and must be left alone. */
-function listNewFolders(system: System, folder: string): readonly string[] {
-  const exists = (path: string): boolean =>
-    system.kindOf(path) !== undefined ||
-    system.listFolder(dirname(path))?.includes(basename(path)) === true;
-  return listUpTo(folder, exists);
-}
-
 async function ejectAndWrite(
   system: System,
-  { output, playbookDir, vault }: EjectOptions,
+  { output, keepsFiles, playbookDir, vault }: EjectOptions,
   inventory: OpenInventory,
 ): Promise<Outcome<Written | undefined>> {
-  const folder = resolve(system.cwd, output);
+  const target = resolve(system.cwd, output);
+  const folder = keepsFiles ? dirname(target) : target;
   const resolved = inventory.select(everything).value;
   const { value: ejected, diagnostics } = await ejectInventory(system, {
     inventory,
     resolved,
+    output: target,
+    keepsFiles,
     playbookDir,
     vault,
   });
@@ -124,9 +102,9 @@ function writeAll(
   origin: FileOrigin,
 ): Diagnostic[] {
   const topNewFolder = listNewFolders(system, folder).at(-1);
-  const created = topNewFolder
-    ? [topNewFolder]
-    : ['group_vars', 'host_vars'].map((name) => join(folder, name));
+  // Only a folder that was empty can have variables folders that are ours to remove.
+  const varsFolders = plan.kept === undefined ? varsKinds.map((name) => join(folder, name)) : [];
+  const created = topNewFolder === undefined ? varsFolders : [topNewFolder];
   for (const file of plan.files) {
     const path = join(folder, file.name);
     const failure =
@@ -150,19 +128,6 @@ function originOfFile(
     files: [copyOf.path],
     folders: listUpTo(dirname(copyOf.path), (path) => path === parent),
   };
-}
-
-/** A folder and those above it, up to the first one for which `isEnd` holds, and without that one. */
-function listUpTo(start: string, isEnd: (folder: string) => boolean): readonly string[] {
-  const folders: string[] = [];
-  for (let folder = start; !isEnd(folder) && folder !== dirname(folder); folder = dirname(folder))
-    folders.push(folder);
-  return folders;
-}
-
-function notWritten(system: System, path: string, detail: string, help?: string): Diagnostic {
-  const message = `\`${displayName(system, path) || '.'}\` cannot be written: ${detail}`;
-  return diagnostic('eject/not-written', nowhere, message, { help });
 }
 
 function print(

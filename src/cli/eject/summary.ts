@@ -10,22 +10,25 @@ import { someNames } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { Ejected } from '../../tools/eject/eject.js';
-import { hostsFile } from '../../tools/eject/write/layout.js';
+import { findConfiguredFolder } from '../../tools/eject/project-reads.js';
 
 export interface Written extends Ejected {
   readonly inventory: OpenInventory;
-  /** The folder as the user has named it. */
+  /** The folder, or with `--keep-files` the file, as the user has named it. */
   readonly output: string;
 }
 
 export function describeResult(system: System, written: Written): string {
-  const { plan, notes, output } = written;
+  const { plan, notes } = written;
   const others = plan.files.length - 1;
   const files = others === 0 ? '' : ` and ${counted(others, 'variables file')}`;
   const groups = plan.groups.filter(({ name }) => name !== 'all' && name !== 'ungrouped');
   const counts = `${counted(plan.typed.hosts.length, 'host')}, ${counted(groups.length, 'group')}`;
   return [
-    `wrote ${join(output, hostsFile)}${files}: ${counts}; verified: every host keeps its groups and variables`,
+    `wrote ${resultFile(written)}${files}: ${counts}; verified: every host keeps its groups and variables`,
+    ...(plan.kept?.length
+      ? ['group_vars and host_vars are unchanged, and Ansible goes on loading them']
+      : []),
     ...notes.map(({ text }) => text),
     '',
     'Next:',
@@ -35,25 +38,58 @@ export function describeResult(system: System, written: Written): string {
     .join('');
 }
 
-function listNextSteps(
-  system: System,
-  { inventory, output, plan, otherSources, readsOriginals }: Written,
-): readonly string[] {
-  const config = inventory.files.config();
-  const base = config.file === undefined ? system.cwd : dirname(config.file.path);
-  const sources = [resolve(system.cwd, output, hostsFile), ...otherSources];
-  const enabled = config.get(settings.INVENTORY_ENABLED)?.value.map(shortPluginName);
+/** The inventory file of the result, as the user would name it. */
+function resultFile({ plan, output }: Written): string {
+  return plan.kept === undefined ? join(output, plan.hostsFile) : output;
+}
+
+function listNextSteps(system: System, written: Written): readonly string[] {
+  const { inventory, output, plan, readsOriginals } = written;
+  const enabled = inventory.files
+    .config()
+    .get(settings.INVENTORY_ENABLED)
+    ?.value.map(shortPluginName);
+  const enabling = enabled?.includes('yaml') === false ? ['add `yaml` to `enable_plugins`'] : [];
+  const typedName = displayName(system, inventory.path);
+  const sharedFolder = findSharedFolder(system, written);
+  if (sharedFolder !== undefined) {
+    const files = inventory.sourceFiles
+      .filter(({ path }) => findConfiguredFolder(inventory, path) === sharedFolder)
+      .map(({ path }) => displayName(system, path));
+    return [
+      ...enabling,
+      `remove ${files.join(', ')} before the next play: Ansible's \`inventory\` setting names the folder ${displayName(system, sharedFolder) || '.'}, so it reads both inventories until then`,
+    ];
+  }
   const folders = (readsOriginals ? [...plan.copied.all, ...plan.copied.pruned] : []).map(
     ({ owner }) => displayName(system, join(dirname(inventory.path), `${owner.kind}_vars`)),
   );
   return [
-    `set \`inventory = ${sources.map((path) => relativePath(base, path)).join(',')}\` in ansible.cfg, or pass that to -i`,
-    ...(enabled?.includes('yaml') === false ? ['add `yaml` to `enable_plugins`'] : []),
+    `set \`inventory = ${listNewSources(system, written).join(',')}\` in ansible.cfg, or pass that to -i`,
+    ...enabling,
     ...(folders.length === 0
       ? []
       : [
           `remove all variables files in ${someNames(folders)}, unless other inventories need them; beside the playbooks, they win over your edits in ${output}`,
         ]),
-    `remove ${displayName(system, inventory.path)} once nothing uses it`,
+    `remove ${typedName} once nothing uses it`,
   ];
+}
+
+/** The folder in Ansible's settings that has both the typed inventory and the file of `--keep-files`. */
+function findSharedFolder(
+  system: System,
+  { inventory, output, plan }: Written,
+): string | undefined {
+  if (plan.kept === undefined) return undefined;
+  const folder = findConfiguredFolder(inventory, resolve(system.cwd, output));
+  return folder === findConfiguredFolder(inventory, inventory.path) ? folder : undefined;
+}
+
+/** The items of the new `inventory` setting, relative to `ansible.cfg`. */
+function listNewSources(system: System, written: Written): readonly string[] {
+  const { file } = written.inventory.files.config();
+  const base = file === undefined ? system.cwd : dirname(file.path);
+  const sources = [resolve(system.cwd, resultFile(written)), ...written.otherSources];
+  return sources.map((path) => relativePath(base, path));
 }

@@ -1,12 +1,15 @@
 /**
  * The files in `group_vars` and `host_vars` beside a typed inventory, which the ordinary one takes along.
  * The inventory overrides `group_vars` today, so their overridden values are left out: they could now
- * win. An encrypted file is decrypted only to learn the names of its variables, and is copied whole.
+ * win. A vault is decrypted only to learn the names of its variables, and is copied whole. So is a file
+ * of SOPS, whose checksum covers all its values.
  */
 import { relative } from 'node:path';
 import type { Owner } from '../../ansible/ask/outline/outline.js';
 import type { AnsibleSession } from '../../ansible/ask/session.js';
 import type { Files } from '../../ansible/files/files.js';
+import { listVarsPlugins } from '../../ansible/vars-files/play-settings.js';
+import { readSopsPlugin } from '../../ansible/vars-files/sops-plugin.js';
 import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -17,14 +20,21 @@ import type { Source } from '../../base/source/source.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
+import { readSopsValues, sopsKey } from '../../formats/yaml/read/sops-values.js';
 import { withoutEntries } from './without-entries.js';
 
-export interface CopiedFile {
+/** A file of a group or host. */
+export interface OwnedFile {
   readonly owner: Owner;
   /** The absolute path of the original. */
   readonly path: string;
   /** Its path within `group_vars` or `host_vars`, such as `web.yml` or `web/vault.yml`. */
   readonly name: string;
+  /** True if the vars plugin of SOPS reads it. That plugin finds it by the ending of its name. */
+  readonly isOfSopsPlugin: boolean;
+}
+
+export interface CopiedFile extends OwnedFile {
   /** The text of the copy. */
   readonly text: string;
   readonly isEncrypted: boolean;
@@ -57,7 +67,7 @@ export async function readCopiedFiles(
   const all: CopiedFile[] = [];
   const pruned: CopiedFile[] = [];
   const diagnostics: Diagnostic[] = [];
-  for (const original of listOriginals(files, folder, session.settings.varsExtensions)) {
+  for (const original of listVarsFiles(files, [folder], session.settings.varsExtensions)) {
     const read = files.read(original.path);
     // An image has no variables. If Ansible does read such a file, the verification fails.
     if (!read.ok && read.error.failure === 'not-text') continue;
@@ -76,22 +86,31 @@ export async function readCopiedFiles(
     if (copy.overridden.length > 0) pruned.push(file);
     if (copy.overridden.length === 0 || copy.variables.size > 0) all.push(file);
   }
+  return { value: indexCopies(all, pruned), diagnostics };
+}
+
+export const noCopies: CopiedFiles = indexCopies([], []);
+
+function indexCopies(all: readonly CopiedFile[], pruned: readonly CopiedFile[]): CopiedFiles {
   const byOwner = groupedBy(all, ({ owner }) => `${owner.kind} ${owner.name}`);
   const of: CopiedFiles['of'] = (kind, name) => byOwner.get(`${kind} ${name}`) ?? [];
   const find: CopiedFiles['find'] = (kind, name, variable) =>
     all.length === 0
       ? undefined
       : of(kind, name).findLast(({ variables }) => variables.has(variable));
-  return { value: { all, pruned, of, find }, diagnostics };
+  return { all, pruned, of, find };
 }
 
 /** Also the files of groups and hosts that the inventory lacks, since a play may add those. */
-function listOriginals(
-  { system }: Files,
-  parent: string,
+export function listVarsFiles(
+  files: Files,
+  parents: readonly string[],
   extensions: readonly string[],
-): readonly Pick<CopiedFile, 'owner' | 'path' | 'name'>[] {
-  return openVarsFolders(system, [parent], extensions).flatMap((folder) => {
+): readonly OwnedFile[] {
+  const sops = readSopsPlugin(files.config(), listVarsPlugins(files.config()));
+  // The plain files are listed even if only the plugin of SOPS is enabled, so that no copy is missing.
+  const plugin = sops?.rank === 'alone' ? ({ ...sops, rank: 'above' } as const) : sops;
+  return openVarsFolders(files.system, parents, extensions, plugin).flatMap((folder) => {
     const kind = folder.kind === 'group_vars' ? 'group' : 'host';
     const owners = new Set(folder.entries.map((entry) => folder.findOwner(entry)));
     return [...owners].flatMap((name) =>
@@ -99,6 +118,7 @@ function listOriginals(
         owner: { kind, name } as const,
         path,
         name: relative(folder.path, path),
+        isOfSopsPlugin: sops?.extensions.some((ending) => path.endsWith(ending)) === true,
       })),
     );
   });
@@ -107,7 +127,7 @@ function listOriginals(
 type Content = Pick<CopiedFile, 'text' | 'isEncrypted' | 'variables' | 'overridden'>;
 
 /** Empty if the text cannot be parsed. If a host needs the file, Ansible then says why. */
-function readVariables(source: Source): ReadonlyMap<string, Entry> {
+export function readVariables(source: Source): ReadonlyMap<string, Entry> {
   const root = parseAnsibleYaml(source);
   return new Map(entriesOf(root.ok ? root.value : undefined).map((entry) => [entry.key, entry]));
 }
@@ -122,8 +142,16 @@ async function readEncrypted(session: AnsibleSession, source: Source): Promise<C
   return { text: source.text, isEncrypted: true, variables: new Map(variables), overridden: [] };
 }
 
+function isSopsFile(source: Source): boolean {
+  const root = parseAnsibleYaml(source);
+  const values = root.ok ? readSopsValues(root.value) : undefined;
+  return values?.kind === 'map' && values.isFromSops === true;
+}
+
 function readPlain(source: Source, owner: Owner, isOverridden: IsOverridden): Content {
   const variables = readVariables(source);
+  if (variables.has(sopsKey) && isSopsFile(source))
+    return { text: source.text, isEncrypted: true, variables, overridden: [] };
   const overridden = [...variables.values()]
     .filter((entry) => owner.kind === 'group' && isOverridden(owner.name, entry))
     .map(({ key }) => key);

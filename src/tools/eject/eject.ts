@@ -2,7 +2,7 @@
  * Converts a typed inventory to an ordinary one, and lets Ansible verify that every host keeps its groups
  * and values. Does not write to the user's files.
  */
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { failureDiagnostics } from '../../ansible/ask/failure-diagnostics.js';
 import { temporaryFileFault, withAnsible, type AnsibleSession } from '../../ansible/ask/session.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
@@ -17,19 +17,30 @@ import type { System } from '../../base/platform/system.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { reportComparison } from './mismatches.js';
 import { listNotes, type EjectNote } from './notes.js';
-import { planEject, type EjectPlan } from './plan.js';
+import { planFolder, planSingleFile, type EjectPlan } from './plan.js';
 import {
+  findConfiguredFolder,
   findOldFolderUses,
   findOwnNames,
   listOtherSources,
   listPlaybookFolders,
 } from './project-reads.js';
-import { compareWithTyped, prepareComparison, readsOriginals, type Verifier } from './verify.js';
+import {
+  compareWithTyped,
+  prepareComparison,
+  readsOriginals,
+  type Targets,
+  type Verifier,
+} from './verify.js';
 
 export interface EjectRequest {
   readonly inventory: OpenInventory;
   /** All its hosts, without errors. */
   readonly resolved: ResolvedInventory;
+  /** The absolute path of the new folder, or with `keepsFiles` of the new file. */
+  readonly output: string;
+  /** True if the variables files stay where they are, and only an inventory file is written. */
+  readonly keepsFiles: boolean;
   /** The value of `--playbook-dir`. */
   readonly playbookDir: string | undefined;
   /** Ansible's options for vault passwords. */
@@ -64,18 +75,32 @@ export async function ejectInventory(
 async function ejectWith(
   system: System,
   session: AnsibleSession,
-  { inventory, resolved, playbookDir, vault }: EjectRequest,
+  { inventory, resolved, output, keepsFiles, playbookDir, vault }: EjectRequest,
 ): Promise<Outcome<Ejected | undefined>> {
-  const [main, ...others] = listPlaybookFolders(inventory, playbookDir);
-  const verifier = { system, session, resolved, playbookFolder: main };
-  const verifiers = [
-    verifier,
-    ...others.map((playbookFolder) => ({ ...verifier, playbookFolder })),
-  ];
+  const playbookFolders = listPlaybookFolders(inventory, playbookDir);
+  const verifier = {
+    system,
+    session,
+    resolved,
+    playbookFolder: playbookFolders[0],
+    targets: { typed: inventory.path, ejected: undefined },
+  };
+  const targetPairs = keepsFiles ? listKeptTargets(inventory, output) : [verifier.targets];
+  const verifiers = targetPairs.flatMap((targets) =>
+    playbookFolders.map((playbookFolder) => ({ ...verifier, playbookFolder, targets })),
+  );
   const refusals = await startSession(verifier, vault);
   if (refusals.length > 0) return { value: undefined, diagnostics: refusals };
   const ownNames = findOwnNames(inventory, resolved.inventory);
-  const planned = await planEject(session, { inventory, resolved, ownNames });
+  const input = { inventory, resolved, ownNames };
+  const parents = [
+    ...inventory.readSettings(undefined).inventoryFolders,
+    ...targetPairs.map(({ typed }) => dirname(typed)),
+    ...playbookFolders,
+  ];
+  const planned = keepsFiles
+    ? await planSingleFile(session, input, basename(output), parents)
+    : await planFolder(session, input);
   if (hasErrors(planned.diagnostics)) return { ...planned, value: undefined };
   const plan = planned.value;
   const findings = await verify(verifiers, inventory, plan);
@@ -88,8 +113,26 @@ async function ejectWith(
       otherSources,
       readsOriginals: verifiers.some(readsOriginals),
     },
-    diagnostics: [...findings, ...findOldFolderUses(inventory, plan)],
+    diagnostics: [
+      ...findings,
+      ...findOldFolderUses(inventory, plan, keepsFiles ? dirname(output) : output),
+    ],
   };
+}
+
+/**
+ * Ansible loads the variables files beside a file that it is given. If its settings name a folder
+ * further up, it loads those in that folder instead, and the result must be right in both cases.
+ */
+function listKeptTargets(inventory: OpenInventory, output: string): readonly Targets[] {
+  const { system } = inventory.files;
+  const asFiles = { typed: inventory.path, ejected: output };
+  const folder = findConfiguredFolder(inventory, inventory.path);
+  if (folder === undefined || system.realPath(folder) === system.realPath(dirname(inventory.path)))
+    return [asFiles];
+  const typed = join(folder, basename(inventory.path));
+  const isInFolder = findConfiguredFolder(inventory, output) === folder;
+  return [asFiles, { typed, ejected: isInFolder ? join(folder, basename(output)) : output }];
 }
 
 /** There is one verifier for each folder of playbooks. The first one with an error ends the work. */

@@ -47,7 +47,7 @@ export async function reportComparison(
     const owners = `${first.owner.kind}${agreeing(names, '', 's')} ${someNames(names)}`;
     if (first.variable === undefined)
       return report(
-        `Ansible would read ${owners} differently from \`hosts.yml\``,
+        `Ansible would read ${owners} differently from \`${plan.hostsFile}\``,
         'check whether a host has the name of a group, or a name that Ansible reads as a range or a port',
       );
     const message = `\`${first.variable}\` would change on ${owners}`;

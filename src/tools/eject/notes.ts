@@ -25,6 +25,8 @@ export interface EjectNote {
     | 'jumps'
     | 'direct-hosts'
     | 'overridden'
+    | 'beside-hosts'
+    | 'encrypted'
     | 'other-sources';
   readonly text: string;
 }
@@ -42,6 +44,7 @@ export function listNotes(
   return [
     ...listLosses(inventory, resolved),
     ...listChanges(resolved, plan),
+    ...listRivals(inventory, plan),
     ...listOtherFiles(inventory, plan, otherSources),
   ]
     .filter(([, names]) => names.length > 0)
@@ -95,7 +98,7 @@ function listLosses({ loaded }: OpenInventory, { inventory }: ResolvedInventory)
 /** Where the result gives the present hosts the same values, but treats `localhost` or a new host differently. */
 function listChanges(
   { inventory }: ResolvedInventory,
-  { placement, typed }: EjectPlan,
+  { placement, typed, kept }: EjectPlan,
 ): readonly Row[] {
   // With `group_variables`, the `vars` have reached `localhost` before, but no default transport has.
   const reached = new Set(
@@ -128,7 +131,7 @@ function listChanges(
       'localhost',
       onAll,
       (list) =>
-        `${list} in group_vars/all now ${agreeing(onAll, 'reaches', 'reach')} localhost too`,
+        `${list} in ${kept ? 'the vars of all' : 'group_vars/all'} now ${agreeing(onAll, 'reaches', 'reach')} localhost too`,
     ],
     [
       'moved',
@@ -151,12 +154,35 @@ function listChanges(
   ];
 }
 
+/** The values of groups that are repeated for hosts, because a variables file would beat them. */
+function listRivals({ files }: OpenInventory, { placement, findRival }: EjectPlan): readonly Row[] {
+  const variables = new Set<string>();
+  const rivals = new Set<string>();
+  for (const [host, values] of placement.hosts)
+    for (const [variable, { origin }] of values) {
+      const rival = origin === 'inherited' ? findRival(host, variable) : undefined;
+      if (rival === undefined) continue;
+      variables.add(variable);
+      rivals.add(rival);
+    }
+  const names = [...rivals].map((path) => displayName(files.system, path));
+  return [
+    [
+      'beside-hosts',
+      [...variables],
+      (list) =>
+        `${list} also ${agreeing(variables, 'stands', 'stand')} beside the names of hosts, because ${someNames(names)} would win over a group's value`,
+    ],
+  ];
+}
+
 /** The variables files and sources beside the inventory that the result does not have in full. */
 function listOtherFiles(
   { files }: OpenInventory,
-  { copied }: EjectPlan,
+  { copied, kept }: EjectPlan,
   others: readonly string[],
 ): readonly Row[] {
+  const locked = (kept ?? []).filter(({ isLocked }) => isLocked);
   const overridden = copied.pruned.flatMap((file) => file.overridden);
   return [
     [
@@ -164,6 +190,12 @@ function listOtherFiles(
       copied.pruned.map(({ path }) => displayName(files.system, path)),
       (list) =>
         `not copied, because the inventory overrides them: ${counted(overridden.length, 'value')} of ${list}`,
+    ],
+    [
+      'encrypted',
+      locked.map(({ path }) => displayName(files.system, path)),
+      (list) =>
+        `not compared, because no password opens ${locked.length === 1 ? 'it' : 'them'}: the encrypted ${list}`,
     ],
     [
       'other-sources',

@@ -7,7 +7,8 @@
  *    arguments without it.
  * 2. Each remaining group gets the value of the hosts for which it wins. It keeps what its tag says
  *    if any of them has that, and otherwise takes the most frequent value.
- * 3. A host gets a value of its own if it has set one, or if its groups give it another.
+ * 3. A host gets a value of its own if it has set one, if its groups give it another, or if a rival
+ *    file would beat them.
  *
  * The values in copied files of `group_vars` and `host_vars` take part, but never move.
  */
@@ -20,6 +21,7 @@ import { overlayAlone, settle } from '../../inventory/resolve/overlay.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import type { Owner } from '../../ansible/ask/outline/outline.js';
 import type { CopiedFile, CopiedFiles } from './copied-files.js';
+import type { FindRival } from './rival-files.js';
 import {
   noJump,
   type GroupSetting,
@@ -34,6 +36,7 @@ export interface PlacementInput {
   /** The groups of a host with `all`, lowest first, as Ansible ranks them in the result. */
   readonly groupsOf: (host: string) => readonly string[];
   readonly copied: CopiedFiles;
+  readonly findRival: FindRival;
   /** Whether `group_vars` override the inventory's value today, as they can with `variables: groups`. */
   readonly yieldsToFiles: (host: string, variable: string) => boolean;
   /** True with `hash_behaviour = merge`. */
@@ -60,6 +63,8 @@ export interface Placement {
 interface Receiver {
   readonly name: string;
   readonly groups: readonly string[];
+  /** True if a file would beat the value of any of its groups. */
+  readonly hasRival: boolean;
   /** Undefined if the typed inventory does not decide its value. */
   wanted: HostValue | undefined;
 }
@@ -129,7 +134,8 @@ function* listContests(input: PlacementInput): Iterable<Contest> {
         (copied.find('host', name, variable) !== undefined ||
           (input.yieldsToFiles(name, variable) &&
             groups.some((group) => copied.find('group', group, variable))));
-      return { name, groups, wanted: isOverridden ? undefined : value };
+      const hasRival = input.findRival(name, variable) !== undefined;
+      return { name, groups, hasRival, wanted: isOverridden ? undefined : value };
     });
     yield {
       input,
@@ -171,12 +177,13 @@ function spare(
   receiver: Receiver,
 ): void {
   if (copied.find('host', receiver.name, variable) !== undefined) return;
-  const { groups } = receiver;
+  const { groups, hasRival } = receiver;
   const fileRank = groups.findLastIndex((group) => copied.find('group', group, variable));
   for (const group of groups.slice(Math.max(fileRank, 0))) {
     const setting = settings.get(group);
     const span: Span | undefined = setting?.written?.span ?? setting?.value;
-    if (setting?.jump === undefined || span === undefined || fileRank >= 0) settings.delete(group);
+    if (setting?.jump === undefined || span === undefined || fileRank >= 0 || hasRival)
+      settings.delete(group);
     else
       receiver.wanted = {
         value: noJump(span, typed.directArguments),
@@ -300,6 +307,7 @@ function listHostValues(contest: Contest, chosen: ChosenValues): ReadonlyMap<str
 function needsOwnValue(contest: Contest, chosen: ChosenValues, receiver: Receiver): boolean {
   const { wanted } = receiver;
   if (wanted?.origin === 'vars') return true;
+  if (receiver.hasRival) return !contest.input.yieldsToFiles(receiver.name, contest.variable);
   const winner = findWinner(contest, chosen, receiver);
   if (winner === undefined) return wanted?.isNoJump !== true;
   const { value } = chosen.get(winner) ?? {};

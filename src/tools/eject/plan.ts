@@ -13,18 +13,31 @@ import type { Node } from '../../formats/yaml/node.js';
 import { dataToJson } from '../../inventory/model/json.js';
 import type { RankedGroup } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { readCopiedFiles, type CopiedFiles, type IsOverridden } from './copied-files.js';
+import { noCopies, readCopiedFiles, type CopiedFiles, type IsOverridden } from './copied-files.js';
 import { hiddenSourceLister } from './hidden-sources.js';
+import { checkLockedFiles, readKeptFiles, type KeptFile } from './kept-files.js';
 import { placeValues, type Placement, type PlacementInput } from './place-values.js';
 import { addPriorities } from './priorities.js';
+import { rivalFinder, type FindRival } from './rival-files.js';
 import { readTypedValues, type TypedHost, type TypedValues } from './typed-values.js';
-import { writeFiles, type EjectedFile, type WriteInput } from './write/write-files.js';
+import { hostsFile } from './write/layout.js';
+import {
+  writeFiles,
+  writeSingleFile,
+  type EjectedFile,
+  type WriteInput,
+} from './write/write-files.js';
 
 export interface EjectPlan {
   readonly files: readonly EjectedFile[];
+  /** The name of the file that Ansible gets as its inventory. */
+  readonly hostsFile: string;
   readonly typed: TypedValues;
   readonly placement: Placement;
   readonly copied: CopiedFiles;
+  /** The variables files that stay where they are. Undefined without `--keep-files`. */
+  readonly kept: readonly KeptFile[] | undefined;
+  readonly findRival: FindRival;
   /** With `all` and `ungrouped`. */
   readonly groups: readonly GroupLinks[];
   readonly definitions: WriteInput['definitions'];
@@ -37,40 +50,103 @@ export interface PlanInput {
   readonly ownNames: ReadonlySet<string>;
 }
 
-/** The session must have read its first sources, so that it can decrypt. */
-export async function planEject(
+/** Plans a folder with variables files. The session must have read its first sources, so that it can decrypt. */
+export async function planFolder(
   session: AnsibleSession,
   { inventory, resolved, ownNames }: PlanInput,
 ): Promise<Outcome<EjectPlan>> {
   const typed = readTypedValues(resolved, ownNames, readDirectArguments(inventory));
   const listed = listGroups(resolved);
   const groups = addPriorities(listed, typed);
-  const rankedOf = rankGroups(groups);
-  const toNames = oncePerObject((ranked: readonly RankedGroup[]) => [
-    'all',
-    ...ranked.map(({ name }) => name),
-  ]);
-  const rules = {
-    typed,
-    groupsOf: (host: string): readonly string[] => toNames(rankedOf(host)),
-    yieldsToFiles: (host: string, name: string): boolean => inventory.findCarried(host).has(name),
-    mergesMaps: session.settings.hashBehaviour === 'merge',
-  };
+  const rules = readRules(session, inventory, typed, groups);
   const { value: copied, diagnostics } = await readCopiedFiles(
     inventory.files,
     session,
     dirname(inventory.path),
     overrideTester(rules),
   );
-  const placement = placeValues({ ...rules, copied });
-  const definitions = new Map(listed.map((group) => [group.name, readDefinitions(group)]));
-  const plan = { typed, placement, copied, groups, definitions };
-  const files = writeFiles({
-    ...plan,
-    sources: inventory.sourceFiles,
-    listHiddenSources: hiddenSourceLister(resolved.inventory, inventory.sourceFiles),
+  // Ansible ranks the files of two vars plugins by their plugins, and not by their groups.
+  const rivals = copied.all
+    .filter(({ owner, isOfSopsPlugin }) => owner.kind === 'group' && isOfSopsPlugin)
+    .map(({ path, owner, variables }) => ({ path, group: owner.name, names: variables.keys() }));
+  const findRival = rivalFinder(rivals, rules.groupsOf);
+  const placement = placeValues({ ...rules, copied, findRival });
+  const definitions = listDefinitions(listed);
+  const plan = { typed, placement, copied, findRival, groups, definitions };
+  const files = writeFiles({ ...plan, ...listSources(inventory, resolved) });
+  return { value: { ...plan, files, hostsFile, kept: undefined }, diagnostics };
+}
+
+/**
+ * Plans the single file `name`, beside the variables files in the folders `parents`. Every one of those
+ * beats the inline values of groups. No priority is derived, because it would rank those files anew.
+ */
+export async function planSingleFile(
+  session: AnsibleSession,
+  { inventory, resolved, ownNames }: PlanInput,
+  name: string,
+  parents: readonly string[],
+): Promise<Outcome<EjectPlan>> {
+  const typed = withoutPriorityVariable(
+    readTypedValues(resolved, ownNames, readDirectArguments(inventory)),
+  );
+  const groups = listGroups(resolved);
+  const rules = readRules(session, inventory, typed, groups);
+  const kept = await readKeptFiles(session, inventory, parents);
+  const rivals = kept
+    .filter(({ owner }) => owner.kind === 'group')
+    .map((file) => ({ ...file, group: file.owner.name }));
+  const findRival = rivalFinder(rivals, rules.groupsOf);
+  const placement = placeValues({ ...rules, copied: noCopies, findRival });
+  const definitions = listDefinitions(groups);
+  const plan = { typed, placement, copied: noCopies, findRival, groups, definitions };
+  const file = writeSingleFile({ ...plan, ...listSources(inventory, resolved) }, name);
+  return {
+    value: { ...plan, files: [file], hostsFile: name, kept },
+    diagnostics: checkLockedFiles(inventory.files, kept, rules, placement),
+  };
+}
+
+type Rules = Omit<PlacementInput, 'copied' | 'findRival'>;
+
+function readRules(
+  session: AnsibleSession,
+  inventory: OpenInventory,
+  typed: TypedValues,
+  groups: readonly GroupLinks[],
+): Rules {
+  const rankedOf = rankGroups(groups);
+  const toNames = oncePerObject((ranked: readonly RankedGroup[]) => [
+    'all',
+    ...ranked.map(({ name }) => name),
+  ]);
+  return {
+    typed,
+    groupsOf: (host) => toNames(rankedOf(host)),
+    yieldsToFiles: (host, name) => inventory.findCarried(host).has(name),
+    mergesMaps: session.settings.hashBehaviour === 'merge',
+  };
+}
+
+function listSources(
+  { sourceFiles }: OpenInventory,
+  { inventory }: ResolvedInventory,
+): Pick<WriteInput, 'sources' | 'listHiddenSources'> {
+  return { sources: sourceFiles, listHiddenSources: hiddenSourceLister(inventory, sourceFiles) };
+}
+
+/** In the `vars` of a tag, `ansible_group_priority` is a variable like any other. Inline on a group, it would rank that group. */
+function withoutPriorityVariable(typed: TypedValues): TypedValues {
+  const groups = [...typed.groups].map(([name, group]) => {
+    const settings = new Map(group.settings);
+    settings.delete('ansible_group_priority');
+    return [name, { ...group, settings }] as const;
   });
-  return { value: { ...plan, files }, diagnostics };
+  return { ...typed, groups: new Map(groups) };
+}
+
+function listDefinitions(groups: readonly Group[]): WriteInput['definitions'] {
+  return new Map(groups.map((group) => [group.name, readDefinitions(group)]));
 }
 
 function readDirectArguments({ files }: OpenInventory): string {
@@ -98,12 +174,7 @@ function readDefinitions({ vars }: Group): ReadonlyMap<string, Node> {
   return new Map(entriesOf(root.value).map(({ key, value }) => [key, value]));
 }
 
-function overrideTester({
-  typed,
-  groupsOf,
-  yieldsToFiles,
-  mergesMaps,
-}: Omit<PlacementInput, 'copied'>): IsOverridden {
+function overrideTester({ typed, groupsOf, yieldsToFiles, mergesMaps }: Rules): IsOverridden {
   const members = new Map<string, TypedHost[]>();
   for (const member of typed.hosts)
     for (const group of groupsOf(member.host.name)) memo(members, group, () => []).push(member);

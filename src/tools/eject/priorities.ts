@@ -2,6 +2,9 @@
  * Turns the `order` of tags into `ansible_group_priority`. Ansible ranks groups by depth, then by
  * priority, and then by name. So a group needs a priority only if it must beat one of the same depth
  * whose name sorts after its own. Where the depths differ, no priority helps.
+ *
+ * A declared `priority` ranks the copied files of `group_vars`. It stays, and so do the groups that it
+ * ranks against, which are those of its depth with a common host.
  */
 import { rankGroups, type GroupLinks } from '../../ansible/vars-files/precedence.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -12,15 +15,23 @@ import type { TypedGroup, TypedValues } from './typed-values.js';
 
 const defaultPriority = 1;
 
-/** Returns the groups, with a priority on those that need one. */
+/** Returns the groups, with a priority on those that declare or need one. */
 export function addPriorities(
   groups: readonly GroupLinks[],
   typed: TypedValues,
 ): readonly GroupLinks[] {
-  const rivals = findRivals(groups, typed);
+  const peerLists = listPeers(groups, typed);
+  const rivals = findRivals(peerLists, typed);
+  const declared = new Set(
+    groups.flatMap(({ name, priority }) => (priority === undefined ? [] : name)),
+  );
+  const fixed = new Set(
+    peerLists.filter((peers) => peers.some((name) => declared.has(name))).flat(),
+  );
   const priorities = new Map<string, number>();
   // `typed.groups` is sorted by order, so each rival has its priority already.
   for (const [name, { tag }] of typed.groups) {
+    if (fixed.has(name)) continue;
     let needed = defaultPriority;
     for (const rival of rivals.get(name) ?? []) {
       const step = byCodePoint(name, rival) > 0 ? 0 : 1;
@@ -28,22 +39,34 @@ export function addPriorities(
     }
     if (needed > defaultPriority) priorities.set(name, Math.max(needed, tag?.order ?? 0));
   }
-  return groups.map((group) => ({ ...group, priority: priorities.get(group.name) }));
+  return groups.map((group) => ({
+    ...group,
+    priority: group.priority ?? priorities.get(group.name),
+  }));
+}
+
+/** Each list has the names of the groups of one depth that some host is in. */
+function listPeers(
+  groups: readonly GroupLinks[],
+  typed: TypedValues,
+): readonly (readonly string[])[] {
+  const groupsOf = rankGroups(groups);
+  return [...new Set(typed.hosts.map(({ host }) => groupsOf(host.name)))]
+    .flatMap((ranked) => [...groupedBy(ranked, ({ depth }) => depth).values()])
+    .map((peers) => peers.map(({ name }) => name));
 }
 
 /** Maps each group to those of its depth and of a lower order with which it shares a host and a variable. */
 function findRivals(
-  groups: readonly GroupLinks[],
+  peerLists: readonly (readonly string[])[],
   typed: TypedValues,
 ): ReadonlyMap<string, ReadonlySet<string>> {
-  const groupsOf = rankGroups(groups);
   const rivals = new Map<string, Set<string>>();
-  for (const ranked of new Set(typed.hosts.map(({ host }) => groupsOf(host.name))))
-    for (const peers of groupedBy(ranked, ({ depth }) => depth).values())
-      for (const { name: higher } of peers)
-        for (const { name: lower } of peers)
-          if (overrides(typed.groups.get(higher), typed.groups.get(lower)))
-            memo(rivals, higher, () => new Set()).add(lower);
+  for (const peers of peerLists)
+    for (const higher of peers)
+      for (const lower of peers)
+        if (overrides(typed.groups.get(higher), typed.groups.get(lower)))
+          memo(rivals, higher, () => new Set()).add(lower);
   return rivals;
 }
 

@@ -1,15 +1,17 @@
 /** What the project around a typed inventory means for `eject`: its playbooks, its other sources, and what it reads. */
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { findWrittenUses, isCertain, isUsed } from '../../ansible/analysis/uses.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { AnsibleSettings } from '../../ansible/ask/settings.js';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';
+import { isReadInFolder, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../ansible/playbooks/model.js';
+import { canCreate, listCreated } from '../../ansible/playbooks/run-time.js';
 import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { displayName } from '../../base/source/display-name.js';
-import { isWithin } from '../../base/source/relative-path.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -53,6 +55,37 @@ export function listOtherSources(
     : [];
 }
 
+/** The folder in Ansible's `inventory` setting through which it reads the file at `path`, or will once that exists. */
+export function findConfiguredFolder({ files }: OpenInventory, path: string): string | undefined {
+  const { system } = files;
+  const ignored = readIgnoredNames(files.config());
+  const realPath = join(system.realPath(dirname(path)), basename(path));
+  const leadsTo = (folder: string, file: string): boolean =>
+    isWithin(folder, file) &&
+    relativePath(folder, file)
+      .split('/')
+      .every((name) => isReadInFolder(name, ignored));
+  return (files.config().get(settings.DEFAULT_HOST_LIST)?.value ?? [])
+    .filter((source) => system.kindOf(source) === 'folder')
+    .find((folder) => leadsTo(folder, path) || leadsTo(system.realPath(folder), realPath));
+}
+
+/** Returns a function that tells whether a task with `group_by` can put hosts into a group. */
+export function joinableTester(inventory: OpenInventory): (group: string) => boolean {
+  const tasks = projectsOf(inventory)
+    .flatMap((project) => listCreated(project))
+    .filter(({ how }) => how === 'group_by');
+  const filled = new Set(
+    inventory
+      .listGroups()
+      .flatMap(({ name, hosts, children }) => (hosts.length + children.length > 0 ? name : [])),
+  );
+  // A key without fixed text, such as `{{ ansible_distribution }}`, is taken to name a group that the inventory leaves empty.
+  const hasOpenKey = tasks.some(({ isOpen }) => isOpen);
+  return (group) =>
+    (hasOpenKey && !filled.has(group)) || tasks.some((task) => canCreate(task, group));
+}
+
 /** Our variables that the services, the secret sources or the project read. The others are not written. */
 export function findOwnNames(
   inventory: OpenInventory,
@@ -67,11 +100,15 @@ export function findOwnNames(
   ]);
 }
 
-const locationVariables = ['inventory_dir', 'inventory_file'];
-
-/** Warns about the values and the files of the project that depend on where the typed inventory is. */
-export function findOldFolderUses(inventory: OpenInventory, plan: EjectPlan): Diagnostic[] {
+/** Warns about the values and the files of the project that depend on where the typed inventory is. The result is in `folder`. */
+export function findOldFolderUses(
+  inventory: OpenInventory,
+  plan: EjectPlan,
+  folder: string,
+): Diagnostic[] {
   const { system } = inventory.files;
+  const isBeside = system.realPath(folder) === system.realPath(dirname(inventory.path));
+  const locationVariables = isBeside ? ['inventory_file'] : ['inventory_dir', 'inventory_file'];
   const variables = listVariables(plan);
   const warn = (
     names: readonly string[],
@@ -94,7 +131,7 @@ export function findOldFolderUses(inventory: OpenInventory, plan: EjectPlan): Di
         .filter(({ span }) => !typedFiles.has(system.realPath(span.source.path)))
         .map(({ span }) => span.source.name),
     ];
-    const rest = `\`${name}\`, which will lead to the new folder`;
+    const rest = `\`${name}\`, which will lead to the new ${isBeside ? 'file' : 'folder'}`;
     return warn(readers, ['uses', 'use'], rest, 'move what they refer to, or correct them');
   });
   const folders = inventory.sourceFiles.map(({ path }) => dirname(path));

@@ -31,7 +31,6 @@ import { findReorderedGroups } from '../import/host-order.js';
 import { writeJsonScript } from '../import/serve-json.js';
 import type { EjectPlan } from './plan.js';
 import { jumpVariable } from './typed-values.js';
-import { hostsFile } from './write/layout.js';
 
 export interface Verifier {
   readonly system: System;
@@ -39,6 +38,14 @@ export interface Verifier {
   readonly resolved: ResolvedInventory;
   /** An absolute path. */
   readonly playbookFolder: string;
+  readonly targets: Targets;
+}
+
+/** The absolute paths beside which Ansible looks for the variables files of each inventory. */
+export interface Targets {
+  readonly typed: string;
+  /** Undefined if the result brings its own files. */
+  readonly ejected: string | undefined;
 }
 
 export interface Comparison {
@@ -57,14 +64,17 @@ export function prepareComparison(
   { system, session, resolved }: Verifier,
   plan: EjectPlan,
 ): Diagnostic | undefined {
-  const { script, ejected } = locateCopies(session);
+  const { script, ejected } = locateCopies(session, plan);
   return (
     writeJsonScript(system, script, [...emitList(resolved, true)].join('')) ??
     writeCopy(system, dirname(ejected), plan)
   );
 }
 
-function locateCopies({ folder }: AnsibleSession): {
+function locateCopies(
+  { folder }: AnsibleSession,
+  { hostsFile }: EjectPlan,
+): {
   readonly script: string;
   readonly ejected: string;
 } {
@@ -85,17 +95,20 @@ export async function compareWithTyped(
   verifier: Verifier,
   plan: EjectPlan,
 ): Promise<Result<Comparison, Failure>> {
-  const { system, session, resolved } = verifier;
-  const { script, ejected } = locateCopies(session);
-  const typed = await read(verifier, script, resolved.inventory.path, []);
+  const { system, session, targets } = verifier;
+  const { script, ejected } = locateCopies(session, plan);
+  const locked = (plan.kept ?? []).flatMap(({ path, isLocked }) =>
+    isLocked ? system.realPath(path) : [],
+  );
+  const typed = await read(verifier, script, targets.typed, locked);
   if (!typed.ok) return typed;
   const compareWithout = async (
     hidden: readonly string[],
   ): Promise<Result<Comparison, Failure>> => {
-    const result = await read(verifier, ejected, ejected, hidden);
+    const result = await read(verifier, ejected, targets.ejected ?? ejected, hidden);
     return result.ok ? ok(compare(typed.value, result.value, plan)) : result;
   };
-  const first = await compareWithout([]);
+  const first = await compareWithout(locked);
   const originals = readsOriginals(verifier) ? [...plan.copied.all, ...plan.copied.pruned] : [];
   return !first.ok || first.value.differences.length > 0 || originals.length === 0
     ? first

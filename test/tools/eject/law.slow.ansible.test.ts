@@ -1,11 +1,13 @@
 /**
  * A play sees the same variables and groups in any typed inventory as in the one that `eject` writes.
- * The inventories merge maps, and use `!append`, `!unset`, `!replace`, `!unsafe`, jumps and variables files.
+ * The inventories merge maps, and use `!append`, `!unset`, `!replace`, `!unsafe`, jumps, priorities and variables files.
+ * With `--keep-files`, the playbooks have variables files too.
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { ansibleVersions } from '../../support/ansible.js';
-import { ejectIn, projectWith, seenInPlay, shebang } from '../../support/eject.js';
+import { ansibleVersions, tool } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { projectWith, seenInPlay, shebang } from '../../support/eject.js';
 import { importServers } from '../../support/import.js';
 import { vaultText } from '../../support/vault.js';
 
@@ -75,6 +77,7 @@ const inventories = fc.record({
     ...tagNames.map(() =>
       fc.record({
         vars,
+        priority: fc.constantFrom(undefined, undefined, undefined, '0', '5', '30'),
         includes: fc.subarray(tagNames, { maxLength: 2 }),
         hosts: fc.shuffledSubarray(hostNames.slice(0, -1)),
         transport: sometimes(transport),
@@ -83,6 +86,7 @@ const inventories = fc.record({
   ),
   hosts: fc.tuple(...hostNames.map(() => fc.record({ vars: sometimes(vars) }))),
   groupFile: fc.tuple(fc.constantFrom('all', ...tagNames), file),
+  playFile: fc.tuple(fc.constantFrom('all', ...tagNames), file),
   hostFile: file,
   groupVariables: fc.boolean(),
 });
@@ -101,6 +105,7 @@ function toProject({ vars, orders, tags, hosts, groupFile, hostFile, groupVariab
     ...tags.map((tag, index) => {
       const fields = {
         order: String(orders[index]),
+        priority: tag.priority,
         includes: `[${included[index]?.join() ?? ''}]`,
         hosts: `[${tag.hosts.join()}]`,
       };
@@ -123,25 +128,41 @@ function toProject({ vars, orders, tags, hosts, groupFile, hostFile, groupVariab
   };
 }
 
+const modes = [
+  { title: 'a folder', keepsFiles: false, flags: ['--output=plain'], result: 'plain/hosts.yml' },
+  {
+    title: 'one file',
+    keepsFiles: true,
+    flags: ['--keep-files', '--output=fleet/hosts.yml'],
+    result: 'fleet/hosts.yml',
+  },
+];
+
 describe('eject', function () {
   this.timeout(60_000 + runs * 30_000);
 
   for (const [index, ansible] of cores.entries())
-    it(`gives a play the variables and groups of the typed inventory (${ansible.label})`, async () => {
-      const property = fc.asyncProperty(inventories, async (draft) => {
-        const { files, unordered } = toProject(draft);
-        const cwd = projectWith(files);
-        const { exitCode, stderr } = await ejectIn(
-          (servers[index] ?? servers[0]).systemIn(cwd),
-          'fleet',
-        );
-        expect(exitCode, stderr + files['fleet/inventory.yaml']).to.equal(0);
-        const options = { args: ['--vault-password-file=password'], unordered };
-        const typed = await seenInPlay(ansible, cwd, 'fleet/inventory.yaml', options);
-        expect(typed.join('\n')).to.include('host gate inventory_hostname');
-        const ejected = await seenInPlay(ansible, cwd, 'plain/hosts.yml', options);
-        expect(ejected, files['fleet/inventory.yaml']).to.deep.equal(typed);
+    for (const { title, keepsFiles, flags, result } of modes)
+      it(`gives a play the variables and groups of the typed inventory in ${title} (${ansible.label})`, async () => {
+        const property = fc.asyncProperty(inventories, async (draft) => {
+          const { files, unordered } = toProject(draft);
+          const [group, lines] = draft.playFile;
+          const ofPlays =
+            keepsFiles && lines ? { [`group_vars/${group}.yml`]: lines.join('\n') } : {};
+          const cwd = projectWith({ ...files, ...ofPlays });
+          const system = (servers[index] ?? servers[0]).systemIn(cwd);
+          const { exitCode, stderr } = await runCommandLine(
+            system,
+            ['eject', 'fleet', ...flags],
+            tool,
+          );
+          expect(exitCode, stderr + files['fleet/inventory.yaml']).to.equal(0);
+          const options = { args: ['--vault-password-file=password'], unordered };
+          const typed = await seenInPlay(ansible, cwd, 'fleet/inventory.yaml', options);
+          expect(typed.join('\n')).to.include('host gate inventory_hostname');
+          const ejected = await seenInPlay(ansible, cwd, result, options);
+          expect(ejected, files['fleet/inventory.yaml']).to.deep.equal(typed);
+        });
+        await fc.assert(property, { numRuns: runs, endOnFailure: true });
       });
-      await fc.assert(property, { numRuns: runs, endOnFailure: true });
-    });
 });

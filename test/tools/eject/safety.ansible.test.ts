@@ -14,6 +14,7 @@ import {
   seenInPlay,
 } from '../../support/eject.js';
 import { testRepository } from '../../support/repository.js';
+import { encrypted, sopsFile } from '../../support/sops.js';
 import { vaultText } from '../../support/vault.js';
 
 const { server, eject, ejected, refusal } = await openEject();
@@ -58,6 +59,64 @@ describe('eject', function () {
         'group_vars/web/zz-inventory.yml': 'port: 8080\n',
       });
       expect(JSON.stringify(written)).not.to.include('tiger-lily');
+    });
+
+    for (const original of ['a/vault.yml', 'a.yml'])
+      it(`writes the vars of a host beside its encrypted host_vars/${original}`, async () => {
+        const files = { [`fleet/host_vars/${original}`]: vault, password: 'secret' };
+        const written = await ejected(fleet(inventory, files), ...password);
+        expect(written).to.include({
+          'host_vars/a/vault.yml': vault,
+          'host_vars/a/vars.yml': 'size: 1\n',
+        });
+        expect(written['hosts.yml']).not.to.include('size');
+      });
+
+    it('writes the vars of a host beside its plain file', async () => {
+      const written = await ejected(fleet(inventory, { 'fleet/host_vars/a.yml': 'rack: 4\n' }));
+      expect(written).to.include({
+        'host_vars/a/vars.yml': 'rack: 4\n',
+        'host_vars/a/inventory.yml': 'size: 1\n',
+      });
+    });
+
+    const ofSops = sopsFile({ port: encrypted('int'), token: encrypted('str') });
+
+    for (const [original, copy] of [
+      ['web/keys.sops.yml', 'web/keys.sops.yml'],
+      ['web.json', 'web/vault.json'],
+    ] as const)
+      it(`copies ${original} of SOPS whole, and still overrides it`, async () => {
+        const written = await ejected(
+          fleet(inventory, { [`fleet/group_vars/${original}`]: ofSops }),
+        );
+        expect(written).to.include({ [`group_vars/${copy}`]: ofSops });
+        expect(Object.values(written)).to.include('port: 8080\n');
+      });
+
+    it('overrides a file of the plugin of SOPS on the host, and keeps its name', async () => {
+      const { written, stdout, stderr } = await eject(
+        fleet(inventory, {
+          'ansible.cfg': '[defaults]\nvars_plugins_enabled = host_group_vars,community.sops.sops\n',
+          'fleet/group_vars/web.sops.yml': ofSops,
+        }),
+      );
+      expect(written, stderr).to.include({ 'group_vars/web.sops.yml': ofSops });
+      expect(written?.['hosts.yml']).to.include('a: {port: 8080}');
+      expect(stdout).to.include('because `fleet/group_vars/web.sops.yml` would win');
+    });
+
+    it('keeps a declared priority, and derives none that would rank the copies anew', async () => {
+      const tags = 'tags: {db: {priority: 5, vars: {port: 1}}, app: {order: 20, vars: {port: 2}}}';
+      const written = await ejected(
+        fleet(`${tags}\nhosts: [{name: a, tags: [app, db]}, {name: b, tags: [db]}]`, {
+          'fleet/group_vars/app.yml': 'user: app\n',
+          'fleet/group_vars/db.yml': 'user: db\n',
+        }),
+      );
+      expect(written['hosts.yml']?.match(/ansible_group_priority: \d+/g)).to.deep.equal([
+        'ansible_group_priority: 5',
+      ]);
     });
 
     it('needs the password of an encrypted one', async () => {

@@ -3,7 +3,8 @@
 eject/not-written:
   cause: >-
     The ordinary inventory cannot be written, or a file of `group_vars` or `host_vars` cannot be copied. `eject` only
-    writes to a folder that is new or empty, and replaces no file.
+    writes to a folder that is new or empty, and replaces no file. With `--keep-files`, it writes one new YAML file,
+    beside which Ansible must find the same `group_vars` and `host_vars` as before.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -11,7 +12,7 @@ eject/not-written:
       all: {}
   command: eject --output plain
   fix: >-
-    Choose a new folder, or move the existing files away.
+    Choose a new folder, or move the existing files away. With `--keep-files`, name a new file beside the typed inventory.
   correctedCommand: eject --output ordinary
 
 eject/mismatch:

@@ -33,6 +33,8 @@ export interface HostsFileInput {
   readonly comments: SourceComments;
   /** The values that stand beside a host's name. */
   readonly inlineOf: (host: string) => readonly OutputVariable[];
+  /** Writes the values that stand under the `vars` of a group. */
+  readonly varsOf: (group: string) => readonly OutputField[];
 }
 
 interface Context extends HostsFileInput {
@@ -52,12 +54,13 @@ export function hostsFileFields(writer: VariableWriter, input: HostsFileInput): 
     groupsByName: new Map(input.groups.map((group) => [group.name, group])),
     defined: new Set(),
   };
+  const vars = section('vars:', input.varsOf('all'));
   const hosts = section('hosts:', hostFields(context));
   const topGroups = context.groupsByName.get('all')?.children ?? [];
   const children = topGroups
     .filter((name) => name !== 'ungrouped')
     .map((name) => groupField(context, name));
-  const fields = [...hosts, ...section('children:', children).map(spaced)];
+  const fields = [...vars, ...[...hosts, ...section('children:', children)].map(spaced)];
   return [createField('all:', { children: fields, text: fields.length === 0 ? ' {}' : '' })];
 }
 
@@ -135,21 +138,24 @@ function groupField(context: Context, name: string): OutputField {
   if (group === undefined || defined.has(name)) return createField(label, {});
   defined.add(name);
   const tag = typed.groups.get(name)?.tag;
+  const vars = varsFields(context, group);
   const members = section('hosts:', memberFields(context, group, tag));
   const item = tag && comments.itemAt(tag);
   if (tag !== undefined) writer.sources.add(tag.source.path);
   const { above, beside } = takeNotes(context, item ? [item] : []);
-  const priority = [wordField('ansible_group_priority:', String(group.priority))];
   const children = group.children.map((child) => groupField(context, child));
   return createField(label, {
     above: [...above, ...describeTag(item)],
     beside,
-    children: [
-      ...(group.priority === undefined ? [] : [collectionField('vars:', priority)]),
-      ...members,
-      ...section('children:', children),
-    ],
+    children: [...vars, ...members, ...section('children:', children)],
   });
+}
+
+function varsFields({ varsOf }: Context, { name, priority }: GroupLinks): OutputField[] {
+  const values = varsOf(name);
+  if (priority === undefined) return section('vars:', values);
+  const fields = [wordField('ansible_group_priority:', String(priority)), ...values];
+  return [collectionField('vars:', fields, { prefersInline: values.length === 0 })];
 }
 
 /** The `description` of a tag as a comment. */

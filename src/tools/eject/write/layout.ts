@@ -1,6 +1,6 @@
 /**
  * Says which file of the ordinary inventory gets what. A group has `group_vars/NAME.yml`, or the folder
- * `group_vars/NAME/` if it also has copied files. The `vars` of a single host go to `host_vars/NAME.yml`.
+ * `group_vars/NAME/` if it also has copied files. The `vars` of a single host go to `host_vars` in the same way.
  * All else that a host needs stands beside its name in `hosts.yml`, where hosts can share it.
  */
 import type { Owner } from '../../../ansible/ask/outline/outline.js';
@@ -34,15 +34,24 @@ interface LayoutInput {
 const alwaysInline: ReadonlySet<string> = new Set(['ansible_host', 'ansible_port']);
 
 export function planLayout({ placement, copied, groupVariables }: LayoutInput): Layout {
-  const repeated = findRepeatedValues(placement);
-  const isShared: Layout['isShared'] = ({ value, origin, isNoJump }) =>
-    origin === 'inherited' ? isNoJump !== true : repeated.has(value);
+  const isShared = sharingTester(placement);
+  const isInline: Layout['isInline'] = (host, variable) => {
+    // Ansible would give the inline values of a host to the group of the same name.
+    if (groupVariables.has(host)) return false;
+    // An inline value loses to a copied file of the host, as it did in the typed inventory.
+    if (alwaysInline.has(variable) || copied.find('host', host, variable)) return true;
+    const value = placement.hosts.get(host)?.get(variable);
+    return value?.origin !== 'vars' || isShared(value);
+  };
   const variablesOf = ({ kind, name }: Owner): readonly string[] =>
-    (kind === 'group' ? groupVariables.get(name) : undefined) ?? [];
+    kind === 'group'
+      ? (groupVariables.get(name) ?? [])
+      : [...(placement.hosts.get(name)?.keys() ?? [])].filter((key) => !isInline(name, key));
   return {
     isShared,
+    isInline,
     fileOf(owner) {
-      const copies = copied.of(owner.kind, owner.name);
+      const copies = copied.of(owner.kind, owner.name).filter((file) => !keepsItsPath(file));
       if (copies.length === 0) return `${folderOf(owner)}.yml`;
       const rivals = copies.filter(({ variables }) =>
         variablesOf(owner).some((name) => variables.has(name)),
@@ -50,18 +59,15 @@ export function planLayout({ placement, copied, groupVariables }: LayoutInput): 
       return `${folderOf(owner)}/${chooseName(copies.map(nameInFolder), rivals.map(nameInFolder))}`;
     },
     pathOfCopy: (file) =>
-      file.isEncrypted || variablesOf(file.owner).length > 0
+      !keepsItsPath(file) && (file.isEncrypted || variablesOf(file.owner).length > 0)
         ? `${folderOf(file.owner)}/${nameInFolder(file)}`
         : `${file.owner.kind}_vars/${file.name}`,
-    isInline(host, variable) {
-      // Ansible would give the inline values of a host to the group of the same name.
-      if (groupVariables.has(host)) return false;
-      // Inline values lose to the copied `host_vars`, as they did in the typed inventory.
-      if (alwaysInline.has(variable) || copied.of('host', host).length > 0) return true;
-      const value = placement.hosts.get(host)?.get(variable);
-      return value?.origin !== 'vars' || isShared(value);
-    },
   };
+}
+
+/** The plugin of SOPS reads `web.sops.yml` in addition to `web.yml` or the folder `web`. */
+function keepsItsPath({ isOfSopsPlugin, name }: CopiedFile): boolean {
+  return isOfSopsPlugin && !name.includes('/');
 }
 
 function folderOf({ kind, name }: Owner): string {
@@ -71,7 +77,7 @@ function folderOf({ kind, name }: Owner): string {
 /** A file that was in a folder keeps its name. One that was not, such as `web.yml`, gets a usual one. */
 function nameInFolder({ name, isEncrypted }: CopiedFile): string {
   if (name.includes('/')) return name.slice(name.indexOf('/') + 1);
-  return isEncrypted ? 'vault.yml' : `vars.${name.endsWith('.json') ? 'json' : 'yml'}`;
+  return `${isEncrypted ? 'vault' : 'vars'}.${name.endsWith('.json') ? 'json' : 'yml'}`;
 }
 
 /** Ansible reads a folder in the order of its names, so our file must sort after the `rivals` that it overrides. */
@@ -83,6 +89,12 @@ function chooseName(taken: readonly string[], rivals: readonly string[]): string
     ['vars.yml', 'inventory.yml', 'zz-inventory.yml'].find(fits) ??
     `${last.replace(/\/.*/s, '')}_inventory.yml`
   );
+}
+
+export function sharingTester(placement: Placement): Layout['isShared'] {
+  const repeated = findRepeatedValues(placement);
+  return ({ value, origin, isNoJump }) =>
+    origin === 'inherited' ? isNoJump !== true : repeated.has(value);
 }
 
 /** The values that several hosts have from one place, such as a range, an alias or an entry with `each`. */

@@ -14,7 +14,7 @@ import type { GroupValue, Placement } from '../place-values.js';
 import type { TypedHost, TypedValues } from '../typed-values.js';
 import { valueKey } from '../values.js';
 import { hostsFileFields } from './hosts-file.js';
-import { hostsFile, planLayout, type Layout } from './layout.js';
+import { hostsFile, planLayout, sharingTester, type Layout } from './layout.js';
 import { SourceComments } from './source-comments.js';
 import { VariableWriter, type OutputVariable } from './variable-fields.js';
 
@@ -43,7 +43,9 @@ export interface WriteInput {
 
 interface Context extends WriteInput {
   readonly comments: SourceComments;
-  readonly layout: Layout;
+  readonly layout: Pick<Layout, 'isInline' | 'isShared'>;
+  /** Names the place of a value that overrides that of a group. */
+  readonly locate: (place: Owner | CopiedFile, variable: string) => string;
 }
 
 /** `hosts.yml` comes last. */
@@ -56,17 +58,37 @@ export function writeFiles(input: WriteInput): readonly EjectedFile[] {
     ]),
   );
   const layout = planLayout({ placement, copied, groupVariables });
-  const context = { ...input, layout, comments: new SourceComments(input.sources) };
+  const locate: Context['locate'] = (place, variable) => {
+    if ('path' in place) return layout.pathOfCopy(place);
+    return place.kind === 'host' && layout.isInline(place.name, variable)
+      ? hostsFile
+      : layout.fileOf(place);
+  };
+  const context = { ...input, layout, locate, comments: new SourceComments(input.sources) };
   const copies = copied.all.map((file): EjectedFile => {
     const name = layout.pathOfCopy(file);
     return { name, text: file.text, sources: [file.path], hasPlainSecret: false, copyOf: file };
   });
   return [
-    ...groups.flatMap(({ name }) => groupFile(context, name) ?? []),
-    ...typed.hosts.flatMap((host) => hostFile(context, host) ?? []),
+    ...groups.flatMap(({ name }) => groupFile(context, layout, name) ?? []),
+    ...typed.hosts.flatMap((host) => hostFile(context, layout, host) ?? []),
     ...copies,
-    inventoryFile(context),
+    inventoryFile(context, hostsFile, () => []),
   ];
+}
+
+/** An inventory file that has every value inline. */
+export function writeSingleFile(input: WriteInput, name: string): EjectedFile {
+  const context: Context = {
+    ...input,
+    comments: new SourceComments(input.sources),
+    layout: { isInline: () => true, isShared: sharingTester(input.placement) },
+    locate: (place) =>
+      'kind' in place && place.kind === 'group'
+        ? `the group ${place.name}`
+        : "the value beside the host's name",
+  };
+  return inventoryFile(context, name, (writer, group) => groupFields(context, writer, group));
 }
 
 function toFile(name: string, writer: VariableWriter, fields: readonly OutputField[]): EjectedFile {
@@ -75,8 +97,15 @@ function toFile(name: string, writer: VariableWriter, fields: readonly OutputFie
   return { name, text: fieldsToYaml(fields), sources: [...sources], hasPlainSecret };
 }
 
-function groupFile(context: Context, group: string): EjectedFile | undefined {
-  const { typed, placement, definitions, comments, layout } = context;
+function groupFile(context: Context, layout: Layout, group: string): EjectedFile | undefined {
+  const writer = new VariableWriter(context.comments);
+  const fields = groupFields(context, writer, group);
+  if (fields.length === 0) return undefined;
+  return toFile(layout.fileOf({ kind: 'group', name: group }), writer, fields);
+}
+
+function groupFields(context: Context, writer: VariableWriter, group: string): OutputField[] {
+  const { typed, placement, definitions, comments } = context;
   const placed = placement.groups.get(group);
   const variables = [...(typed.groups.get(group)?.settings.keys() ?? [])].flatMap(
     (name): OutputVariable[] => {
@@ -88,23 +117,21 @@ function groupFile(context: Context, group: string): EjectedFile | undefined {
     },
   );
   for (const [name, value] of definitions.get(group) ?? [])
-    variables.push({ name, value, span: undefined, sharedKey: 'definition' });
-  if (variables.length === 0) return undefined;
-  const writer = new VariableWriter(comments);
+    variables.push({ name, value, span: undefined, sharedKey: `definition of ${group}` });
+  if (variables.length === 0) return [];
   const sections = variables.flatMap(({ span }) => listSections(span && comments.itemAt(span)));
   const heads = [...new Set(sections)].sort((left, right) => left.start - right.start);
   const head = writer.ledger.take(
     heads.flatMap((item) => [...(startsFile(item) ? [] : item.above), ...item.beside]),
   );
-  const fields = [
+  return [
     ...commentFields(head.length === 0 ? [] : [...head, '']),
     ...writer.fields(variables),
     ...commentFields(writer.ledger.take(heads.flatMap(({ below }) => below))),
   ];
-  return toFile(layout.fileOf({ kind: 'group', name: group }), writer, fields);
 }
 
-/** The keys above a variable whose comments describe the whole file of its group. */
+/** The keys above a variable whose comments describe all variables of its group. */
 function listSections(item: Item | undefined): readonly Item[] {
   const parent = item?.parent;
   const isSection = ['vars', 'transport', 'options', 'host_defaults'].includes(parent?.key ?? '');
@@ -113,22 +140,16 @@ function listSections(item: Item | undefined): readonly Item[] {
 
 /** Says if the value is not the group's alone, and where an edit of it would have no effect. */
 function describeValue(
-  { layout }: Context,
+  { locate }: Context,
   variable: string,
   { mergedFrom, overriders }: GroupValue,
 ): readonly string[] {
-  const locate = (place: Owner | CopiedFile): string => {
-    if ('path' in place) return layout.pathOfCopy(place);
-    return place.kind === 'host' && layout.isInline(place.name, variable)
-      ? hostsFile
-      : layout.fileOf(place);
-  };
-  const files = [...overriders].map(locate);
+  const places = [...overriders].map((place) => locate(place, variable));
   const remarks = [
     ...(mergedFrom.length < 2 ? [] : [`The result of ${someNames(mergedFrom)} together.`]),
-    ...(files.length === 0
+    ...(places.length === 0
       ? []
-      : [`On some hosts, ${someNames(files)} ${agreeing(files, 'wins', 'win')}.`]),
+      : [`On some hosts, ${someNames(places)} ${agreeing(places, 'wins', 'win')}.`]),
   ];
   return remarks.map((remark) => `# ${escapeControls(remark.replaceAll('`', ''))}`);
 }
@@ -154,11 +175,11 @@ function listHostVariables(
   });
 }
 
-function hostFile(context: Context, typedHost: TypedHost): EjectedFile | undefined {
+function hostFile(context: Context, layout: Layout, typedHost: TypedHost): EjectedFile | undefined {
   const variables = listHostVariables(context, typedHost, false);
   if (variables.length === 0) return undefined;
   const writer = new VariableWriter(context.comments);
-  const name = context.layout.fileOf({ kind: 'host', name: typedHost.host.name });
+  const name = layout.fileOf({ kind: 'host', name: typedHost.host.name });
   return toFile(name, writer, writer.fields(variables));
 }
 
@@ -173,7 +194,11 @@ const keptSections: ReadonlySet<string | undefined> = new Set([
   'keyed_groups',
 ]);
 
-function inventoryFile(context: Context): EjectedFile {
+function inventoryFile(
+  context: Context,
+  name: string,
+  writeVars: (writer: VariableWriter, group: string) => readonly OutputField[],
+): EjectedFile {
   const { typed, groups, comments, sources } = context;
   const writer = new VariableWriter(comments);
   const inline = new Map(
@@ -191,7 +216,8 @@ function inventoryFile(context: Context): EjectedFile {
   const roots = sources.flatMap((source) => comments.rootOf(source) ?? []);
   const head = roots.flatMap((root) => paragraph(root.source, listHeadComments(root)));
   const inlineOf = (host: string): readonly OutputVariable[] => inline.get(host) ?? [];
-  const body = hostsFileFields(writer, { typed, groups, comments, inlineOf });
+  const varsOf = (group: string): readonly OutputField[] => writeVars(writer, group);
+  const body = hostsFileFields(writer, { typed, groups, comments, inlineOf, varsOf });
   const rest = roots
     .flatMap(({ children }) =>
       children.flatMap((item) => (item.key === 'ansible' ? item.children : item)),
@@ -199,7 +225,7 @@ function inventoryFile(context: Context): EjectedFile {
     .filter(({ key }) => keptSections.has(key))
     .flatMap((item) => paragraph(item.source, comments.listUnwritten(item)));
   const heading = rest.length === 0 ? [] : ['', '# The other comments of the typed inventory:'];
-  return toFile(hostsFile, writer, [...head, ...body, ...commentFields(heading), ...rest]);
+  return toFile(name, writer, [...head, ...body, ...commentFields(heading), ...rest]);
 }
 
 function startsFile(item: Item): boolean {
