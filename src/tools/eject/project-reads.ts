@@ -18,8 +18,10 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { looksLikeDerivedPath } from '../../inventory/resolve/control-path.js';
 import { listPlayFolders, openProjects } from '../import/play-folders.js';
-import type { EjectPlan } from './plan.js';
 import { listLeaves, listTexts } from './values.js';
+import type { WriteInput } from './write/write-files.js';
+
+type WrittenValues = Pick<WriteInput, 'placement' | 'definitions'>;
 
 function projectsOf({ files, path }: OpenInventory): readonly Project[] {
   return openProjects(files, [path]);
@@ -103,13 +105,13 @@ export function findOwnNames(
 /** Warns about the values and the files of the project that depend on where the typed inventory is. The result is in `folder`. */
 export function findOldFolderUses(
   inventory: OpenInventory,
-  plan: EjectPlan,
+  written: WrittenValues,
   folder: string,
 ): Diagnostic[] {
   const { system } = inventory.files;
   const isBeside = system.realPath(folder) === system.realPath(dirname(inventory.path));
   const locationVariables = isBeside ? ['inventory_file'] : ['inventory_dir', 'inventory_file'];
-  const variables = listVariables(plan);
+  const variables = listVariables(written);
   const warn = (
     names: readonly string[],
     verbs: [string, string],
@@ -151,7 +153,7 @@ export function findOldFolderUses(
 }
 
 /** Each distinct value that is written, with the name of its variable. */
-function listVariables({ placement, definitions }: EjectPlan): (readonly [string, Node])[] {
+function listVariables({ placement, definitions }: WrittenValues): (readonly [string, Node])[] {
   const placed = [...placement.groups.values(), ...placement.hosts.values()].flatMap((values) =>
     [...values].map(([name, { value }]) => [value, name] as const),
   );
