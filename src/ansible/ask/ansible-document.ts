@@ -92,8 +92,15 @@ export function parseAnsibleDocument(text: string | undefined): AnsibleDocument 
   };
 }
 
+/** Undefined if Ansible has failed, or has not printed JSON. */
+export function parseReading(reading: AnsibleReading | undefined): AnsibleInventory | undefined {
+  const listed = parseAnsibleDocument(reading?.listed);
+  const exported = parseAnsibleDocument(reading?.exported);
+  return reading && listed && exported && joinDocuments(listed, exported, reading);
+}
+
 /** Joins the two documents. Names that are not in `order` come last. */
-export function joinDocuments(
+function joinDocuments(
   listed: AnsibleDocument,
   exported: AnsibleDocument,
   order: Pick<AnsibleReading, 'hosts' | 'groups'>,

@@ -95,6 +95,18 @@ export interface LayersRequest {
   readonly stand_ins?: Readonly<Record<string, StandIn>>;
 }
 
+/** What Ansible leaves out when it reads the sources. */
+export interface SourcesScope {
+  /** The real paths of the variables files that count as empty. */
+  readonly hidden?: readonly string[];
+  /** The real paths of the files that are not read as sources. */
+  readonly skipped?: readonly string[];
+  /** If true, no vars plugin runs until `readMarked`, so hosts have only what the sources set inline. */
+  readonly is_inline_only?: boolean;
+  /** If true, it is no error if the settings name a vault password that cannot be had. */
+  readonly is_password_optional?: boolean;
+}
+
 export interface MarkedRequest {
   /** Maps the real path of a variables file to the text that replaces each of its values. */
   readonly marks: Readonly<Record<string, string>>;
@@ -122,10 +134,11 @@ export interface AnsibleSession {
   readonly settings: AnsibleSettings;
   /** A private folder that is removed with the session. */
   readonly folder: string;
-  /** Reads the sources as `--list` and `--list --export` do. The files with the real paths `hidden` count as empty. */
-  readSources(
-    args: readonly string[],
-    hidden?: readonly string[],
+  /** Reads the sources as `--list` and `--list --export` do. */
+  readSources(args: readonly string[], scope?: SourcesScope): Promise<DriverAnswer<AnsibleReading>>;
+  /** Removes inline values from the groups that `readSources` has read, and reads them again. */
+  omitValues(
+    values: readonly (readonly [group: string, variable: string])[],
   ): Promise<DriverAnswer<AnsibleReading>>;
   /** Runs `--list` with variables files, after `readSources` has hidden some. Returns the JSON. */
   readMarked(request: MarkedRequest): Promise<DriverAnswer<string>>;
@@ -207,7 +220,8 @@ function createSession(
   return {
     settings,
     folder,
-    readSources: (args, hidden) => ask({ method: 'read_sources', arguments: args, hidden }),
+    readSources: (args, scope) => ask({ method: 'read_sources', arguments: args, ...scope }),
+    omitValues: (values) => ask({ method: 'omit_values', values }),
     readMarked: (request) => ask({ method: 'read_marked', ...request }),
     readLayers: (args, request) => ask({ method: 'read_layers', arguments: args, ...request }),
     readRecords: (args) => ask({ method: 'read_records', arguments: args }),

@@ -343,6 +343,8 @@ export const codes = {
   'import/mismatch': error,
   'import/not-written': error,
   'import/needs-running': error,
+  'import/wrong-folder': error,
+  'import/inline-conflict': error,
   'import/alphabetical-order': warning,
   'import/unrelated-depth': warning,
   'import/file-over-inline': warning,

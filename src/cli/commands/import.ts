@@ -3,6 +3,8 @@
  * the result is written to a new file and the report to standard output. Otherwise, the result
  * itself goes to standard output.
  */
+import { resolve } from 'node:path';
+import { isWithin } from '../../base/source/relative-path.js';
 import { passPipes } from '../../formats/vault/pass-pipes.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -81,6 +83,11 @@ export const importCommand = defineCommand({
       kind: 'switch',
       description: 'rename variables whose names Ansible cannot use, such as my-var',
     },
+    'keep-files': {
+      kind: 'switch',
+      description:
+        'convert only the inventory sources, and leave all group_vars and host_vars in place',
+    },
     'keep-encrypted': {
       kind: 'switch',
       description:
@@ -92,25 +99,35 @@ export const importCommand = defineCommand({
     },
   },
   examples: [
+    'inventory-script import --keep-files -i hosts -o inventory.yaml',
     'inventory-script import -i hosts -o inventory.yaml',
     'inventory-script import --check -i hosts -o inventory.yaml',
   ],
   prints: [...printsByFormat({ json: 'json' }), { flag: 'output', is: false, kind: 'verbatim' }],
   isAboutInventory: false,
   run({ system, scriptPath, colour }, options) {
+    const sources =
+      options.inventory.length > 0 || options.json !== undefined
+        ? options.inventory
+        : findDefaultSources(system);
+    const output = options.output ?? (options.check ? 'inventory.yaml' : undefined);
     const request: ImportOptions = {
       ...options,
       colour,
-      sources:
-        options.inventory.length > 0 || options.json !== undefined
-          ? options.inventory
-          : findDefaultSources(system),
-      output: options.output ?? (options.check ? 'inventory.yaml' : undefined),
+      sources,
+      output,
+      enclosingSource: sources.find(
+        (source) =>
+          output !== undefined &&
+          isWithin(resolve(system.cwd, source), resolve(system.cwd, output)),
+      ),
       playbookDir: options['playbook-dir'],
       vault: vaultArguments(options),
       renameVariables: options['rename-variables'],
       allowDecrypted: options['allow-decrypted'],
-      keepEncrypted: options['keep-encrypted'],
+      keepFiles: options['keep-files'],
+      // With --keep-files, the encrypted files stay in place like all others.
+      keepEncrypted: options['keep-encrypted'] && !options['keep-files'],
       dropLosing: options['drop-losing'],
       // The standalone binary does not have a script.
       program: isStandalone() ? [process.execPath] : [process.execPath, scriptPath],
@@ -129,8 +146,14 @@ function misuseOf(options: ImportOptions): string | undefined {
   if (names.some((name) => name?.includes('\0'))) return 'a name cannot contain a NUL character';
   if (options.check && (split || options.dropLosing))
     return `--check does not write an inventory; remove ${split ? '--split' : '--drop-losing'}`;
+  if (options.keepFiles && json !== undefined)
+    return '--keep-files converts only static files, and not the output of a script; remove --json or --keep-files';
+  if (options.keepFiles && options.renameVariables)
+    return '--rename-variables cannot rename the variables in kept files; remove it or --keep-files';
   if (output !== undefined)
     return output === report ? '--report and --output must be different files' : undefined;
+  if (options.keepFiles)
+    return '--keep-files requires --output FILE, because Ansible looks for group_vars and host_vars beside it';
   if (options.keepEncrypted)
     return '--keep-encrypted requires --output FILE, because Ansible looks for the encrypted files beside it';
   if (split) return '--split requires --output FILE, because it writes several files';

@@ -134,6 +134,7 @@ function print(system: System, options: ImportOptions, result: ImportResult): Co
         encrypted,
         omitted,
         files: inventory === undefined ? [] : (result.oldFiles ?? []),
+        uncompared: result.locked ?? [],
       }),
       stderr: '',
     };

@@ -9,7 +9,7 @@ import type { ImportOptions } from './request.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { FileStatus } from '../../tools/import/old-files.js';
 
-/** Returns one line for the result, and one each for groups of plays, encrypted values, omissions, each kind of old file and a long file. */
+/** Returns one line for the result, and one for each further thing that the owner should know, such as omissions and old files. */
 export function summaryOf(options: ImportOptions, result: ImportResult): readonly string[] {
   const { output, check, report } = options;
   const { inventory, isEqual, hosts, tags, encrypted, playGroups = [], diagnostics } = result;
@@ -17,7 +17,7 @@ export function summaryOf(options: ImportOptions, result: ImportResult): readonl
   const counts = `${counted(hosts, 'host')}, ${counted(tags, 'tag')}`;
   const verdict = describeProof(result);
   if (check) {
-    if (isEqual) return [`${name}: ${counts}; ${verdict}`];
+    if (isEqual) return [`${name}: ${counts}; ${verdict}`, ...describeLocked(result)];
     const differences = diagnostics.filter(({ code }) => code === 'import/mismatch').length;
     return [
       differences === 0
@@ -42,9 +42,77 @@ export function summaryOf(options: ImportOptions, result: ImportResult): readonl
       : [
           `not imported: ${omitted}${report === undefined ? ' (for a list, use --report FILE)' : ''}`,
         ]),
-    ...describeOldFiles(output === undefined ? 'the new inventory' : name, result),
+    ...(options.keepFiles
+      ? describeKeptFiles(result)
+      : describeOldFiles(output === undefined ? 'the new inventory' : name, result)),
+    ...describeLocked(result),
+    ...describeSideEffects(result),
+    ...describeEnclosingSource(options),
+    ...suggestKeeping(result),
     ...suggestSplit(options, inventory.text),
   ];
+}
+
+function describeKeptFiles({ oldFiles = [] }: ImportResult): readonly string[] {
+  return oldFiles.length === 0
+    ? []
+    : [
+        `kept in group_vars and host_vars, where Ansible loads them as before: ${counted(oldFiles.length, 'file')}`,
+      ];
+}
+
+function describeLocked({ locked = [] }: ImportResult): readonly string[] {
+  return locked.length === 0
+    ? []
+    : [
+        `encrypted files that were not compared, for lack of a password: ${escapeControls(someNames(locked))}`,
+      ];
+}
+
+function describeSideEffects({ sideEffects }: ImportResult): readonly string[] {
+  if (sideEffects === undefined) return [];
+  const { linkedFiles, headers, markers } = sideEffects;
+  return [
+    ...linkedFiles.map(
+      ({ file, count }) =>
+        `\`${file}\` was shared through links, and its values now stand ${count} times in the result; change every copy`,
+    ),
+    ...headers.map(
+      ({ file, count }) =>
+        `the comment at the top of \`${file}\` starts ${count} files, and the result repeats it as often; remove the copies that you do not need`,
+    ),
+    ...(markers.length === 0
+      ? []
+      : [
+          `the result has ${someNames(markers)}, on which ansible-lint fails; if you use it, add the result to its \`exclude_paths\``,
+        ]),
+  ].map(escapeControls);
+}
+
+/** Ansible reads every file in a folder of sources, and so the old ones beside the result. */
+function describeEnclosingSource({
+  enclosingSource,
+  output = '',
+}: ImportOptions): readonly string[] {
+  return enclosingSource === undefined
+    ? []
+    : [
+        escapeControls(
+          `Ansible reads both the old sources and the result in \`${enclosingSource}\`, so a host that you disable would come back; in ansible.cfg and after -i, name \`${output}\` instead of the folder`,
+        ),
+      ];
+}
+
+/** With more variables files than this, their owner may prefer to keep them. */
+const maxDissolvedFiles = 5;
+
+function suggestKeeping({ oldFiles = [] }: ImportResult): readonly string[] {
+  const count = oldFiles.filter(({ status }) => status !== 'kept').length;
+  return count > maxDissolvedFiles
+    ? [
+        `the result has the values of ${count} variables files; --keep-files converts only the inventory sources, and leaves these files in use`,
+      ]
+    : [];
 }
 
 /** Says of each variables file whether editing it still has an effect, and where its values are changed now. */
@@ -110,6 +178,7 @@ export function nextSteps(
     ...playbookFlag,
     ...options.vault.map(shellWord),
     ...(options.renameVariables ? ['--rename-variables'] : []),
+    ...(options.keepFiles ? ['--keep-files'] : []),
     ...(options.keepEncrypted ? ['--keep-encrypted'] : []),
     ...(options.force ? ['--force'] : []),
   ];
@@ -117,9 +186,11 @@ export function nextSteps(
     ...(host === undefined
       ? ['# check the new file', command('validate')]
       : ['# see where the values of a host come from', command(`explain ${shellWord(host)}`)]),
-    "# check Ansible's settings, and find old variables files that still apply",
+    options.keepFiles
+      ? "# check Ansible's settings, which must now name the new file"
+      : "# check Ansible's settings, and find old variables files that still apply",
     command(['doctor', ...playbookFlag, ...options.vault.map(shellWord)].join(' ')),
-    '# in CI, until you remove the sources: report drift',
+    `# in CI, until you remove the ${options.keepFiles ? 'old lists of hosts' : 'sources'}: report drift`,
     `inventory-script import --check ${sourceFlags.join(' ')} -o ${fileWord(output)}`,
   ];
 }

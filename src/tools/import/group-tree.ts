@@ -16,6 +16,7 @@ import {
   rankGroups,
   rankOfAll,
   rankAllGroups,
+  type GroupLinks,
 } from '../../ansible/vars-files/precedence.js';
 import type { RankedGroup } from '../../inventory/resolve/layer.js';
 
@@ -56,7 +57,7 @@ export function buildGroupTree(inventory: AnsibleInventory): GroupTree {
   const links = [...inventory.groups.values()].filter(({ name }) => name !== 'ungrouped');
   const parents = findParents(links);
   const priorities = effectivePriorities(inventory, rankGroups(links));
-  const prioritized = links.map((group) => ({ ...group, priority: priorities.get(group.name) }));
+  const prioritized = withPriorities(links, priorities);
   const groups = [rankOfAll, ...rankAllGroups(prioritized)].map((group, rank): ImportedGroup => {
     const vars = inventory.groupVars.get(group.name) ?? noVariables;
     const isPrioritized = rank > 0 && priorities.has(group.name);
@@ -80,6 +81,19 @@ export function buildGroupTree(inventory: AnsibleInventory): GroupTree {
     new Map(groups.slice(1).map((group) => [group.name, group.parents])),
   );
   return { groups, ancestors, memberships: [...memberships.values()], membershipOf };
+}
+
+/** All groups, each with the priority that takes effect. */
+export function listPrioritizedGroups(inventory: AnsibleInventory): readonly GroupLinks[] {
+  const groups = [...inventory.groups.values()];
+  return withPriorities(groups, effectivePriorities(inventory, rankGroups(groups)));
+}
+
+function withPriorities(
+  groups: readonly GroupLinks[],
+  priorities: ReadonlyMap<string, number>,
+): readonly GroupLinks[] {
+  return groups.map((group) => ({ ...group, priority: priorities.get(group.name) }));
 }
 
 function ancestorsOf(

@@ -20,10 +20,16 @@ import { findingsOf } from './findings.js';
 import type { ImportOrigin } from './import-origin.js';
 import type { Omission } from '../../ansible/ask/omission.js';
 import { overwrittenValues, printedDifferently } from './overwritten.js';
-import { planImport, type Plan } from './plan.js';
+import { planImport, withPriorities, type Plan } from './plan.js';
 import { proveEqual, type Proof } from './proof.js';
-import { readSources, type Sources, type SourcesRequest } from './read-sources.js';
+import {
+  findImportedSources,
+  readSources,
+  type Sources,
+  type SourcesRequest,
+} from './read-sources.js';
 import { findRetypedVariables } from './retyped-keys.js';
+import { findSideEffects, type SideEffects } from './side-effects.js';
 import type { SplitFolders } from './write/split.js';
 import { writeInventory, type WrittenInventory } from './write/write-inventory.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
@@ -31,6 +37,12 @@ import { loadInventory } from '../../inventory/pipeline.js';
 import { findLostOverrides } from './lost-overrides.js';
 import { findEncryptedAgain, findMovedPaths } from './play-caveats.js';
 import { findProjectCaveats } from './project-caveats.js';
+import { once } from '../../base/data/memo.js';
+import { displayName } from '../../base/source/display-name.js';
+import { keepFiles } from './kept/keep-files.js';
+import { listLocked } from './kept/kept-files.js';
+import { refuseSources } from './kept/refuse-sources.js';
+import { openPlaybooks, type Playbooks } from './play-folders.js';
 import { proveKept } from './kept-proof.js';
 import { listOldFiles, locateResult, refuseUnloaded, type OldFile } from './old-files.js';
 
@@ -59,6 +71,10 @@ export interface ImportResult {
   readonly playGroups?: readonly string[];
   /** The variables files of the sources. Absent for a check. */
   readonly oldFiles?: readonly OldFile[];
+  /** Absent for a check. */
+  readonly sideEffects?: SideEffects;
+  /** The encrypted files that stay in place, and were not compared for lack of a password. */
+  readonly locked?: readonly string[];
   readonly isEqual: boolean;
   readonly hosts: number;
   readonly tags: number;
@@ -99,8 +115,18 @@ export async function importInventory(
   system: System,
   request: ImportRequest,
 ): Promise<ImportResult> {
-  const result = await withAnsible(system, (session) => importWith(system, session, request));
+  const { check } = request;
+  const ownFiles = check === undefined ? [] : listOwnFiles(system, check);
+  const result = await withAnsible(system, (session) =>
+    importWith(system, session, { ...request, ownFiles }),
+  );
   return result.ok ? result.value : failedImport([result.error]);
+}
+
+/** The real paths of an inventory and of the files that it includes. */
+function listOwnFiles(system: System, path: string): readonly string[] {
+  const { documents } = loadInventory(system, path).value.workspace;
+  return [path, ...documents.map(({ source }) => source.path)].map((file) => system.realPath(file));
 }
 
 async function importWith(
@@ -109,11 +135,17 @@ async function importWith(
   request: ImportRequest,
 ): Promise<ImportResult> {
   const { check, program, renameVariables } = request;
-  const reading = await readWithPlays(system, session, request);
+  const target = locateResult(system, request.output);
+  const playbooks = once(() =>
+    openPlaybooks(system, request.sources, findImportedSources(system, session, request).read),
+  );
+  const obstacles = request.keepFiles ? refuseSources(system, session, request, target) : [];
+  if (obstacles.length > 0) return failedImport(obstacles);
+  const reading = await readWithPlays(system, session, request, playbooks);
   if (reading.value === undefined) return failedImport(reading.diagnostics);
-  const original = { system, session, sources: reading.value, program };
+  const original = { system, session, sources: reading.value, program, playbooks };
   const refusals = request.keepEncrypted
-    ? refuseUnloaded(original, locateResult(original, request.output), request.playbookDir)
+    ? refuseUnloaded(original, target, request.playbookDir)
     : [];
   if (refusals.length > 0) return failedImport(refusals);
   const encryption = await encryptValues(
@@ -138,6 +170,7 @@ async function importWith(
     hosts: inventory.hosts.length,
     tags: inventory.groups.size - ['all', 'ungrouped'].length,
     origin,
+    locked: listLocked(sources.keptFiles).map((path) => displayName(system, path)),
   };
   if (check !== undefined)
     return { ...(await compareWith(check, proof, request, reading.value)), ...facts };
@@ -160,7 +193,7 @@ async function compareWith(
   const { system, sources } = proof;
   const drift = await completeProof(proof, request, await findDrift(proof, path));
   if (sources.complaints.length > 0 || hasErrors(drift)) return failedImport(drift);
-  const caveats = await findProjectCaveats(system, request, {
+  const caveats = await findProjectCaveats(proof.playbooks(), request, {
     sources: original,
     output: path,
     written: undefined,
@@ -169,7 +202,7 @@ async function compareWith(
   });
   return {
     ...failedImport([...drift, ...findMovedPaths(system, sources, path), ...caveats]),
-    isEqual: true,
+    isEqual: !hasErrors(caveats),
   };
 }
 
@@ -179,7 +212,7 @@ async function completeProof(
   request: ImportRequest,
   differences: readonly Diagnostic[],
 ): Promise<readonly Diagnostic[]> {
-  const target = locateResult(proof, request.output);
+  const target = locateResult(proof.system, request.output);
   const ofKept = hasErrors(differences) ? [] : await proveKept(proof, request, target);
   return [...proof.sources.complaints, ...differences, ...ofKept];
 }
@@ -189,6 +222,7 @@ async function readWithPlays(
   system: System,
   session: AnsibleSession,
   request: ImportRequest,
+  playbooks: () => Playbooks,
 ): Promise<Outcome<Sources | undefined>> {
   const { check } = request;
   const keepsGroup = (name: string): boolean => check === undefined || listTags(check).has(name);
@@ -197,11 +231,14 @@ async function readWithPlays(
     (tags ??= loadInventory(system, path).value.inventory.tags);
   const reading = await readSources(system, session, { ...request, keepsGroup });
   if (reading.value === undefined) return reading;
+  const kept = request.keepFiles
+    ? await keepFiles(session, request, reading.value, playbooks())
+    : { value: reading.value, diagnostics: [] };
+  const diagnostics = [...reading.diagnostics, ...kept.diagnostics];
+  const sources = kept.value;
+  if (sources === undefined) return { value: undefined, diagnostics };
   const plays = parsePlayFacts((await session.readPlays()).result);
-  return {
-    ...reading,
-    value: { ...reading.value, inventory: { ...reading.value.inventory, plays } },
-  };
+  return { value: { ...sources, inventory: { ...sources.inventory, plays } }, diagnostics };
 }
 
 /** In the `original`, no variable is renamed. */
@@ -212,18 +249,13 @@ async function convert(
 ): Promise<Omit<ImportResult, 'hosts' | 'tags' | 'encrypted' | 'origin'>> {
   const { system, sources } = proof;
   const { hashBehaviour } = proof.session.settings;
-  const plan = planImport(sources.inventory, hashBehaviour, request.dropLosing);
+  const planned = planImport(sources.inventory, hashBehaviour, request.dropLosing);
+  const plan = request.keepFiles ? withPriorities(planned) : planned;
   const { split, folders } = request;
   const layout = { sources: request.sources.concat(request.json ?? []), split, folders };
   const inventory = writeInventory(plan, sources.outline, layout);
   const differences = await completeProof(proof, request, await proveEqual(proof, inventory));
   const findings = [findingsOf(plan, sources), overwrittenValues(sources, hashBehaviour)];
-  const isEqual = !hasErrors(differences);
-  const warning = 'NOT verified: the result differs from what Ansible reads from the sources.';
-  const forced =
-    request.force && !isEqual
-      ? writeInventory(plan, sources.outline, { ...layout, warning })
-      : undefined;
   const lostOverrides = findLostOverrides(system, plan, sources, hashBehaviour);
   const conversion = {
     sources: original,
@@ -232,11 +264,21 @@ async function convert(
     reportedGroups: new Set(lostOverrides.keys()),
     retyped: await findRetypedVariables(proof.session, original),
   };
+  const caveats = hasErrors(differences)
+    ? []
+    : await findProjectCaveats(proof.playbooks(), request, conversion);
+  const isEqual = !hasErrors(differences) && !hasErrors(caveats);
+  const warning = 'NOT verified: the result differs from what Ansible reads from the sources.';
+  const forced =
+    request.force && !isEqual
+      ? writeInventory(plan, sources.outline, { ...layout, warning })
+      : undefined;
   return {
     inventory: isEqual ? inventory : forced,
     plan,
     playGroups: sources.playGroups,
-    oldFiles: listOldFiles(proof, locateResult(proof, request.output)),
+    oldFiles: listOldFiles(proof, locateResult(system, request.output)),
+    sideEffects: findSideEffects(system, sources, plan),
     isEqual,
     omissions: [...findings.flatMap(({ value }) => value), ...sources.omissions],
     diagnostics: [
@@ -246,7 +288,7 @@ async function convert(
       ...lostOverrides.values(),
       ...findMovedPaths(system, sources, request.output),
       ...findEncryptedAgain(sources),
-      ...(isEqual ? await findProjectCaveats(system, request, conversion) : []),
+      ...caveats,
     ],
   };
 }

@@ -1,7 +1,8 @@
 /**
- * The part of the proof for encrypted files that stay in place, which the rest of the import takes for empty.
- * Ansible reads them with the sources, and then with the result. Both times, each of their values is replaced by
- * a mark of its file, so the same file must win even if a rival has the same value today. No message shows a value.
+ * The part of the proof for variables files that stay in place, which the rest of the import takes for empty.
+ * For each folder of playbooks, Ansible reads them with the sources, and then with the result. Both times, each of
+ * their values is replaced by a mark of its file, so the same file must win even if a rival has the same value today.
+ * No message shows a value.
  */
 import { dirname } from 'node:path';
 import {
@@ -18,14 +19,21 @@ import type { MarkedRequest } from '../../ansible/ask/session.js';
 import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import {
+  diagnostic,
+  hasErrors,
+  withoutRepeats,
+  type Diagnostic,
+} from '../../base/diagnostics/diagnostic.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { findDifferences } from './compare.js';
 import { joinedHelp } from './folder-caveats.js';
+import { listLocked } from './kept/kept-files.js';
 import { listFilesBeside } from './old-files.js';
 import { compareAddedHosts, compareKeyOrder } from './play-proof.js';
 import { locateCopy, type Proof } from './proof.js';
+import type { Sources } from './read-sources.js';
 
 interface MarkedReading extends AnsibleDocument {
   readonly plays: PlayFacts;
@@ -40,18 +48,41 @@ export async function proveKept(
   request: NamedSources,
   target: string,
 ): Promise<readonly Diagnostic[]> {
+  const { kept, keptFiles, playbookFolder } = proof.sources;
+  if (keptFiles === undefined)
+    return kept.length === 0 ? [] : await proveInFolder(proof, request, target, playbookFolder);
+  let findings: readonly Diagnostic[] = [];
+  for (const { path } of keptFiles.folders) {
+    findings = withoutRepeats([
+      ...findings,
+      ...(await proveInFolder(proof, request, target, path)),
+    ]);
+    if (hasErrors(findings)) break;
+  }
+  return findings;
+}
+
+async function proveInFolder(
+  proof: Proof,
+  request: NamedSources,
+  target: string,
+  playbookFolder: string,
+): Promise<readonly Diagnostic[]> {
   const { system, sources } = proof;
-  if (sources.kept.length === 0) return [];
   const marks = Object.fromEntries(
     sources.kept.map((path) => [system.realPath(path), markPrefix + path]),
   );
-  const before = await readMarked(proof, request, { marks, hidden: [] });
+  const locked = listLocked(sources.keptFiles).map((path) => system.realPath(path));
+  const named = { ...request, playbookDir: playbookFolder };
+  const reading = { marks, hidden: locked, playbook_dir: playbookFolder };
+  const before = await readMarked(proof, named, reading);
   if (!before.ok) return before.error;
-  const lostOnJoining = await findLostOnJoining(proof, before.value.plays);
-  const loaded = listFilesBeside(proof, [dirname(target), sources.playbookFolder]);
-  const after = await readMarked(proof, request, {
-    marks,
-    hidden: [...loaded].filter((path) => !(path in marks)),
+  const keepsAll = sources.keptFiles !== undefined;
+  const lostOnJoining = keepsAll ? [] : await findLostOnJoining(proof, before.value.plays);
+  const imported = keepsAll ? [] : [...listFilesBeside(proof, [dirname(target), playbookFolder])];
+  const after = await readMarked(proof, named, {
+    ...reading,
+    hidden: [...locked, ...imported.filter((path) => !(path in marks))],
     result: { copy: locateCopy(proof), target },
   });
   if (!after.ok) return after.error;
@@ -103,23 +134,37 @@ function compareWinners(
   return [...causes.values()].map((cause) => {
     const [{ variable, loser, winner }] = cause;
     const path = loser ?? winner;
-    if (path === undefined) {
-      const message = `a plugin computes ${variable === '' ? 'groups' : `\`${variable}\``} from an encrypted file, which therefore cannot be kept`;
-      return diagnostic('import/mismatch', sources.span, message, {
-        help: 'omit `--keep-encrypted`',
-      });
-    }
-    const span = fileStart(system, path);
     const hosts = someNames(cause.map(({ host }) => host));
+    if (path === undefined) return reportUnmarked(sources, variable, hosts);
+    const span = fileStart(system, path);
+    const flag = sources.keptFiles === undefined ? '--keep-encrypted' : '--keep-files';
     return diagnostic(
       'import/mismatch',
       span,
       `\`${span.source.name}\` cannot be kept, because another definition of \`${variable}\` would win on ${hosts}`,
       {
-        help: `remove the definition that loses today, or omit \`--keep-encrypted\`; the inventory wins over \`group_vars\`, and loses to \`host_vars\``,
+        help: `remove the definition that loses today, or omit \`${flag}\`; the inventory wins over \`group_vars\`, and loses to \`host_vars\``,
       },
     );
   });
+}
+
+/** Reports a difference in which no kept file wins on either side, so that a plugin must be the cause. */
+function reportUnmarked({ span, keptFiles }: Sources, variable: string, hosts: string): Diagnostic {
+  const subject = variable === '' ? 'groups' : `\`${variable}\``;
+  return keptFiles === undefined
+    ? diagnostic(
+        'import/mismatch',
+        span,
+        `a plugin computes ${subject} from an encrypted file, which therefore cannot be kept`,
+        { help: 'omit `--keep-encrypted`' },
+      )
+    : diagnostic(
+        'import/mismatch',
+        span,
+        `${subject} would change on ${hosts}, because a vars plugin no longer overrides the inventory`,
+        { help: 'if the sources set it for a group, move it to `group_vars`' },
+      );
 }
 
 /** Compares the order of keys, and the values of unlisted hosts, for the variables of the kept files. */

@@ -8,6 +8,7 @@ import { openFiles } from '../../ansible/files/files.js';
 import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
@@ -15,7 +16,7 @@ import type { Proof } from './proof.js';
 import type { ImportedFile } from './read-sources.js';
 
 /**
- * - `kept`: it is encrypted, and its values were not imported.
+ * - `kept`: it stays in place, and its values were not imported.
  * - `overridden`: the inventory overrides it on every listed host.
  * - `localhost`: the same, and only the implicit `localhost` still gets its values.
  * - `overriding`: it is in `host_vars`, and wins over the copy in the inventory.
@@ -29,7 +30,7 @@ export interface OldFile {
 }
 
 /** Without `output`, the inventory is expected in the working directory. */
-export function locateResult({ system }: Proof, output = 'inventory.yaml'): string {
+export function locateResult(system: System, output = 'inventory.yaml'): string {
   return resolve(system.cwd, output);
 }
 

@@ -41,6 +41,8 @@ export interface PlannedVariable {
 export interface PlannedTag {
   readonly name: string;
   readonly order: number;
+  /** Set if it is not the default, and the variables files that it ranks stay in place. */
+  readonly priority?: number;
   /** The direct members of its group, in Ansible's order. */
   readonly hosts: readonly string[];
   readonly includes: readonly string[];
@@ -104,6 +106,16 @@ export function planImport(
   const movedNames = new Set(complete.moved.map(({ variable }) => variable));
   const partial = planWith(withLosingValues(winning, contests, movedNames));
   return partial.moved.length <= minimal.moved.length ? partial : minimal;
+}
+
+/** Gives each tag the `ansible_group_priority` of its group. */
+export function withPriorities(plan: Plan): Plan {
+  const priorities = new Map(plan.tree.groups.map(({ name, priority }) => [name, priority]));
+  const tags = plan.tags.map((tag) => {
+    const priority = priorities.get(tag.name) ?? 1;
+    return priority === 1 ? tag : { ...tag, priority };
+  });
+  return { ...plan, tags };
 }
 
 function planLayers(

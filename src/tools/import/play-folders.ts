@@ -1,13 +1,16 @@
 /** The folders of the playbooks that may run on an imported inventory, with their plays. */
 import { dirname } from 'node:path';
+import { openAnalysis, type Analysis } from '../../ansible/analysis/analysis.js';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import { findReplacingSetting } from '../../ansible/environments/inventory-setting.js';
+import { resolveSources } from '../../ansible/environments/source-format.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { Play, Project } from '../../ansible/playbooks/model.js';
 import { outlineProject } from '../../ansible/playbooks/project-walk.js';
 import { openProject } from '../../ansible/playbooks/project.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import type { System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
 
@@ -17,6 +20,24 @@ export interface PlayFolder {
   readonly project: Project;
   /** Empty if its playbooks cannot be parsed. */
   readonly plays: readonly Play[];
+}
+
+/** The projects around the sources, as they are before the import. */
+export interface Playbooks {
+  readonly analysis: Analysis;
+  readonly projects: readonly Project[];
+  readonly folders: readonly PlayFolder[];
+}
+
+/** `sources` are the arguments of `-i`, and `sourceFiles` the absolute paths of their files. */
+export function openPlaybooks(
+  system: System,
+  sources: readonly string[],
+  sourceFiles: readonly string[],
+): Playbooks {
+  const analysis = openAnalysis(system);
+  const projects = openProjects(analysis.files, resolveSources(system, sources));
+  return { analysis, projects, folders: listPlayFolders(projects, sourceFiles) };
 }
 
 /** The project of the sources, and that of the working directory if it is another. */

@@ -1,18 +1,16 @@
 /** Warns about what an import changes for the playbooks, roles and templates of the project. */
 import { dirname, join, resolve } from 'node:path';
-import { openAnalysis } from '../../ansible/analysis/analysis.js';
 import { findWrittenUses, isCertain, type Use } from '../../ansible/analysis/uses.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
-import { resolveSources } from '../../ansible/environments/source-format.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import type { Project } from '../../ansible/playbooks/model.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { System } from '../../base/platform/system.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { findFolderCaveats } from './folder-caveats.js';
+import { findLossesOnJoining } from './kept/joined-groups.js';
 import { describeMove, listMovedBuiltIns } from './play-caveats.js';
-import { listPlayFolders, openProjects, type PlayFolder } from './play-folders.js';
+import type { Playbooks, PlayFolder } from './play-folders.js';
 import type { Sources, SourcesRequest } from './read-sources.js';
 import { reportRetypedVariables, type RetypedVariable } from './retyped-keys.js';
 import type { WrittenInventory } from './write/write-inventory.js';
@@ -31,13 +29,11 @@ export interface Conversion {
 }
 
 export async function findProjectCaveats(
-  system: System,
+  { analysis, projects, folders }: Playbooks,
   request: SourcesRequest,
   { sources, output, written, reportedGroups, retyped }: Conversion,
 ): Promise<readonly Diagnostic[]> {
-  const analysis = openAnalysis(system);
-  const projects = openProjects(analysis.files, resolveSources(system, request.sources));
-  const folders = listPlayFolders(projects, sources.files);
+  const { system } = analysis.files;
   const readersOf = (name: string): readonly Use[] =>
     projects.flatMap((project) => listReaders(project, name, sources, folders));
   const ofKeys = reportRetypedVariables(sources, retyped, (name) =>
@@ -65,6 +61,7 @@ export async function findProjectCaveats(
       }),
     ),
     ...(await findFolderCaveats(migration)),
+    ...(sources.keptFiles ? findLossesOnJoining(sources, sources.keptFiles, result, folders) : []),
   ];
 }
 
@@ -81,20 +78,21 @@ function listRenamed({ inventory }: Sources): readonly string[] {
   return [...new Set(names)].filter((name) => safeName(name) !== name);
 }
 
-/** The uses outside inventories and their variables files. */
+/** The uses outside inventories, and outside the variables files that are imported. */
 function listReaders(
   project: Project,
   name: string,
-  { files, varsParents }: Sources,
+  { files, varsParents, keptFiles }: Sources,
   folders: readonly PlayFolder[],
 ): readonly Use[] {
   const { system } = project.files;
   const imported = new Set([...files, ...varsParents].map((path) => system.realPath(path)));
   return findWrittenUses(project, name).filter(({ span: { source } }) => {
     const parent = findVarsParent(project, source.path);
-    return parent === undefined
-      ? !imported.has(source.path) && !['typed', 'static'].includes(findKind(source))
-      : !imported.has(parent) && folders.some(({ path }) => path === parent);
+    if (parent === undefined)
+      return !imported.has(source.path) && !['typed', 'static'].includes(findKind(source));
+    if (imported.has(parent)) return keptFiles !== undefined;
+    return folders.some(({ path }) => path === parent);
   });
 }
 

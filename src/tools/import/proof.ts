@@ -27,6 +27,7 @@ import { temporaryFileFault, type AnsibleSession } from '../../ansible/ask/sessi
 import { findDifferences, type ImportDifference } from './compare.js';
 import { distinctValues } from './distinct-values.js';
 import { buildGroupTree } from './group-tree.js';
+import type { Playbooks } from './play-folders.js';
 import type { Sources } from './read-sources.js';
 import { writeJsonScript } from './serve-json.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
@@ -40,6 +41,8 @@ export interface Proof {
   readonly sources: Sources;
   /** The command line that starts this program. */
   readonly program: readonly string[];
+  /** Opens the projects around the sources once. */
+  readonly playbooks: () => Playbooks;
 }
 
 /** If the result has more hosts than this, Ansible reads each distinct value only once. */

@@ -7,9 +7,8 @@ import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { Span } from '../../base/source/source.js';
 import {
-  joinDocuments,
   ownersOf,
-  parseAnsibleDocument,
+  parseReading,
   type AnsibleInventory,
 } from '../../ansible/ask/ansible-document.js';
 import type { AnsibleSession, LogEntry } from '../../ansible/ask/session.js';
@@ -40,12 +39,14 @@ import {
   findSourceFiles,
   findVarsFiles,
   vaultedFiles,
+  type SourceFiles,
   type VarsFiles,
 } from '../../ansible/ask/source-files.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import { openVarsFolders, type VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { addPlayGroups, findMisspeltGroups } from './play-groups.js';
 import { checkLimits } from '../../ansible/ask/check-limits.js';
+import type { KeptFiles } from './kept/kept-files.js';
 import { reportUnimportedFiles } from './unimported-files.js';
 
 export interface SourcesRequest extends NamedSources {
@@ -56,6 +57,10 @@ export interface SourcesRequest extends NamedSources {
   readonly renameVariables: boolean;
   /** Leave encrypted variables files in place, and import none of their values. */
   readonly keepEncrypted?: boolean;
+  /** Leave all variables files in place, and read only what the sources set inline. */
+  readonly keepFiles?: boolean;
+  /** The real paths of our own output, which a folder of sources may contain. */
+  readonly ownFiles?: readonly string[];
   /** Selects the groups to add among those that have `group_vars`, but are not in the sources. */
   readonly keepsGroup?: (name: string) => boolean;
 }
@@ -70,8 +75,10 @@ export interface Sources {
   readonly outline: Outline;
   readonly encrypted: readonly EncryptedFile[];
   readonly varsFiles: readonly ImportedFile[];
-  /** The absolute paths of the encrypted files that stay in place. The other fields ignore them. */
+  /** The absolute paths of the variables files that stay in place. The other fields ignore them. */
   readonly kept: readonly string[];
+  /** Set if all variables files stay in place. */
+  readonly keptFiles?: KeptFiles;
   readonly origin: ImportOrigin;
   /** The groups that were added because of their `group_vars`. */
   readonly playGroups: readonly string[];
@@ -103,7 +110,8 @@ export async function readSources(
   const served = json === undefined ? undefined : serveJson(system, json, script);
   if (served !== undefined && served.value === undefined) return { ...served, value: undefined };
   const folders = foldersOf(system, session, request);
-  const varsFolders = openVarsFolders(system, folders, session.settings.varsExtensions);
+  const importedFolders = request.keepFiles ? [] : folders;
+  const varsFolders = openVarsFolders(system, importedFolders, session.settings.varsExtensions);
   const kept = new Set(
     request.keepEncrypted ? vaultedFiles(system, allVarsFiles(varsFolders)) : [],
   );
@@ -112,25 +120,33 @@ export async function readSources(
     ...(playbookDir === undefined ? [] : [`--playbook-dir=${playbookDir}`]),
     ...request.vault,
   ];
-  const hidden = [...kept].map((path) => system.realPath(path));
-  const { result, log: rawLog } = await session.readSources(args, hidden);
+  const { result, log: rawLog } = await session.readSources(args, {
+    hidden: [...kept].map((path) => system.realPath(path)),
+    skipped: request.ownFiles ?? [],
+    is_inline_only: request.keepFiles === true,
+    is_password_optional: request.keepFiles === true && request.vault.length === 0,
+  });
   const log = rawLog.map((entry): LogEntry =>
     entry.source === script
       ? { ...entry, source: resolve(system.cwd, json ?? ''), isServed: true }
       : entry,
   );
-  const [listed, exported] = [result?.listed, result?.exported].map(parseAnsibleDocument);
-  if (
-    result === undefined ||
-    listed === undefined ||
-    exported === undefined ||
-    hasUnreadSource(system, log)
-  )
+  const inventory = parseReading(result);
+  if (inventory === undefined || hasUnreadSource(system, log))
     return { value: undefined, diagnostics: failureDiagnostics(system, session, request, log) };
-  const inventory = joinDocuments(listed, exported, result);
   const reading = { inventory, log, folders, varsFolders, kept };
   const { value, diagnostics } = await readFiles(system, session, request, reading);
   return { value, diagnostics: [...(served?.diagnostics ?? []), ...diagnostics] };
+}
+
+/** The files of the sources, without our own output. */
+export function findImportedSources(
+  system: System,
+  { settings }: AnsibleSession,
+  { sources, ownFiles = [] }: SourcesRequest,
+): SourceFiles {
+  const { read, skipped } = findSourceFiles(system, sources, settings);
+  return { read: read.filter((path) => !ownFiles.includes(system.realPath(path))), skipped };
 }
 
 interface Reading {
@@ -155,7 +171,7 @@ async function readFiles(
     request.keepsGroup ?? (() => false),
   );
   const vars = findVarsFiles(varsFolders, inventory);
-  const { read, skipped } = findSourceFiles(system, request.sources, settings);
+  const { read, skipped } = findImportedSources(system, session, request);
   const plugins = new Map(log.map(({ source, plugin }) => [source, plugin]));
   const varsInputs = inputsOf(vars).filter(({ path }) => !kept.has(path));
   const { files, encrypted, omissions } = await readOutline(system, session, [

@@ -9,8 +9,8 @@ import json
 import os
 import sys
 import time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable
+from contextlib import suppress
 from itertools import chain
 from typing import IO, Any
 
@@ -27,7 +27,7 @@ from ansible.utils.vars import combine_vars
 from ansible.vars import manager as variable_manager
 
 from . import log
-from .patch import wraps
+from .patch import replaced, wraps
 from .shared_json import SharedJson
 from .stand_ins import install_stand_ins
 
@@ -76,16 +76,6 @@ def relocate(value: Any) -> Any:
     if isinstance(value, list):
         return [relocate(item) for item in value]
     return value.replace(Driver.copy_root, "") if isinstance(value, str) else value
-
-
-@contextmanager
-def replaced(owner: object, name: str, value: object) -> Iterator[None]:
-    original = getattr(owner, name)
-    setattr(owner, name, value)
-    try:
-        yield
-    finally:
-        setattr(owner, name, original)
 
 
 def exporting(export: bool) -> Any:
@@ -158,20 +148,29 @@ class Driver(InventoryCLI):
         with exporting(export):
             return self.to_json(self.json_inventory(self.inventory.groups["all"]))
 
-    def load_sources_without(self, hidden: list[str]) -> None:
-        from . import masks
+    def read_sources(
+        self,
+        hidden: list[str] | None = None,
+        skipped: list[str] | None = None,
+        is_inline_only: bool = False,
+        is_password_optional: bool = False,
+    ) -> object:
+        from . import masks, scope
 
-        masks.hidden = set(hidden)
+        masks.hidden, scope.skipped = set(hidden or ()), set(skipped or ())
+        scope.is_inline_only, scope.is_password_optional = is_inline_only, is_password_optional
         self.load_sources()
-        # Sources that have asked for a hidden file must be parsed again to see its values.
-        self.whole_sources = None if masks.missed else self.inventory
+        # Sources that were denied some variables must be parsed again to see them.
+        self.whole_sources = None if masks.missed or is_inline_only else self.inventory
         self.source_paths = self.inventory._sources
+        return self.describe_sources()
 
-    def read_sources(self, hidden: list[str] | None = None) -> object:
-        if hidden:
-            self.load_sources_without(hidden)
-        else:
-            self.load_sources()
+    def omit_values(self, values: list[list[str]]) -> object:
+        for group, variable in values:
+            del self.inventory.groups[group].vars[variable]
+        return self.describe_sources()
+
+    def describe_sources(self) -> object:
         return {
             "listed": self.document(export=False),
             "exported": self.document(export=True),
@@ -297,11 +296,11 @@ class Driver(InventoryCLI):
         result: dict[str, str] | None = None,
         playbook_dir: str | None = None,
     ) -> str:
-        from . import masks
+        from . import masks, scope
 
         if playbook_dir is not None:
             self.loader.set_basedir(playbook_dir)
-        masks.marks, masks.hidden = marks, set(hidden)
+        masks.marks, masks.hidden, scope.is_inline_only = marks, set(hidden), False
         if result is None:
             self.inventory = self.whole_sources or InventoryManager(self.loader, self.source_paths)
         else:

@@ -4,6 +4,7 @@ Takes effect when it is imported. Files are identified by their real paths.
 """
 
 import os
+from functools import cache
 from typing import Any
 
 from ansible.parsing.dataloader import DataLoader
@@ -17,6 +18,9 @@ missed: set[str] = set()
 # The text that stands for each value of a file. It shows which file wins, even among equal values.
 marks: dict[str, str] = {}
 
+# Ansible loads the file of a group again for each of its hosts.
+find_real_path = cache(os.path.realpath)
+
 
 def mark(value: object, text: str) -> object:
     """Maps keep their keys, because Ansible may merge them."""
@@ -27,7 +31,9 @@ def mark(value: object, text: str) -> object:
 
 @wraps(DataLoader, "load_from_file")
 def load_file(load: Any, loader: Any, file_name: str, *args: Any, **options: Any) -> Any:
-    path = os.path.realpath(os.fsdecode(file_name))
+    if not hidden and not marks:
+        return load(loader, file_name, *args, **options)
+    path = find_real_path(os.fsdecode(file_name))
     if path in hidden:
         missed.add(path)
         return {}

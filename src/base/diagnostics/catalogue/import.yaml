@@ -59,6 +59,7 @@ import/needs-running:
   cause: >-
     A source is an inventory script or the configuration of a plugin. Commands that read an ordinary Ansible inventory
     run nothing from the project by default. Other plugins that Ansible would load get a warning.
+    `import --keep-files` converts only static files.
   example:
     groups.yml: |
       plugin: constructed
@@ -71,7 +72,7 @@ import/encrypted-file:
   cause: >-
     A file is encrypted as a whole with Ansible Vault. Either its password is missing, or `import` finds values that inline
     vault text cannot hold: numbers, booleans, null and templates. With `--keep-encrypted`, Ansible would not load the file
-    beside the new inventory.
+    beside the new inventory. With `--keep-files`, the password is only needed if the file may override an inline group value.
   situation: >-
     The encrypted file `group_vars/web.yml` sets `pin: 1234`.
   fix: >-
@@ -139,7 +140,7 @@ import/value:
 import/mismatch:
   cause: >-
     The imported inventory does not give every host exactly what the sources give it. The message lists the differences.
-    With `--keep-encrypted`, another definition of a variable would win.
+    With `--keep-files` or `--keep-encrypted`, another definition of a variable would win.
   situation: >-
     A host was added to the sources after the import, and `import --check` compares both.
   fix: >-
@@ -158,6 +159,51 @@ import/not-written:
   fix: >-
     Choose another name, or move the existing file.
   correctedCommand: import -i hosts -o new.yaml
+
+import/wrong-folder:
+  cause: >-
+    With `--keep-files`, Ansible must load the same `group_vars` and `host_vars` as before. It looks for them beside the
+    inventory, and the folder of the new file has others than that of the sources.
+  example:
+    production/hosts: |
+      web1
+    production/group_vars/all.yml: |
+      http_port: 80
+  command: import --keep-files -i production/hosts -o inventory.yaml
+  fix: >-
+    Write the inventory beside the sources. If the source is a folder, write it inside that folder.
+  correctedCommand: import --keep-files -i production/hosts -o production/inventory.yaml
+
+import/inline-conflict:
+  cause: >-
+    An inventory file sets a variable for a group, and `group_vars` override it on some of the hosts, in some plays, or after a
+    `group_by`. A typed inventory overrides `group_vars`, so with `--keep-files` the value would win there too.
+  example:
+    hosts: |
+      [web]
+      web1
+      web2
+      [eu]
+      web1
+      [web:vars]
+      http_port=8080
+    group_vars/eu.yml: |
+      http_port: 80
+  command: import --keep-files -i hosts -o inventory.yaml
+  fix: >-
+    Move the value to `group_vars`. Groups of one depth then rank by `ansible_group_priority` and by name, so let `diff`
+    show that no host changes.
+  corrected:
+    hosts: |
+      [web]
+      web1
+      web2
+      [eu]
+      web1
+      [eu:vars]
+      ansible_group_priority=2
+    group_vars/web.yml: |
+      http_port: 8080
 
 import/alphabetical-order:
   cause: >-
@@ -207,6 +253,7 @@ import/unused-value:
   cause: >-
     No host ends up with a value, because others override it everywhere. `import` omits such a value if a later definition
     for the same group or host replaces it, if keeping it would change a host's variables, or with `--drop-losing`.
+    With `--keep-files`, it omits an inline value that `group_vars` override.
   example:
     hosts.yml: |
       web:

@@ -76,10 +76,16 @@ function tagField(writer: ValueWriter, tag: PlannedTag, context: TagContext): Ou
     ...comments.take(sections.flatMap(({ item }) => item.below)),
   ];
   const notes = comments.notesOf(headings.map(({ item }) => item));
+  // The comments of a priority go to `order`, unless the tag keeps the priority.
+  const priority =
+    tag.priority === undefined
+      ? []
+      : [wordField('priority:', String(tag.priority), comments.notesOf(priorities))];
   const order = wordField('order:', String(tag.order), comments.notesOf(priorities));
   const head = [
     ...description,
     ...(tag.order === 0 && !hasComments(order) ? [] : [order]),
+    ...priority,
     ...includesFields(writer, tag.includes, mentions),
     ...listedHostFields(writer, tag),
     ...commentFields(members.length === 0 ? [] : ['# In its list of members:', ...members]),
