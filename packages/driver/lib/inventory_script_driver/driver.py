@@ -130,7 +130,7 @@ class Driver(InventoryCLI):
 
     def run(self) -> None:
         super(InventoryCLI, self).run()
-        self.shared_json = SharedJson(self.to_json)
+        self.shared_json = SharedJson(self.variables_to_json)
         for request in self.requests:
             self.answer(result=getattr(self, request.pop("method"))(**request))
 
@@ -143,6 +143,11 @@ class Driver(InventoryCLI):
         with replaced(json, "dumps", lambda value, **options: dumps(value, **options | layout)):
             text: str = self.dump(data)
         return dumps(relocate(json.loads(text))) if self.copy_root else text
+
+    def variables_to_json(self, variables: object) -> str:
+        """From ansible-core 2.19 on, the encoder marks unsafe text only in a group or a host."""
+        text = self.to_json({"all": {"vars": variables}})
+        return text[len('{"all": {"vars": ') : -len("}}")]
 
     def document(self, export: bool) -> str:
         with exporting(export):
@@ -210,7 +215,7 @@ class Driver(InventoryCLI):
             "hosts": hosts,
             "names": list({name for _, names in finals.values() for name in names}),
             "assignments": tracking.assignments,
-            "values": self.to_json({"values": tracking.values}),
+            "values": self.variables_to_json({"values": tracking.values}),
             "secretSources": list(tracking.secret_sources),
         }
         # A message about one host must not appear in the answer about another.
