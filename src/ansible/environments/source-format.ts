@@ -6,8 +6,12 @@ import { basename, join, resolve } from 'node:path';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import type { Source } from '../../base/source/source.js';
 import { hasOwnSection, isInventoryName, isList } from '../../inventory/load/recognize.js';
-import { findKindOfSource, type FileKind } from '../files/file-kind.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { findKind, findKindOfSource, hasIniForm, type FileKind } from '../files/file-kind.js';
+import { listSourceFiles, readIgnoredNames } from './source-folders.js';
 
 /** `typed` if any file is in our format, or else `unconverted` if any is in one of Ansible's. */
 export type SourceFormat = 'typed' | 'unconverted' | 'unknown';
@@ -22,9 +26,12 @@ function isHostList(system: System, word: string): boolean {
 }
 
 export function findFormat(system: System, sources: readonly string[]): SourceFormat {
-  return combine(sources, (source) =>
-    isHostList(system, source) ? 'unconverted' : classify(system, resolve(system.cwd, source)),
-  );
+  return combine(sources, (source) => {
+    if (isHostList(system, source)) return 'unconverted';
+    const path = resolve(system.cwd, source);
+    const format = classify(system, path);
+    return format === 'unknown' && holdsOtherSources(system, path) ? 'unconverted' : format;
+  });
 }
 
 export function formatOf(kind: FileKind): SourceFormat {
@@ -80,5 +87,31 @@ function classify(system: System, path: string, visited = new Set<string>()): So
   const names = (system.listFolder(path) ?? []).filter((name) => !skippedNames.test(name));
   return combine(new Set([...names.filter(isInventoryName), ...names]), (name) =>
     classify(system, join(path, name), visited),
+  );
+}
+
+/** The files of a project that may look like an inventory, but are meant for its hosts or its readers. */
+const notOwnSource =
+  /(?:^|\/)(?:node_modules|roles|collections|templates|files)\/|\.(?:j2|tm?pl|sample|example|dist)$/;
+
+/** Whether Ansible finds an inventory with an ending of its owner's choice in a folder, such as `hosts.prod`. */
+function holdsOtherSources(system: System, folder: string): boolean {
+  if (system.kindOf(folder) !== 'folder') return false;
+  return listSourceFiles(system, [folder], readIgnoredNames(readAnsibleConfig(system))).some(
+    (path) =>
+      !sourceName.test(basename(path)) &&
+      !notOwnSource.test(relativePath(folder, path)) &&
+      system.kindOf(path) === 'file' &&
+      isOtherSource(readLeniently(system, path)),
+  );
+}
+
+/** Many other files start like INI, so either the whole text or the name has to suggest an inventory. */
+function isOtherSource(file: Pick<Source, 'path' | 'text'>): boolean {
+  if (formatOf(findKindOfSource(file)) !== 'unconverted') return false;
+  return (
+    /hosts|\binv(?:entory)?\b/.test(basename(file.path)) ||
+    findKind(file) === 'dynamic' ||
+    hasIniForm('hosts', file.text)
   );
 }
