@@ -37,14 +37,13 @@ export function readRequest(
 
 /**
  * Compares `actual` with the golden file at `path`. `folder` is replaced with `{here}`, and the
- * folder-dependent part of definition names and of sockets with `{digest}`.
+ * folder-dependent part of definition names with `{digest}`.
  */
 export function expectGolden(path: string, actual: string, folder: string): void {
   const text = actual
     .replaceAll(folder.replace(/\/$/, ''), '{here}')
     .replaceAll(`inventory-script ${version}`, `inventory-script ${goldenVersion}`)
-    .replace(/\b(inventory_service_\w+_)[0-9a-f]{8}\b/g, '$1{digest}')
-    .replace(/(%\(directory\)s\/(?:\{\{ \(\(')?)\w+/g, '$1{digest}');
+    .replace(/\b(inventory_service_\w+_)[0-9a-f]{8}\b/g, '$1{digest}');
   if (process.env.UPDATE_GOLDEN === '1') writeFileSync(path, text);
   if (!existsSync(path))
     throw new Error(`${path} does not exist: run with UPDATE_GOLDEN=1 to create it, then read it`);

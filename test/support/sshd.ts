@@ -21,6 +21,9 @@ const owner = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : undefined;
 /** The login that leads to another machine behind each jump host. */
 export const privateLogin = { host: 'app.internal', user: 'deploy' };
 
+/** Another name of `privateLogin.host`. */
+export const longPrivateName = 'app-01.rack-12.datacenter-north.internal';
+
 interface Placement {
   readonly user: string;
   readonly address: string;
@@ -92,7 +95,8 @@ async function startServer(name: string, placement: Placement, folder: string, p
     files.filter((path) => path.endsWith(`/${file}`)).map((path) => join(programs, path));
   const libraries = files.filter((path) => /\.so\b/.test(path));
   const hosts = join(folder, `${name}.hosts`);
-  if (forwardsTo !== undefined) fs.writeFileSync(hosts, `${forwardsTo} ${privateLogin.host}\n`);
+  if (forwardsTo !== undefined)
+    fs.writeFileSync(hosts, `${forwardsTo} ${privateLogin.host} ${longPrivateName}\n`);
   const options = [
     `ListenAddress=${address}:${port}`,
     `HostKey=${join(folder, `${name}.host`)}`,

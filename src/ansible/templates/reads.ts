@@ -5,6 +5,7 @@
  */
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { isDerivedPath } from '../../inventory/resolve/control-path.js';
 import { listTemplates, type FoundTemplate, type Path } from './convert-value.js';
 import type { Evaluator } from './evaluator.js';
 import { findMagicValue } from './magic-variables.js';
@@ -36,6 +37,8 @@ export function listReads(
   const reads = new Map<string, Read>();
   for (const template of listTemplates(value.node, value.path))
     for (const read of readsOf(evaluator, scope, template)) {
+      // The socket for a jump asks for each name of a setting, and a host has few of them.
+      if (isDerivedPath(template.node) && read.kind !== 'variable') continue;
       const key = JSON.stringify([read.scope === scope || read.scope.host, read.path]);
       if (!reads.has(key)) reads.set(key, read);
     }

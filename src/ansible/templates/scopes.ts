@@ -6,6 +6,8 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { lazyDict, list, stopAt, type Raw, type Value } from '../../inventory/expr/expressions.js';
 import { anything, decisive } from '../../inventory/expr/template-files.js';
+import { isConnectionVariable } from '../../inventory/model/connection.js';
+import { controlPathVariable, isDerivedPath } from '../../inventory/resolve/control-path.js';
 import { isOwnName, isSetOnTop } from '../layers/own-names.js';
 import {
   isTemplate,
@@ -213,6 +215,11 @@ function noteReplacements(scope: TemplateScope, name: string, frame: Frame): voi
 }
 
 function findUnset(scope: TemplateScope, name: string, frame: Frame): string | undefined {
+  // The path of a socket is for the connection, which Ansible sets up before it fills in the settings that a host lacks.
+  const isForSocket =
+    frame.path[0] === controlPathVariable &&
+    isDerivedPath(scope.variables.get(controlPathVariable));
+  if (isForSocket && isConnectionVariable(name)) return undefined;
   const value = describeUnset(scope, name);
   if (typeof value === 'object') stopAt(unknownBecause(value));
   addNotes(frame, scope.variables.listNotes?.(name) ?? []);

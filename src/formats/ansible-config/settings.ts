@@ -39,6 +39,7 @@ export const settings = {
   DEFAULT_JINJA2_EXTENSIONS: inDefaults('list', 'jinja2_extensions'),
   DEFAULT_JINJA2_NATIVE: inDefaults('boolean', 'jinja2_native'),
   DEFAULT_REMOTE_PORT: inDefaults('integer', 'remote_port'),
+  DEFAULT_REMOTE_USER: inDefaults('string', 'remote_user'),
   DEFAULT_VAULT_ENCRYPT_IDENTITY: inDefaults('string', 'vault_encrypt_identity'),
   DEFAULT_VAULT_IDENTITY: inDefaults('string', 'vault_identity'),
   DEFAULT_VAULT_IDENTITY_LIST: inDefaults('list', 'vault_identity_list'),

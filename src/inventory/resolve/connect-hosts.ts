@@ -25,6 +25,7 @@ import { hostDescriber } from './host-list.js';
 import { warningCollector, type Warn } from './host-warnings.js';
 import { addJumpArguments } from './jump-hosts.js';
 import type { ResolvedHost } from './resolved-host.js';
+import { secretTester } from './secret-arguments.js';
 import { hostSelector, type Selection } from './select.js';
 import { tagSetsOf } from './tag-sets.js';
 import {
@@ -67,7 +68,8 @@ export function connectHosts(
   const withJumps = addJumpArguments(withAliases, read, { composed, omitsDisabled }, warn);
   const readEndpoint = (host: Host): Endpoint | undefined =>
     findWrittenEndpoint(host, read(host), composed);
-  const separateUnread = socketSeparator(readEndpoint);
+  const isSecret = secretTester({ ...inventory, hosts: withJumps });
+  const separateUnread = socketSeparator(readEndpoint, isSecret);
   const sharing: Endpoint[] = [];
   const unread: Host[] = [];
   const hosts = withJumps.map((host) => {
@@ -77,7 +79,7 @@ export function connectHosts(
       return withSocket(host, socket);
     }
     const endpoint = findWrittenEndpoint(host, readAndCheck(host, read, warn), composed);
-    const socket = endpoint && separateSocket(endpoint);
+    const socket = endpoint && separateSocket(endpoint, isSecret);
     if (endpoint !== undefined && socket === undefined) sharing.push(endpoint);
     return composed.has(controlPathVariable) ? host : withSocket(host, socket);
   });

@@ -16,14 +16,28 @@ import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { findOption, isRoute } from '../../base/text/ssh-options.js';
 import { publicText, writtenOptions, type WrittenConnection } from './connection-settings.js';
-import { controlPathFor, type Login, type Route } from './control-path.js';
+import { argumentSettings, controlPathFor, type ArgumentSetting } from './control-path.js';
 import type { Warn } from './host-warnings.js';
+import type { SecretTest } from './secret-arguments.js';
+
+/** The way to a machine, as far as the inventory tells it. */
+interface Route {
+  /** The jump hosts, or the arguments that have them. Empty for a direct connection. */
+  readonly text: string;
+  /** True if the same text may lead elsewhere in another inventory, as `-J {{ gate }}` does. */
+  readonly isRelative: boolean;
+}
 
 /** What decides which machine a host is, and which socket it gets. */
-export interface Endpoint extends Login {
+export interface Endpoint {
   readonly host: Host;
+  /** Undefined if only a play can tell it. */
+  readonly address: string | undefined;
+  /** Undefined if only a play can tell it. */
+  readonly user: string | undefined;
   readonly port: string;
   readonly route: Route;
+  readonly getArguments: (setting: ArgumentSetting) => Node | undefined;
   /** The path that the inventory chooses, if any. Empty if only a play can read it. */
   readonly socket: string | undefined;
 }
@@ -62,6 +76,7 @@ export function findEndpoint(
     port: publicText(get('port')) ?? '22',
     // An encrypted argument may have a route too.
     route: args.some(isSensitive) ? { ...route, isRelative: true } : route,
+    getArguments: get,
     socket: options.find(({ path }) => path)?.path ?? (controlPath && (textOf(controlPath) ?? '')),
   };
 }
@@ -70,9 +85,7 @@ function readAddress({ name }: Host, written: Node | undefined): string | undefi
   return (written === undefined ? name : publicText(written))?.toLowerCase();
 }
 
-const argumentSettings = ['sshArgs', 'commonArgs', 'extraArgs'] as const;
-
-const direct: Route = { text: '', isSecret: false, isRelative: false };
+const direct: Route = { text: '', isRelative: false };
 
 /** The options in a list of arguments that concern routes and shared connections. */
 const readSharing = oncePerObject((args: Node) => {
@@ -83,7 +96,7 @@ const readSharing = oncePerObject((args: Node) => {
   const inTemplate = isTemplate && /(?:^|[\s"'}])-J|Proxy(?:Jump|Command)/i.test(text);
   const written = options.find(isRoute)?.value;
   const jumps = inTemplate && written !== 'none' ? text : (written ?? 'none');
-  const route: Route = { text: jumps, isSecret: isSensitive(args), isRelative: isTemplate };
+  const route: Route = { text: jumps, isRelative: isTemplate };
   return {
     route: jumps === 'none' ? undefined : route,
     path: findOption(options, 'ControlPath'),
@@ -91,23 +104,26 @@ const readSharing = oncePerObject((args: Node) => {
   };
 });
 
-/** The route for which a host gets a socket; undefined if it gets none from us. */
-function findSeparatedRoute(endpoint: Endpoint | undefined): Route | undefined {
-  return endpoint?.socket === undefined && endpoint?.route.text !== ''
-    ? endpoint?.route
-    : undefined;
-}
-
 /** `ansible_control_path` for a host with `proxy_jump`, unless the inventory chooses the socket. */
-export function separateSocket(endpoint: Endpoint): Node | undefined {
-  return socketNode(endpoint.host, findSeparatedRoute(endpoint), endpoint);
+export function separateSocket(endpoint: Endpoint, isSecret: SecretTest): Node | undefined {
+  return socketNode(endpoint.host, endpoint.user, endpoint, isSecret);
 }
 
-function socketNode(host: Host, route: Route | undefined, login: Login): Node | undefined {
+function socketNode(
+  host: Host,
+  user: string | undefined,
+  { route, socket, getArguments }: Pick<Endpoint, 'route' | 'socket' | 'getArguments'>,
+  isSecret: SecretTest,
+): Node | undefined {
   const jump = ownJump(host.definition);
-  if (jump === undefined || route === undefined) return undefined;
+  if (jump === undefined || socket !== undefined || route.text === '') return undefined;
   const { source, start, end } = jump.value;
-  return { kind: 'string', value: controlPathFor(host.name, route, login), source, start, end };
+  const secretArguments = argumentSettings.filter((setting) => {
+    const args = getArguments(setting);
+    return args !== undefined && isSecret(args);
+  });
+  const value = controlPathFor(host.name, user, secretArguments);
+  return { kind: 'string', value, source, start, end };
 }
 
 /**
@@ -116,23 +132,23 @@ function socketNode(host: Host, route: Route | undefined, login: Login): Node | 
  */
 export function socketSeparator(
   read: (host: Host) => Endpoint | undefined,
+  isSecret: SecretTest,
 ): (host: Host) => Node | undefined {
-  const routes = new Map<unknown, Map<unknown, { readonly route: Route | undefined }>>();
+  const byJump = new Map<unknown, Map<unknown, { readonly sample: Endpoint | undefined }>>();
   const keyOf = (value: Node | undefined): unknown =>
     value?.kind === 'string' && !isSensitive(value) ? value.value : value;
   return (host) => {
     const { transport } = host.definition;
     const jump = host.jump ?? ownJump(host.definition)?.value;
     if (jump === undefined) return undefined;
-    const { route } = memo(
-      memo(routes, keyOf(jump), () => new Map()),
+    const { sample } = memo(
+      memo(byJump, keyOf(jump), () => new Map()),
       keyOf(findField(transport, 'extra_args')?.value),
-      () => ({ route: findSeparatedRoute(read(host)) }),
+      () => ({ sample: read(host) }),
     );
-    return socketNode(host, route, {
-      address: host.address ?? readAddress(host, findField(transport, 'host')?.value),
-      user: publicText(findField(transport, 'user')?.value),
-    });
+    return (
+      sample && socketNode(host, publicText(findField(transport, 'user')?.value), sample, isSecret)
+    );
   };
 }
 

@@ -27,6 +27,7 @@ import { refusePluginConfig } from './plugin.js';
 import { openTyped } from '../../ansible/layers/open-inventory.js';
 import { viewDecrypted } from './encrypted-files.js';
 import { inspectSlowPlays } from './slow-plays.js';
+import { inspectSocketPaths } from './socket-paths.js';
 import { openFiles, type Decrypter, type Files } from '../../ansible/files/files.js';
 import { inspectInventorySetting } from './inventory-setting.js';
 
@@ -134,6 +135,7 @@ export async function examineInventory(
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
     ...inspectVarsFiles(system, settings, inPlay),
     ...(inPlay ? inspectConnections(resolution.resolved, inPlay.view) : []),
+    ...(inPlay ? inspectSocketPaths(files, inPlay.view) : []),
     ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
     ...inspectInventorySetting(files, path, inventory.listHosts()),
     ...inspectHostSources(system, resolution),

@@ -1,11 +1,13 @@
 /** Checks an ordinary inventory: whether Ansible can read its sources and variables files. */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import type { Severity } from '../../base/diagnostics/codes.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { positionAt } from '../../base/source/position.js';
 import { counted } from '../../base/text/counted.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { ok, type CheckLevel, type CheckResult } from './finding.js';
+import { inspectSocketPaths } from './socket-paths.js';
 import { inspectVarsFiles } from './vars-files.js';
 
 /** `unreadLevel` is the level for a source that is missing or was not run. */
@@ -15,7 +17,8 @@ export function inspectUnconverted(
   unreadLevel: Severity,
 ): readonly CheckResult[] {
   const { files, isSound, unreadSources } = inventory;
-  const diagnostics = new Set([...read, ...inventory.select(everything).diagnostics]);
+  const selected = inventory.select(everything);
+  const diagnostics = new Set([...read, ...selected.diagnostics]);
   const findings = [...new Set([...unreadSources, ...diagnostics])].map((each) =>
     toFinding(unreadSources.includes(each) ? { ...each, severity: unreadLevel } : each),
   );
@@ -28,6 +31,8 @@ export function inspectUnconverted(
     ...(isSound && unreadSources.length === 0 ? [size] : []),
     ...findings,
     ...inspectVarsFiles(files.system, inventory.readSettings(undefined), undefined),
+    // An ejected inventory has the paths of its jumps as variables.
+    ...inspectSocketPaths(files, viewAsPlay(inventory, selected.value).value),
   ];
 }
 

@@ -149,7 +149,7 @@ function listChanges(
       'jumps',
       withPath,
       () =>
-        `each host behind a jump has its own ${controlPathVariable}; give a new one another, if its address exists elsewhere too`,
+        `each host behind a jump has its own ${controlPathVariable}; give a new one a copy with its name, if its address exists elsewhere too`,
     ],
   ];
 }

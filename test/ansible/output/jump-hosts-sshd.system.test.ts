@@ -4,12 +4,12 @@
  */
 import { expect } from 'chai';
 import { execFile } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { ansibleVersions, temporaryFolder, tool, toolPath } from '../../support/ansible.js';
 import { enabledPlugins, withCollection } from '../../support/plugin.js';
-import { privateLogin, startSshServers } from '../../support/sshd.js';
+import { longPrivateName, privateLogin, startSshServers } from '../../support/sshd.js';
 import { writeInventory } from '../../support/tool.js';
 import { vaultText } from '../../support/vault.js';
 
@@ -23,6 +23,11 @@ const sharedConnections = (network: { clients: string; folder: string }, version
   ANSIBLE_SSH_CONTROL_PATH_DIR: join(network.folder, version),
   ANSIBLE_TIMEOUT: '60',
 });
+
+const readers = {
+  script: {},
+  plugin: { ...withCollection, ANSIBLE_INVENTORY_ENABLED: enabledPlugins[0] ?? '' },
+};
 
 describe('two jump hosts on real servers', () => {
   let network: Awaited<ReturnType<typeof startSshServers<'outer' | 'inner' | 'app'>>>;
@@ -200,10 +205,6 @@ hosts:
     network.stop();
   });
 
-  const readers = {
-    script: {},
-    plugin: { ...withCollection, ANSIBLE_INVENTORY_ENABLED: enabledPlugins[0] ?? '' },
-  };
   const cases = [
     ['literal', 'script'],
     ['templated', 'script'],
@@ -236,5 +237,60 @@ hosts:
         }
         // The first connection was still open during the play on the other inventory.
         expect(network.servers.live.logins() - before).to.equal(1);
+      });
+});
+
+describe('a host with a long address behind a jump', () => {
+  let network: Awaited<ReturnType<typeof startSshServers<'gate' | 'app'>>>;
+  const folder = temporaryFolder();
+  let inventory = '';
+
+  before(async () => {
+    network = await startSshServers(['gate', 'app'], { gate: 'app' });
+    const { servers, knownHosts } = network;
+    const login = (name: keyof typeof servers) =>
+      `port: ${servers[name].port}, identity_file: ${servers[name].key}, extra_args: -F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${knownHosts} -o HostKeyAlias=${name}`;
+    inventory = writeInventory(
+      folder,
+      `
+hosts:
+  - {name: gate, transport: {${login('gate')}, host: 127.0.0.1, user: gate}}
+  - {name: app, transport: {${login('app')}, host: ${longPrivateName}, user: ${privateLogin.user}, proxy_jump: {host: gate}}}
+`,
+    );
+    writeFileSync(
+      join(folder, 'play.yml'),
+      `- {hosts: app, gather_facts: false, tasks: [{raw: 'true'}, {raw: 'echo "on $MACHINE"'}]}\n`,
+    );
+  });
+  after(() => {
+    network.stop();
+  });
+
+  for (const ansible of versions)
+    for (const [reader, settings] of Object.entries(readers))
+      it(`is reached from a home folder of 36 characters, with the ${reader} and ${ansible.label}`, async () => {
+        const home = join(network.folder, `${reader[0]}${ansible.version}`).padEnd(36, 'h');
+        expect(home).to.have.lengthOf(36);
+        mkdirSync(home);
+        const before = network.servers.app.logins();
+        const { code, stdout, stderr } = await ansible.run(
+          'ansible-playbook',
+          ['-v', '-i', inventory, 'play.yml'],
+          {
+            cwd: folder,
+            env: {
+              ...settings,
+              HOME: home,
+              PATH: [network.clients, toolPath()].join(delimiter),
+              ANSIBLE_TIMEOUT: '60',
+            },
+          },
+        );
+        expect(code, stdout + stderr).to.equal(0);
+        expect(stdout).to.include('"on app"');
+        // Both tasks have used one connection, whose socket is in Ansible's default folder.
+        expect(network.servers.app.logins() - before).to.equal(1);
+        expect(readdirSync(join(home, '.ansible', 'cp'))).to.have.lengthOf(1);
       });
 });

@@ -4,8 +4,9 @@
  */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { nowhere } from '../../../base/source/source.js';
+import { isDerivedPath } from '../../../inventory/resolve/control-path.js';
 import { templateAt } from '../../playbooks/nodes.js';
-import { keyOf, notSet } from '../../playbooks/value.js';
+import { keyOf, nodeOf, notSet } from '../../playbooks/value.js';
 import { ansibleNamesIn, noHost } from '../../plays/hosts.js';
 import { askView } from '../../plays/membership.js';
 import { listGivenFacts } from '../../plays/play-vars.js';
@@ -30,7 +31,9 @@ export function readAnsibleVariables(
     ? listChangedSinceStart(step)(host).split(' ').filter(Boolean)
     : listNames({ step, host });
   return names.flatMap((name) => {
-    if (readVariable({ step, host }, name) === notSet) return [];
+    const written = readVariable({ step, host }, name);
+    // The socket for a jump follows the route and the address, which are inputs themselves.
+    if (written === notSet || isDerivedPath(nodeOf(written))) return [];
     // In a task, `ansible_facts` is a hole, whatever `set_fact` has put there.
     const code = name === 'ansible_facts' ? `hostvars[inventory_hostname].${name}` : name;
     const value = read(templateAt(nowhere, `{{ ${code} }}`), [name]);

@@ -7,6 +7,7 @@ import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { memo } from '../../../base/data/memo.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { variableName } from '../../../inventory/model/safe-name.js';
+import { isDerivedPath } from '../../../inventory/resolve/control-path.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { transportVariables } from '../../../inventory/resolve/transport.js';
 
@@ -29,7 +30,8 @@ export function listOpenReads(node: Node): readonly OpenRead[] {
 export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInventory): Readers {
   const readers = new Map<string, Set<string>>();
   const add = (key: string, value: Node): void => {
-    if (!containsTemplate(value)) return;
+    // The socket for a jump follows the route and the address, whose changes are reported themselves.
+    if (!containsTemplate(value) || isDerivedPath(value)) return;
     const name = variableName(key, inventory.ansible);
     // Like these two, a lookup reads variables that the template does not name.
     const words = [
