@@ -89,7 +89,7 @@ async function ejectWith(
   const verifiers = targetPairs.flatMap((targets) =>
     playbookFolders.map((playbookFolder) => ({ ...verifier, playbookFolder, targets })),
   );
-  const refusals = await startSession(verifier, vault);
+  const refusals = await startSession(verifier, vault, keepsFiles);
   if (refusals.length > 0) return { value: undefined, diagnostics: refusals };
   const ownNames = findOwnNames(inventory, resolved.inventory);
   const input = { inventory, resolved, ownNames };
@@ -158,12 +158,17 @@ async function verify(
 async function startSession(
   { system, session, resolved, playbookFolder }: Verifier,
   vault: readonly string[],
+  keepsFiles: boolean,
 ): Promise<readonly Diagnostic[]> {
   const empty = join(session.folder, 'empty.yml');
   const failure = system.createFile(empty, 'all: {}\n', 0o600);
   if (failure !== undefined) return [temporaryFileFault(failure)];
   const args = [`--inventory=${empty}`, `--playbook-dir=${playbookFolder}`, ...vault];
-  const { result, log } = await session.readSources(args);
+  // Files that stay in place may be locked, and `kept-files.ts` decides later whether that matters.
+  const { result, log } = await session.readSources(args, {
+    is_inline_only: keepsFiles,
+    is_password_optional: keepsFiles && vault.length === 0,
+  });
   const named = { sources: [resolved.inventory.path], playbookDir: playbookFolder };
   return result === undefined ? failureDiagnostics(system, session, named, log) : [];
 }

@@ -91,7 +91,7 @@ export async function planSingleFile(
     readTypedValues(resolved, ownNames, readDirectArguments(inventory)),
   );
   const groups = listGroups(resolved);
-  const rules = readRules(session, inventory, typed, groups);
+  const rules = withNamesakes(readRules(session, inventory, typed, groups));
   const kept = await readKeptFiles(session, inventory, parents);
   const rivals = kept
     .filter(({ owner }) => owner.kind === 'group')
@@ -125,6 +125,15 @@ function readRules(
     groupsOf: (host) => toNames(rankedOf(host)),
     yieldsToFiles: (host, name) => inventory.findCarried(host).has(name),
     mergesMaps: session.settings.hashBehaviour === 'merge',
+  };
+}
+
+/** Ansible gives the values of a typed host to the group with the host's name, so `group_vars` beat them today. */
+function withNamesakes(rules: Rules): Rules {
+  const { typed, yieldsToFiles } = rules;
+  return {
+    ...rules,
+    yieldsToFiles: (host, name) => typed.groups.has(host) || yieldsToFiles(host, name),
   };
 }
 

@@ -159,6 +159,14 @@ hosts: [{name: a, tags: [web], vars: {size: 1}}, {name: b, tags: [web, eu]}]`;
       .and.include('port: 8080');
   });
 
+  it('lets a file win on a host that has the name of its group, as it did', async () => {
+    const inventory = `ansible: {group_names: verbatim}
+tags: {db: {vars: {port: 5432}}}
+hosts: [{name: db, tags: [db]}]`;
+    const { text } = await ejected(fleet(inventory, { 'fleet/group_vars/all.yml': 'port: 80\n' }));
+    expect(text.match(/port: 5432/g)).to.have.length(1);
+  });
+
   it('does not turn the variable `ansible_group_priority` into a priority', async () => {
     const tags = 'tags: {web: {}, eu: {vars: {ansible_group_priority: 9}}}';
     const { text } = await ejected(
@@ -196,6 +204,16 @@ hosts: [{name: a, tags: [web], vars: {port: 1}}, {name: b, tags: [eu]}]`;
       expect(stdout).to.match(
         /not compared.*encrypted `fleet\/group_vars\/web.yml` and `fleet\/host_vars\/b.yml`/,
       );
+    });
+
+    it('needs none for a file of `all` beside the playbooks, even if the settings name a missing one', async () => {
+      const { stdout } = await ejected(
+        fleet('hosts: [{name: a, vars: {port: 1}}]', {
+          'ansible.cfg': '[defaults]\nvault_password_file = missing\n',
+          'group_vars/all/vault.yml': vault,
+        }),
+      );
+      expect(stdout).to.match(/not compared.*`group_vars\/all\/vault.yml`/);
     });
 
     const files = fleet(webPort, {
