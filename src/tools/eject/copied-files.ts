@@ -23,8 +23,7 @@ import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 import { readSopsValues, sopsKey } from '../../formats/yaml/read/sops-values.js';
 import { withoutEntries } from './without-entries.js';
 
-/** A file of a group or host. */
-export interface OwnedFile {
+export interface CopiedFile {
   readonly owner: Owner;
   /** The absolute path of the original. */
   readonly path: string;
@@ -32,9 +31,6 @@ export interface OwnedFile {
   readonly name: string;
   /** True if the vars plugin of SOPS reads it. That plugin finds it by the ending of its name. */
   readonly isOfSopsPlugin: boolean;
-}
-
-export interface CopiedFile extends OwnedFile {
   /** The text of the copy. */
   readonly text: string;
   readonly isEncrypted: boolean;
@@ -67,7 +63,7 @@ export async function readCopiedFiles(
   const all: CopiedFile[] = [];
   const pruned: CopiedFile[] = [];
   const diagnostics: Diagnostic[] = [];
-  for (const original of listVarsFiles(files, [folder], session.settings.varsExtensions)) {
+  for (const original of listOriginals(files, folder, session.settings.varsExtensions)) {
     const read = files.read(original.path);
     // An image has no variables. If Ansible does read such a file, the verification fails.
     if (!read.ok && read.error.failure === 'not-text') continue;
@@ -102,15 +98,15 @@ function indexCopies(all: readonly CopiedFile[], pruned: readonly CopiedFile[]):
 }
 
 /** Also the files of groups and hosts that the inventory lacks, since a play may add those. */
-export function listVarsFiles(
+function listOriginals(
   files: Files,
-  parents: readonly string[],
+  parent: string,
   extensions: readonly string[],
-): readonly OwnedFile[] {
+): readonly Omit<CopiedFile, keyof Content>[] {
   const sops = readSopsPlugin(files.config(), listVarsPlugins(files.config()));
   // The plain files are listed even if only the plugin of SOPS is enabled, so that no copy is missing.
   const plugin = sops?.rank === 'alone' ? ({ ...sops, rank: 'above' } as const) : sops;
-  return openVarsFolders(files.system, parents, extensions, plugin).flatMap((folder) => {
+  return openVarsFolders(files.system, [parent], extensions, plugin).flatMap((folder) => {
     const kind = folder.kind === 'group_vars' ? 'group' : 'host';
     const owners = new Set(folder.entries.map((entry) => folder.findOwner(entry)));
     return [...owners].flatMap((name) =>
@@ -127,7 +123,7 @@ export function listVarsFiles(
 type Content = Pick<CopiedFile, 'text' | 'isEncrypted' | 'variables' | 'overridden'>;
 
 /** Empty if the text cannot be parsed. If a host needs the file, Ansible then says why. */
-export function readVariables(source: Source): ReadonlyMap<string, Entry> {
+function readVariables(source: Source): ReadonlyMap<string, Entry> {
   const root = parseAnsibleYaml(source);
   return new Map(entriesOf(root.ok ? root.value : undefined).map((entry) => [entry.key, entry]));
 }

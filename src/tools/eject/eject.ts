@@ -93,13 +93,12 @@ async function ejectWith(
   if (refusals.length > 0) return { value: undefined, diagnostics: refusals };
   const ownNames = findOwnNames(inventory, resolved.inventory);
   const input = { inventory, resolved, ownNames };
-  const parents = [
+  const sourceFolders = [
     ...inventory.readSettings(undefined).inventoryFolders,
     ...targetPairs.map(({ typed }) => dirname(typed)),
-    ...playbookFolders,
   ];
   const planned = keepsFiles
-    ? await planSingleFile(session, input, basename(output), parents)
+    ? await planSingleFile(session, input, basename(output), { sourceFolders, playbookFolders })
     : await planFolder(session, input);
   if (hasErrors(planned.diagnostics)) return { ...planned, value: undefined };
   const plan = planned.value;

@@ -1,67 +1,62 @@
-/**
- * The files in `group_vars` and `host_vars` that stay where they are with `--keep-files`. Only the names
- * of their variables count. An encrypted file is decrypted to learn those, if a password opens it.
- */
+/** The files in `group_vars` and `host_vars` that stay where they are with `--keep-files`, and that plays may load. */
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { AnsibleSession } from '../../ansible/ask/session.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { adviseToOpen } from '../../ansible/vars-files/read-vars-file.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { ownVariable } from '../import/compare.js';
-import { listVarsFiles, readVariables, type OwnedFile } from './copied-files.js';
+import { isLocked, readKeptFiles } from '../import/kept/kept-files.js';
 import type { Placement, PlacementInput } from './place-values.js';
-import { joinableTester } from './project-reads.js';
+import { listJoinableGroups } from './project-reads.js';
 import type { TypedHost } from './typed-values.js';
 
-export interface KeptFile extends OwnedFile {
+/** The absolute paths of the folders whose `group_vars` and `host_vars` Ansible loads. */
+export interface KeptFolders {
+  readonly sourceFolders: readonly string[];
+  readonly playbookFolders: readonly string[];
+}
+
+export interface KeptFile {
+  readonly path: string;
+  /** The group whose hosts load it: `all` if `group_by` can put any host into its group, and undefined in `host_vars`. */
+  readonly group: string | undefined;
   /** The names of the variables that it sets. Empty if it is locked. */
   readonly names: readonly string[];
   /** True if it is encrypted as a whole, and no password opens it. */
   readonly isLocked: boolean;
-  /** True if `group_by` can put any host into its group. */
-  readonly isJoinable: boolean;
 }
 
-/** Reads the files of the inventory's groups and hosts, and of the groups that `group_by` can fill. */
-export async function readKeptFiles(
+/** Lists the files of the inventory's groups and hosts, and of the groups that `group_by` can fill. */
+export async function listKeptFiles(
   session: AnsibleSession,
   inventory: OpenInventory,
-  parents: readonly string[],
+  folders: KeptFolders,
 ): Promise<readonly KeptFile[]> {
-  const { files } = inventory;
+  const { byPath } = await readKeptFiles(
+    inventory.files,
+    session,
+    folders,
+    folders.playbookFolders,
+  );
+  const joinable = listJoinableGroups(inventory);
+  const groups = inventory.listGroups().map(({ name }) => name);
   const owners = {
-    group: new Set(['all', 'ungrouped', ...inventory.listGroups().map(({ name }) => name)]),
-    host: new Set(inventory.listHosts()),
+    group_vars: new Set(['all', 'ungrouped', ...groups, ...joinable]),
+    host_vars: new Set(inventory.listHosts()),
   };
-  const canJoin = joinableTester(inventory);
-  const kept: KeptFile[] = [];
-  for (const file of listVarsFiles(files, parents, session.settings.varsExtensions)) {
-    const { kind, name } = file.owner;
-    const isJoinable = kind === 'group' && canJoin(name);
-    if (!isJoinable && !owners[kind].has(name)) continue;
-    const names = await readNames(files, session, file.path);
-    kept.push({ ...file, names: names ?? [], isLocked: names === undefined, isJoinable });
-  }
-  return kept;
-}
-
-/** Undefined if the file is locked. If it cannot be read for another reason, Ansible says why. */
-async function readNames(
-  files: Files,
-  session: AnsibleSession,
-  path: string,
-): Promise<readonly string[] | undefined> {
-  const read = files.read(path);
-  if (!read.ok) return [];
-  const source = read.value;
-  if (isGitCryptText(source.text)) return undefined;
-  const text = isVaultText(source.text)
-    ? (await session.decrypt([source.text])).result?.[0]
-    : source.text;
-  return typeof text === 'string' ? [...readVariables({ ...source, text }).keys()] : undefined;
+  return [...byPath]
+    .filter(([, { kind, owner }]) => owners[kind].has(owner))
+    .map(([path, file]) => {
+      const group = joinable.has(file.owner) ? 'all' : file.owner;
+      return {
+        path,
+        group: file.kind === 'group_vars' ? group : undefined,
+        names: file.vars.entries.map(({ key }) => key),
+        isLocked: isLocked(file),
+      };
+    });
 }
 
 /** Reports each locked file of `group_vars` that might override a value which one of its hosts gets from a group. */
@@ -71,7 +66,7 @@ export function checkLockedFiles(
   { typed, groupsOf, yieldsToFiles }: Pick<PlacementInput, 'typed' | 'groupsOf' | 'yieldsToFiles'>,
   placement: Placement,
 ): Diagnostic[] {
-  const locked = kept.filter(({ isLocked, owner }) => isLocked && owner.kind === 'group');
+  const locked = kept.filter((file) => file.isLocked);
   if (locked.length === 0) return [];
   const listExposed = ({ host: { name: host }, values }: TypedHost): readonly string[] =>
     [...values.keys()].filter(
@@ -87,8 +82,8 @@ export function checkLockedFiles(
     for (const group of names.length === 0 ? [] : groupsOf(typedHost.host.name))
       if (!exposed.has(group)) exposed.set(group, names);
   }
-  return locked.flatMap(({ path, owner, isJoinable }) => {
-    const names = exposed.get(isJoinable ? 'all' : owner.name);
+  return locked.flatMap(({ path, group }) => {
+    const names = group === undefined ? undefined : exposed.get(group);
     const read = files.read(path);
     if (names === undefined || !read.ok) return [];
     const span = fileStart(files.system, path);

@@ -194,8 +194,7 @@ function listOtherFiles(
     [
       'encrypted',
       locked.map(({ path }) => displayName(files.system, path)),
-      (list) =>
-        `not compared, because no password opens ${locked.length === 1 ? 'it' : 'them'}: the encrypted ${list}`,
+      (list) => `encrypted files that were not compared, for lack of a password: ${list}`,
     ],
     [
       'other-sources',

@@ -15,7 +15,7 @@ import type { RankedGroup } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { noCopies, readCopiedFiles, type CopiedFiles, type IsOverridden } from './copied-files.js';
 import { hiddenSourceLister } from './hidden-sources.js';
-import { checkLockedFiles, readKeptFiles, type KeptFile } from './kept-files.js';
+import { checkLockedFiles, listKeptFiles, type KeptFile, type KeptFolders } from './kept-files.js';
 import { placeValues, type Placement, type PlacementInput } from './place-values.js';
 import { addPriorities } from './priorities.js';
 import { rivalFinder, type FindRival } from './rival-files.js';
@@ -78,24 +78,24 @@ export async function planFolder(
 }
 
 /**
- * Plans the single file `name`, beside the variables files in the folders `parents`. Every one of those
+ * Plans the single file `name`, beside the variables files in `folders`. Every one of those
  * beats the inline values of groups. No priority is derived, because it would rank those files anew.
  */
 export async function planSingleFile(
   session: AnsibleSession,
   { inventory, resolved, ownNames }: PlanInput,
   name: string,
-  parents: readonly string[],
+  folders: KeptFolders,
 ): Promise<Outcome<EjectPlan>> {
   const typed = withoutPriorityVariable(
     readTypedValues(resolved, ownNames, readDirectArguments(inventory)),
   );
   const groups = listGroups(resolved);
   const rules = withNamesakes(readRules(session, inventory, typed, groups));
-  const kept = await readKeptFiles(session, inventory, parents);
-  const rivals = kept
-    .filter(({ owner }) => owner.kind === 'group')
-    .map((file) => ({ ...file, group: file.owner.name }));
+  const kept = await listKeptFiles(session, inventory, folders);
+  const rivals = kept.flatMap(({ path, group, names }) =>
+    group === undefined ? [] : { path, group, names },
+  );
   const findRival = rivalFinder(rivals, rules.groupsOf);
   const placement = placeValues({ ...rules, copied: noCopies, findRival });
   const definitions = listDefinitions(groups);

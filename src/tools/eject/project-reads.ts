@@ -7,7 +7,6 @@ import { findSourceFiles } from '../../ansible/ask/source-files.js';
 import { isReadInFolder, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../ansible/playbooks/model.js';
-import { canCreate, listCreated } from '../../ansible/playbooks/run-time.js';
 import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -18,6 +17,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { looksLikeDerivedPath } from '../../inventory/resolve/control-path.js';
 import { listPlayFolders, openProjects } from '../import/play-folders.js';
+import { listJoinable } from '../import/play-values.js';
 import { listLeaves, listTexts } from './values.js';
 import type { WriteInput } from './write/write-files.js';
 
@@ -72,20 +72,10 @@ export function findConfiguredFolder({ files }: OpenInventory, path: string): st
     .find((folder) => leadsTo(folder, path) || leadsTo(system.realPath(folder), realPath));
 }
 
-/** Returns a function that tells whether a task with `group_by` can put hosts into a group. */
-export function joinableTester(inventory: OpenInventory): (group: string) => boolean {
-  const tasks = projectsOf(inventory)
-    .flatMap((project) => listCreated(project))
-    .filter(({ how }) => how === 'group_by');
-  const filled = new Set(
-    inventory
-      .listGroups()
-      .flatMap(({ name, hosts, children }) => (hosts.length + children.length > 0 ? name : [])),
-  );
-  // A key without fixed text, such as `{{ ansible_distribution }}`, is taken to name a group that the inventory leaves empty.
-  const hasOpenKey = tasks.some(({ isOpen }) => isOpen);
-  return (group) =>
-    (hasOpenKey && !filled.has(group)) || tasks.some((task) => canCreate(task, group));
+/** The groups into which a task with `group_by` can put the hosts of the inventory. */
+export function listJoinableGroups(inventory: OpenInventory): ReadonlySet<string> {
+  const folders = listPlayFolders(projectsOf(inventory), [inventory.path]);
+  return new Set(folders.flatMap((folder) => listJoinable(folder, inventory, ['group_by'])));
 }
 
 /** Our variables that the services, the secret sources or the project read. The others are not written. */

@@ -9,8 +9,6 @@ export interface RivalFile {
   readonly group: string;
   /** The names of the variables that it sets. */
   readonly names: Iterable<string>;
-  /** True if `group_by` can put any host into its group. */
-  readonly isJoinable?: boolean;
 }
 
 /** Gives the absolute path of the file. */
@@ -22,9 +20,8 @@ export function rivalFinder(
   groupsOf: (host: string) => readonly string[],
 ): FindRival {
   const pathsByVariable = new Map<string, Map<string, string>>();
-  for (const { path, group, names, isJoinable = false } of files)
-    for (const name of names)
-      memo(pathsByVariable, name, () => new Map()).set(isJoinable ? 'all' : group, path);
+  for (const { path, group, names } of files)
+    for (const name of names) memo(pathsByVariable, name, () => new Map()).set(group, path);
   return (host, variable) => {
     const paths = pathsByVariable.get(variable);
     return (

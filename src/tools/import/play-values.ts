@@ -8,7 +8,7 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay, type PlayRequest } from '../../ansible/layers/play-view.js';
 import { openPlays, type Plays } from '../../ansible/analysis/plays/open-plays.js';
 import type { Project } from '../../ansible/playbooks/model.js';
-import { canCreate, listCreated } from '../../ansible/playbooks/run-time.js';
+import { canCreate, listCreated, type Created } from '../../ansible/playbooks/run-time.js';
 import { openPlayFolders, rankGroups } from '../../ansible/vars-files/precedence.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
@@ -155,8 +155,11 @@ function mayBeSeen(
 export function listJoinable(
   { project, path }: PlayFolder,
   inventory: OpenInventory,
+  actions: readonly Created['how'][] = ['group_by', 'add_host'],
 ): readonly string[] {
-  const creators = listCreated(project).filter(({ kind }) => kind === 'group');
+  const creators = listCreated(project).filter(
+    ({ kind, how }) => kind === 'group' && actions.includes(how),
+  );
   if (creators.length === 0) return [];
   const groups = inventory.listGroups();
   const filled = new Set(

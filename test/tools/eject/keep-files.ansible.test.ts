@@ -202,7 +202,7 @@ hosts: [{name: a, tags: [web], vars: {port: 1}}, {name: b, tags: [eu]}]`;
         fleet(inventory, { 'fleet/group_vars/web.yml': vault, 'fleet/host_vars/b.yml': vault }),
       );
       expect(stdout).to.match(
-        /not compared.*encrypted `fleet\/group_vars\/web.yml` and `fleet\/host_vars\/b.yml`/,
+        /not compared.*`fleet\/group_vars\/web.yml` and `fleet\/host_vars\/b.yml`/,
       );
     });
 
