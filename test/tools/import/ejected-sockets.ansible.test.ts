@@ -22,6 +22,6 @@ describe('`import --check` on a host behind a jump', () => {
       const args = ['-i', 'hosts.yml', '--check'];
       const { exitCode, stderr } = await importIn(server.systemIn(folder), ...args);
       expect(exitCode, stderr).to.equal(expectedCode);
-      expect(stderr.includes('ansible_control_path')).to.equal(expectedCode === 1);
+      expect(/ansible_control_path.*import\/mismatch/.test(stderr)).to.equal(expectedCode === 1);
     });
 });
