@@ -13,7 +13,7 @@ import { lineOf, type Play, type Project } from '../playbooks/model.js';
 import { canCreate, listCreated, runsBefore } from '../playbooks/run-time.js';
 import { type VarsFolder, varsKinds } from '../vars-files/vars-folder.js';
 import { findFileReaders, type FileReader } from './file-readers.js';
-import { findOtherInventories, type OtherInventory } from './other-inventories.js';
+import { findOtherInventories, withoutIncluded, type OtherInventory } from './other-inventories.js';
 import { openProjectText, type ProjectText } from './project-text.js';
 import { nameIdlePlugins } from '../unconverted/confine.js';
 import { openProject, type ProjectRequest } from '../playbooks/project.js';
@@ -48,14 +48,16 @@ export interface FileUse {
   /** The inventory that reads the folder, but is taken for the source of an import; see `importedHosts`. */
   findReplaced(folder: string): string | undefined;
   /** For one of several separate inventories that share the project. The rest then count as others. */
-  narrowTo(source: string): FileUse;
+  narrowTo(source: string, includedFiles?: readonly string[]): FileUse;
 }
 
 export interface FileUseOptions {
   /** Playbooks that count in addition to all those of the project. */
   readonly playbooks?: readonly string[];
+  /** The files that a typed inventory includes. They may look like other inventories, but are none. */
+  readonly includedFiles?: readonly string[];
   /**
-   * The hosts of an inventory that may be the result of an import. If just one inventory in Ansible's
+   * The hosts of an inventory that may be the result of an import. If just one file or folder in Ansible's
    * formats has them all, it is taken for the source that was replaced, and does not count.
    */
   readonly importedHosts?: readonly string[];
@@ -67,12 +69,12 @@ export interface FileUseOptions {
 export function openFileUse(
   files: Files,
   sources: readonly string[],
-  { playbooks = [], importedHosts = [], opened }: FileUseOptions = {},
+  { playbooks = [], includedFiles = [], importedHosts = [], opened }: FileUseOptions = {},
 ): FileUse {
   const { system } = files;
   const project = openWholeProject(files, sources, playbooks, opened);
   const text = openProjectText(project);
-  const listOthers = findOtherInventories(project, sources, importedHosts);
+  const listOthers = findOtherInventories(project, sources, importedHosts, includedFiles);
   const findInPlays = nameFinder(() => [
     ...project.plays.flatMap(({ node }) => nodeAt(node, 'hosts') ?? []),
     ...text.findLines(/\binventory_hostname\w* *[=!]=|\bin +group_names\b/),
@@ -110,14 +112,14 @@ export function openFileUse(
         .flatMap((parts) => (parts.length === 1 ? parts : [])),
     findExpectation: (name) => findInPlays(name) ?? findProvisioner(name),
     findProvisioner,
-    findReplaced: (folder) => listOthers(folder).replaced?.source.name,
+    findReplaced: (folder) => listOthers(folder).replaced,
     findInOthers: (folder, name) => findProvider(listOthers(folder).others, folder, name),
-    narrowTo: (source) => ({
+    narrowTo: (source, included = []) => ({
       ...use,
       findInOthers(folder, name) {
         const own = system.realPath(source);
         const others = listAll(folder).others.filter((other) => other.source.path !== own);
-        return findProvider(others, folder, name);
+        return findProvider(withoutIncluded(system, others, own, included), folder, name);
       },
     }),
   };

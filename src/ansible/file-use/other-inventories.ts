@@ -6,6 +6,8 @@
 import { basename, dirname, join } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, once } from '../../base/data/memo.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
@@ -26,8 +28,8 @@ export interface OtherInventory extends SourceNames {
 
 export interface Sharing {
   readonly others: readonly OtherInventory[];
-  /** The inventory that seems to be the source of an import. It is not among `others`. */
-  readonly replaced?: OtherInventory | undefined;
+  /** The name of the file or folder that seems to be the source of an import. It is not among `others`. */
+  readonly replaced?: string | undefined;
 }
 
 /**
@@ -38,6 +40,7 @@ export function findOtherInventories(
   project: Project,
   sources: readonly string[],
   importedHosts: readonly string[],
+  includedFiles: readonly string[] = [],
 ): (folder: string) => Sharing {
   const { system } = project.files;
   const own = sources.map((source) => system.realPath(source));
@@ -48,14 +51,40 @@ export function findOtherInventories(
     memo(sharing, system.realPath(folder), (target) => {
       const hasFolder = (parent: string): boolean =>
         system.realPath(join(parent, basename(folder))) === target;
-      const others = playFolders().some(hasFolder)
+      const readers = playFolders().some(hasFolder)
         ? listAll()
         : listAll().filter(({ folders }) => folders.some(hasFolder));
-      const [replaced, ...rivals] = others.filter((other) => mayBeSourceOf(other, importedHosts));
-      return rivals.length > 0
-        ? { others }
-        : { others: others.filter((other) => other !== replaced), replaced };
+      const others = withoutIncluded(system, readers, own[0] ?? '', includedFiles);
+      const replaced = findImportSource(project.root, others, importedHosts);
+      if (replaced === undefined) return { others };
+      return {
+        others: others.filter(
+          (other) => !isOrdinary(other) || !isWithin(replaced, other.source.path),
+        ),
+        replaced: displayName(system, replaced),
+      };
     });
+}
+
+/**
+ * Omits the files that the typed inventory at the real path `entry` includes, because they only look like inventories.
+ * A file stays if another typed inventory may include it too, since it then has groups of that one.
+ */
+export function withoutIncluded(
+  system: System,
+  inventories: readonly OtherInventory[],
+  entry: string,
+  includedFiles: readonly string[],
+): readonly OtherInventory[] {
+  if (includedFiles.length === 0) return inventories;
+  const included = new Set(includedFiles.map((path) => system.realPath(path)));
+  const isIncluded = ({ source }: OtherInventory): boolean =>
+    included.has(system.realPath(source.path));
+  const isNearby = ({ source }: OtherInventory): boolean => isWithin(dirname(entry), source.path);
+  const typed = inventories.filter((other) => !isIncluded(other) && !isOrdinary(other));
+  const mayBeShared = (file: OtherInventory): boolean =>
+    typed.some((other) => isNearby(other) || !isNearby(file));
+  return inventories.filter((other) => !isIncluded(other) || mayBeShared(other));
 }
 
 function listInventories(project: Project, own: readonly string[]): readonly OtherInventory[] {
@@ -122,10 +151,31 @@ function isNamedLikeInventory(path: string, inventoryFolders: ReadonlySet<string
   return /hosts|inventory|\.ini$/.test(name) || (isAmongInventories && !name.includes('.'));
 }
 
-function mayBeSourceOf(other: OtherInventory, hosts: readonly string[]): boolean {
-  return (
-    hosts.length > 0 &&
-    findKind(other.source) !== 'typed' &&
-    hosts.every((host) => other.mentions('host_vars', host))
-  );
+function isOrdinary({ source }: OtherInventory): boolean {
+  return findKind(source) !== 'typed';
+}
+
+/** The file, or else the innermost folder below `root`, that has all these hosts. Undefined if there are several. */
+function findImportSource(
+  root: string,
+  inventories: readonly OtherInventory[],
+  hosts: readonly string[],
+): string | undefined {
+  if (hosts.length === 0) return undefined;
+  const byPath = new Map<string, OtherInventory[]>();
+  for (const inventory of inventories.filter(isOrdinary)) {
+    const { path } = inventory.source;
+    const folders = pathAndParents(dirname(path)).filter(
+      (folder) => folder !== root && isWithin(root, folder),
+    );
+    for (const holder of [path, ...folders]) memo(byPath, holder, () => []).push(inventory);
+  }
+  const complete = [...byPath]
+    .filter(([, held]) =>
+      hosts.every((host) => held.some((inventory) => inventory.mentions('host_vars', host))),
+    )
+    .map(([path]) => path);
+  const parents = new Set(complete.map((path) => dirname(path)));
+  const innermost = complete.filter((path) => !parents.has(path));
+  return innermost.length === 1 ? innermost[0] : undefined;
 }

@@ -24,6 +24,8 @@ export interface OwnerNames {
   readonly host_vars: ReadonlySet<string>;
   /** Names a source of the inventory that was not read, and may provide this group or host. */
   readonly findUnread?: (kind: VarsFolder['kind'], name: string) => string | undefined;
+  /** True for a typed inventory. A file beside it may be the only home of its values, so no advice removes it. */
+  readonly isTyped?: boolean;
 }
 
 export interface UnusedFile extends Diagnostic {
@@ -129,9 +131,10 @@ function adviseOwner(
     kind === 'group' ? (['host_vars', 'host'] as const) : (['group_vars', 'group'] as const);
   if (owners[other].has(name))
     return `\`${name}\` is a ${otherKind}, whose variables belong in \`${other}\``;
-  return similar === undefined
-    ? `add the ${kind}, rename the file, or remove it`
-    : didYouMean(similar);
+  if (similar !== undefined) return didYouMean(similar);
+  return owners.isTyped === true
+    ? `add the ${kind}, or rename the file`
+    : `add the ${kind}, rename the file, or remove it`;
 }
 
 /** Checks a file of an existing group or host that Ansible does not read. `rival` is read in its place. */

@@ -137,7 +137,7 @@ export async function examineInventory(
     ...(inPlay ? inspectConnections(resolution.resolved, inPlay.view) : []),
     ...(inPlay ? inspectSocketPaths(files, inPlay.view) : []),
     ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
-    ...inspectInventorySetting(files, path, inventory.listHosts()),
+    ...inspectInventorySetting(inventory, path),
     ...inspectHostSources(system, resolution),
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),

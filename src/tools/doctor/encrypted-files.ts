@@ -4,6 +4,8 @@ import type { Decrypter, Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { decryptVarsFile } from '../../ansible/vars-files/read-vars-file.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { someNames } from '../../base/text/some-names.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { CheckResult } from './finding.js';
@@ -27,17 +29,30 @@ export async function viewDecrypted(
   return viewAsPlay(inventory, resolved).value;
 }
 
-/** A missing password is no fault of the set-up, so these are notes. A file that cannot be opened has an error already. */
+/**
+ * A missing password is no fault of the set-up, so these are notes, and one covers all files with the same remedy.
+ * A file that cannot be opened has an error already.
+ */
 export function inspectUnchecked(files: Files, view: ResolvedInventory): readonly CheckResult[] {
-  return listAllFiles(view.hosts).flatMap((file): CheckResult | [] => {
+  const unchecked = listAllFiles(view.hosts).flatMap((file) => {
     if (file.unread === undefined) return [];
     const read = files.read(file.vars.source.path);
-    if (!read.ok && read.error.failure !== 'not-text') return [];
-    const { message, help } = file.unread;
+    return read.ok || read.error.failure === 'not-text' ? { ...file, unread: file.unread } : [];
+  });
+  const alike = groupedBy(unchecked, ({ isEncrypted, unread, vars }) =>
+    isEncrypted ? unread.help : vars.source,
+  );
+  return [...alike.values()].map((group) => {
+    const [first] = group;
+    const { message, help } = first.unread;
+    const names = group.map(({ vars }) => vars.source.name);
     return {
-      subject: subjectOf(file),
+      subject: subjectOf(first),
       level: 'note',
-      message: `${message}; it was not checked whether the inventory sets its variables too`,
+      message:
+        names.length === 1
+          ? `${message}; it was not checked whether the inventory sets its variables too`
+          : `${someNames(names)} are encrypted; it was not checked whether the inventory sets their variables too`,
       ...(help === undefined ? {} : { remedy: help }),
     };
   });

@@ -11,6 +11,8 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
+import type { GroupRelations } from '../../ansible/file-use/other-uses.js';
+import { tagGroup } from '../../inventory/model/safe-name.js';
 import { listVaultTexts } from '../../ansible/file-use/vault-copies.js';
 
 export interface FileValue {
@@ -36,18 +38,29 @@ export interface FileValue {
   isRemovable: boolean;
   /** Whether only the implicit `localhost` would notice. */
   isForLocalhost: boolean;
+  /**
+   * Whether the inventory sets the variable too, and the narrower place always wins, as in any Ansible project:
+   * a host or a child tag over `group_vars`, and `host_vars` over a tag. Such a value is in its right place.
+   */
+  isRefined: boolean;
 }
 
-/** `hasOtherUse` is true for a file that also matters to other hosts, or in another place of the order. */
+/**
+ * `hasOtherUse` is true for a file that also matters to other hosts, or in another place of the order.
+ * `contains` is true if every member of the second group is also one of the first.
+ */
 export function compareFileValues(
   system: System,
   view: ResolvedInventory,
   hasOtherUse: (file: FileLayer) => boolean,
+  contains: GroupRelations['contains'],
 ): readonly FileValue[] {
   const values = new Map<string, FileValue>();
   const realPath = oncePerObject(({ path }: Source) => system.realPath(path));
   // Several links may lead to one file, and all of them lose a value that is removed there.
   const identify = ({ source, key }: Entry): string => `${realPath(source)}\n${key}`;
+  const isRival = rivalTester(view, contains);
+  const contested = new Set<FileValue>();
   for (const { host, files } of view.hosts) {
     const layers = files?.listLayers() ?? [];
     for (const file of listFiles(files))
@@ -56,6 +69,8 @@ export function compareFileValues(
         const value = memo(values, identify(entry), () => createFileValue(file, entry, name));
         value.hosts.push(host.name);
         compare(value, host.name, layers, file);
+        if (listInventoryLayers(layers, entry.key).some((layer) => isRival(layer, file)))
+          contested.add(value);
       }
   }
   const ofLocalhost = listLocalhostLayers(view);
@@ -64,6 +79,7 @@ export function compareFileValues(
   );
   for (const value of values.values()) {
     const { file, losesFor, hosts } = value;
+    value.isRefined = isRefined(value, contested);
     // An encrypted file that no import has copied is the home of its secrets.
     const isKept = file.isEncrypted && !copied.has(file);
     const isLost = losesFor.length === hosts.length;
@@ -84,20 +100,53 @@ export function compareFileValues(
   return [...values.values()];
 }
 
+/** `group_vars` win over the inventory only with `variables: groups`, which is always worth a finding. */
+function isRefined(value: FileValue, contested: ReadonlySet<FileValue>): boolean {
+  const { file, places, winsFor } = value;
+  return (
+    !contested.has(value) && places.size > 0 && (file.kind === 'host_vars' || winsFor.length === 0)
+  );
+}
+
 function createFileValue(file: FileLayer, entry: Entry, name: string): FileValue {
   const verdict = {
     isRepeated: true,
     isRemovable: false,
     isForLocalhost: false,
+    isRefined: false,
     hasVaultCopy: false,
     reachesOnlyLocalhost: false,
   };
   return { file, entry, name, hosts: [], losesFor: [], winsFor: [], places: new Set(), ...verdict };
 }
 
+/** The layers of the typed inventory that set the variable. */
+function listInventoryLayers(layers: readonly Layer[], key: string): readonly Layer[] {
+  return layers.filter(({ combines, vars }) => combines === undefined && findEntry(vars, key));
+}
+
+/**
+ * Returns a function that tells whether a layer of the inventory competes with a file. With `host_vars`, the host's
+ * own layers do. With `group_vars`, all layers do that are not narrower than the group.
+ */
+function rivalTester(
+  { inventory }: ResolvedInventory,
+  contains: GroupRelations['contains'],
+): (layer: Layer, file: FileLayer) => boolean {
+  return ({ kind, name = '' }, { kind: fileKind, owner }) => {
+    const isOfHost = kind === 'host' || kind === 'transport';
+    // An import writes the values of `ungrouped` to its hosts.
+    if (fileKind === 'host_vars' || owner === 'ungrouped')
+      return isOfHost || fileKind === 'group_vars';
+    if (kind !== 'tag' && kind !== 'tag_transport') return !isOfHost;
+    const group = tagGroup(name, inventory.ansible);
+    return group === owner || !contains(owner, group);
+  };
+}
+
 function compare(value: FileValue, host: string, layers: readonly Layer[], file: Layer): void {
   const { key } = value.entry;
-  const own = layers.filter(({ combines, vars }) => combines === undefined && findEntry(vars, key));
+  const own = listInventoryLayers(layers, key);
   const [listed, top] = [foldValue(own, key), own.at(-1)];
   const position = layers.indexOf(file);
   const candidates = [listed, ...own.map(({ vars }) => findEntry(vars, key)?.value)];

@@ -11,10 +11,11 @@ import { findFormat } from '../../ansible/environments/source-format.js';
 import { readSourceNames, type SourceNames } from '../../ansible/file-use/source-names.js';
 import { findKindOfSource } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
-import { someNames } from '../../base/text/some-names.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
 import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
@@ -22,31 +23,19 @@ import type { CheckResult } from './finding.js';
 
 /** A project can have several environments, so it is no problem in itself if the setting names another. */
 export function inspectInventorySetting(
-  files: Files,
+  inventory: OpenInventory,
   path: string,
-  hostNames: readonly string[],
 ): readonly CheckResult[] {
+  const { files } = inventory;
   const { system } = files;
   const config = chooseConfig(files, path);
   const listed = config.get(settings.DEFAULT_HOST_LIST);
   if (listed === undefined || listed.value.length === 0) return reportUnset(files, config, path);
-  const hosts = hostNames.filter((host) => !controllerNames.has(host));
+  if (isNamedBy(system, listed.value, path))
+    return inspectOldSources(inventory, path, listed.value);
+  const hosts = inventory.listHosts().filter((host) => !controllerNames.has(host));
   const name = displayName(system, path);
-  const others = listStaticSources(files, listed.value);
-  const report = (level: CheckResult['level'], message: string, remedy: string): CheckResult[] => [
-    { subject: 'ansible-cfg', level, message, remedy },
-  ];
-  if (isNamedBy(system, listed.value, path)) {
-    const old = others.filter(
-      ({ names }) => hosts.length > 0 && hosts.every((host) => names.mentions('host_vars', host)),
-    );
-    if (old.length === 0) return [];
-    return report(
-      'warning',
-      `Ansible reads \`${name}\` together with ${someNames(old.map((source) => source.name))}, which has all its hosts too`,
-      'if that is the source of an import, remove it from the `inventory` setting or from its folder',
-    );
-  }
+  const others = listStaticSources(inventory, listed.value);
   const setting = findReplacingSetting(system, config, path);
   if (setting === undefined) return [];
   const isDefault = isInventoryName(basename(path)) && dirname(path) === system.cwd;
@@ -56,13 +45,74 @@ export function inspectInventorySetting(
   const isSuspect = isDefault || sharesHosts;
   if (!isSuspect && findFormat(system, setting.value) === 'typed') return [];
   const configFile = config.file?.path === setting.origin ? setting.origin : undefined;
-  return report(
-    isSuspect ? 'warning' : 'note',
-    `without -i, Ansible ${sharesHosts ? 'still ' : ''}uses ${describeSetting(system, setting)}, and not \`${name}\``,
-    configFile === undefined
-      ? `to switch, set \`${setting.origin}\` to \`${name}\``
-      : `to switch, set \`inventory = ${relativePath(dirname(configFile), path)}\` in the section \`[defaults]\` of \`${displayName(system, configFile)}\``,
+  return [
+    {
+      subject: 'ansible-cfg',
+      level: isSuspect ? 'warning' : 'note',
+      message: `without -i, Ansible ${sharesHosts ? 'still ' : ''}uses ${describeSetting(system, setting)}, and not \`${name}\``,
+      remedy:
+        configFile === undefined
+          ? `to switch, set \`${setting.origin}\` to \`${name}\``
+          : `to switch, set \`inventory = ${relativePath(dirname(configFile), path)}\` in the section \`[defaults]\` of \`${displayName(system, configFile)}\``,
+    },
+  ];
+}
+
+/**
+ * Warns if Ansible reads the sources of an import together with its result. Hosts may have come and gone since,
+ * so it is enough that those sources have most of the hosts, or a disabled one.
+ */
+function inspectOldSources(
+  inventory: OpenInventory,
+  path: string,
+  configured: readonly string[],
+): readonly CheckResult[] {
+  const { system } = inventory.files;
+  const sources = listStaticSources(inventory, configured);
+  const enabled = new Set(inventory.listHosts());
+  const names = inventory.loaded?.inventory.allHosts?.map(({ name }) => name) ?? [...enabled];
+  const hosts = names.filter((host) => !controllerNames.has(host));
+  const shared = hosts.filter((host) =>
+    sources.some((source) => source.names.mentions('host_vars', host)),
   );
+  const disabled = shared.filter((host) => !enabled.has(host));
+  if (disabled.length === 0 && shared.length <= hosts.length / 2) return [];
+  const old = sources
+    .filter((source) => shared.some((host) => source.names.mentions('host_vars', host)))
+    .map(({ name }) => name);
+  const effect =
+    disabled.length === 0
+      ? 'a host that you disable or delete comes back'
+      : `the disabled ${someNames(disabled)} ${agreeing(disabled, 'comes', 'come')} back`;
+  return [
+    {
+      subject: 'ansible-cfg',
+      level: 'warning',
+      message: `Ansible reads \`${displayName(system, path)}\` together with ${someNames(old)}, which ${agreeing(old, 'lists', 'list')} its hosts too, so ${effect}`,
+      remedy: `if the inventory was imported from there, ${adviseSetting(inventory, path, configured)}`,
+    },
+  ];
+}
+
+/** The scripts and plugins of a folder were not imported, so the setting must go on naming them. */
+function adviseSetting(
+  { files }: OpenInventory,
+  path: string,
+  configured: readonly string[],
+): string {
+  const { system } = files;
+  const folder = configured.find(
+    (source) => system.kindOf(source) === 'folder' && isNamedBy(system, [source], path),
+  );
+  if (folder === undefined) return "remove the old sources from Ansible's `inventory` setting";
+  const dynamic = listSourceFiles(system, [folder]).filter((source) => {
+    const read = files.read(source);
+    return read.ok && findKindOfSource(read.value) === 'dynamic';
+  });
+  const names = [...new Set([path, ...dynamic])].map(
+    (source) => `\`${displayName(system, source)}\``,
+  );
+  return `name ${names.join(' and ')} instead of the folder in Ansible's \`inventory\` setting`;
 }
 
 /** Many projects always pass `-i`, so this is only a note. */
@@ -97,11 +147,14 @@ function chooseConfig(files: Files, path: string): AnsibleConfig {
     : readSettingsFile(files.system, nearest);
 }
 
+/** The files that the typed inventory includes do not count. */
 function listStaticSources(
-  files: Files,
+  { files, sourceFiles }: OpenInventory,
   sources: readonly string[],
 ): readonly { readonly name: string; readonly names: SourceNames }[] {
+  const included = new Set(sourceFiles.map(({ path }) => files.system.realPath(path)));
   return listSourceFiles(files.system, sources).flatMap((path) => {
+    if (included.has(files.system.realPath(path))) return [];
     const read = files.read(path);
     return read.ok && findKindOfSource(read.value) === 'static'
       ? { name: read.value.name, names: readSourceNames(files, read.value) }

@@ -3,11 +3,12 @@
  * variables are host variables: they override every `group_vars` file, and every `host_vars` file
  * overrides them. Variables stored in groups (`variables: groups`) are overridden by both.
  */
-import { allVarsFiles, vaultedFiles } from '../../ansible/ask/source-files.js';
+import { allVarsFiles } from '../../ansible/ask/source-files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
 import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
@@ -40,16 +41,22 @@ export function inspectVarsFiles(
   const folders = openPlayFolders(system, settings).all;
   const unreadable = folders.flatMap((folder) => inspectReadable(system, folder));
   if (inPlay === undefined) return unreadable;
-  const { files, path: inventoryPath } = inPlay.inventory;
+  const { files, path: inventoryPath, sourceFiles } = inPlay.inventory;
+  const includedFiles = sourceFiles.slice(1).map(({ path }) => path);
   const use = once(() =>
-    openFileUse(files, [inventoryPath], { importedHosts: inPlay.inventory.listHosts() }),
+    openFileUse(files, [inventoryPath], {
+      includedFiles,
+      importedHosts: inPlay.inventory.listHosts(),
+    }),
   );
   const groups = once(() => relateGroups(inPlay.inventory.listGroups(), use()));
-  const values = compareFileValues(
+  const compared = compareFileValues(
     system,
     inPlay.view,
     oncePerObject((file) => hasOtherUse(file, use(), groups())),
+    (outer, inner) => groups().contains(outer, inner),
   );
+  const values = withoutRefined(compared);
   const byPath = [
     ...(folders.length === 0 ? [] : inspectUnused(inPlay.inventory, folders, use())),
     ...values.flatMap((value) =>
@@ -69,8 +76,22 @@ export function inspectVarsFiles(
     ({ kind, entries }) => kind === 'group_vars' && entries.length > 0,
   );
   return hasGroupVars && !findings.some(({ subject }) => subject === 'group-vars')
-    ? [...findings, ok('group-vars', 'no variable in `group_vars` is also set in the inventory')]
+    ? [...findings, ok('group-vars', describeGroupVars(compared))]
     : findings;
+}
+
+/** A refined value is no finding, unless the inventory repeats the rest of its file, which may then go as a whole. */
+function withoutRefined(values: readonly FileValue[]): readonly FileValue[] {
+  return [...groupedBy(values, ({ entry }) => entry.source.path).values()].flatMap((ofFile) => {
+    const others = ofFile.filter(({ isRefined }) => !isRefined);
+    return others.length > 0 && others.every(({ isRepeated }) => isRepeated) ? ofFile : others;
+  });
+}
+
+function describeGroupVars(values: readonly FileValue[]): string {
+  return values.some(({ file, isRefined }) => isRefined && file.kind === 'group_vars')
+    ? 'only single hosts and narrower tags override `group_vars`'
+    : 'no variable in `group_vars` is also set in the inventory';
 }
 
 /** An inventory with the same hosts may be the source of an import, but it may also still be in use. */
@@ -119,8 +140,6 @@ function inspectUnused(
       if (missingOwner === undefined) return [];
       const { kind } = folder;
       const message = `\`${kind}/${missingOwner}\` is unused: the ${kind.replace('_vars', '')} is not in this inventory`;
-      const isEncrypted =
-        vaultedFiles(inventory.files.system, folder.findFiles(missingOwner)).length > 0;
       const finding: CheckResult =
         kind === 'group_vars'
           ? { subject: 'group-vars', level: 'note', message }
@@ -128,7 +147,7 @@ function inspectUnused(
               subject: 'host-vars',
               level: 'warning',
               message,
-              remedy: `rename it to match a host${isEncrypted ? '' : ', or remove it'}`,
+              remedy: 'add the host, or rename the file',
             };
       return { path: span.source.path, finding };
     }),

@@ -29,6 +29,8 @@ export interface GroupTarget {
   readonly span: Span;
   /** False if a computed name may give the group. */
   readonly isCertain: boolean;
+  /** True if only a file in `group_vars` is there for the group. */
+  readonly isFile?: boolean;
 }
 
 /** What the command adds to the rules that the editor runs too. */

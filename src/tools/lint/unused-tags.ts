@@ -48,7 +48,12 @@ export function findUnusedTags(linted: Linted): Finding[] {
   });
 }
 
-function reportTargeted(tag: Tag, { span, isCertain }: GroupTarget): Diagnostic {
+function reportTargeted(tag: Tag, { span, isCertain, isFile }: GroupTarget): Diagnostic {
+  if (isFile === true)
+    return diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
+      related: [{ span, message: 'its group has this file' }],
+      help: 'add it to a host, or keep it for later ones',
+    });
   const message = isCertain ? 'its group is used here' : 'its group may be used here';
   return diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
     related: [{ span: spanOf(span), message }],

@@ -14,7 +14,7 @@ vars:
   token: !vault ${JSON.stringify(seal('zqv-old'))}
   motto: zqv-typed
 tags: {web: {}}
-hosts: [{name: w1, tags: [web]}]
+hosts: [{name: w1, tags: [web], vars: {pin: zqv-typed}}]
 `;
 
 async function run(line: string, files: Files): Promise<string> {
@@ -62,7 +62,7 @@ describe('doctor, checking an encrypted file,', () => {
 
   for (const [path, text] of [
     ['group_vars/web.yml', 'motto: zqv-typed\n'],
-    ['host_vars/w1.yml', 'token: zqv-old\n'],
+    ['host_vars/w1.yml', 'pin: zqv-typed\n'],
     ['host_vars/gone.yml', 'token: zqv-old\n'],
   ] as const)
     it(`does not advise removing \`${path}\`, which no import has copied`, async () => {

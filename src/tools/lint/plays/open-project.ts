@@ -57,7 +57,9 @@ export function openProjectRules(
   const open: ProjectRules['openInputs'] = ({ loaded, resolved }, merged) => {
     const inventory = merged ?? openTyped(files, loaded, { whole: resolved });
     for (const [path, file] of decrypted) memo(inventory.varsFiles, path, () => file);
-    const use = inventories.length > 1 ? project.use.narrowTo(inventory.path) : project.use;
+    const included = loaded.workspace.documents.slice(1).map(({ source }) => source.path);
+    const hasOthers = inventories.length > 1 || included.length > 0;
+    const use = hasOthers ? project.use.narrowTo(inventory.path, included) : project.use;
     return openInputs(
       inventory,
       inventory.select(everything).value,

@@ -6,6 +6,9 @@ import { fitsPattern } from '../../../ansible/playbooks/name-pattern.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { canCreate, listCreated } from '../../../ansible/playbooks/run-time.js';
+import { fileStart } from '../../../ansible/ask/log-diagnostics.js';
+import { readPlaySettings } from '../../../ansible/vars-files/play-settings.js';
+import { openPlayFolders } from '../../../ansible/vars-files/precedence.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { textAt, type Span } from '../../../base/source/source.js';
@@ -41,7 +44,7 @@ export function findTargets({ project, text }: FileUse): (group: string) => Span
   };
 }
 
-/** Like `findTargets`, but also finds the computed names that may give a group. */
+/** Like `findTargets`, but also finds the computed names that may give a group, and the `group_vars` that wait for its hosts. */
 export function findPossibleTargets(use: FileUse): ProjectRules['findTarget'] {
   const findNamed = findTargets(use);
   const listReads = oncePerObject(({ loaded }: Resolution) => {
@@ -49,11 +52,20 @@ export function findPossibleTargets(use: FileUse): ProjectRules['findTarget'] {
     const reads = listGroupReads(use.project, sources);
     return [...groupedBy(reads, ({ pattern }) => JSON.stringify(pattern)).values()];
   });
+  const listFolders = oncePerObject(({ loaded }: Resolution) => {
+    const { system } = use.project.files;
+    const settings = readPlaySettings(system, [loaded.inventory.path]);
+    return openPlayFolders(system, settings).all.filter(({ kind }) => kind === 'group_vars');
+  });
   return (group, resolution) => {
     const span = findNamed(group);
     if (span !== undefined) return { span, isCertain: true };
     const [read] = listReads(resolution).find(([{ pattern }]) => fitsPattern(pattern, group)) ?? [];
-    return read && { span: read.span, isCertain: read.pattern.length === 1 };
+    if (read !== undefined) return { span: read.span, isCertain: read.pattern.length === 1 };
+    const [path] = listFolders(resolution).flatMap((folder) => folder.findFiles(group));
+    return path === undefined
+      ? undefined
+      : { span: fileStart(use.project.files.system, path), isCertain: false, isFile: true };
   };
 }
 

@@ -42,7 +42,8 @@ export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): read
     findCreator: (kind, name) => files.use.findCreator(kind, name, listPlays(unmatched.get(name))),
   };
   const misspelled = findMisspelled({ ...files, use }, hosts, unmatched);
-  const owners = { ...listOwners(hosts), findUnread: hosts.findUnread };
+  const isTyped = hosts.inventory.format === 'typed';
+  const owners = { ...listOwners(hosts), findUnread: hosts.findUnread, isTyped };
   const unused = findUnusedVarsFiles(use, files.folders, owners);
   const byOwner = groupedBy(unused, ({ owner }) => owner);
   const ofFiles = unused.map(({ owner = '', ...finding }): Foldable => {

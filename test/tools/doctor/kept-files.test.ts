@@ -1,0 +1,147 @@
+/** What `doctor` and `lint` say about a typed inventory beside the variables files and sources of its project. */
+import { expect } from 'chai';
+import type { CheckResult } from '../../../src/tools/doctor/finding.js';
+import { runIn, writeFolder } from '../../support/plugin.js';
+import { vaultText } from '../../support/vault.js';
+
+type Files = Readonly<Record<string, string>>;
+
+async function examine(files: Files, subjects = /-vars$/): Promise<readonly string[]> {
+  const { stdout } = await runIn(writeFolder(files), 'doctor --json');
+  const { findings } = JSON.parse(stdout) as { findings: CheckResult[] };
+  return findings
+    .filter(({ subject }) => subjects.test(subject))
+    .map(({ level, message, remedy }) => `${level}: ${message}${remedy ? ` → ${remedy}` : ''}`);
+}
+
+async function lint(files: Files): Promise<string> {
+  const { stdout, stderr } = await runIn(writeFolder(files), 'lint');
+  return stdout + stderr;
+}
+
+describe('beside kept variables files,', () => {
+  const kept = {
+    'inventory.yaml': `plugin: inventory-script
+vars: {zone: north}
+tags:
+  site: {}
+  web: {order: 1, includes: [site], vars: {workers: 8}}
+  spare: {}
+hosts:
+  - {name: w1, tags: [web], transport: {type: ssh, user: admin}, vars: {port: 80}}
+  - {name: s1, tags: [site]}
+`,
+    'group_vars/all.yml': 'ansible_user: root\n',
+    'group_vars/site.yml': 'workers: 2\n',
+    'group_vars/web.yml': 'port: 80\n',
+    'host_vars/s1.yml': 'zone: south\n',
+  };
+
+  it('doctor accepts that the narrower place wins', async () => {
+    expect(await examine(kept)).to.deep.equal([
+      'ok: only single hosts and narrower tags override `group_vars`',
+    ]);
+  });
+
+  it('doctor reports a value that the tag of the same group overrides, and keeps the file', async () => {
+    const findings = await examine({ ...kept, 'group_vars/web.yml': 'workers: 4\nroot: /srv\n' });
+    expect(findings).to.have.length(1);
+    expect(findings[0]).to.include('warning: `workers` at group_vars/web.yml:1 is overridden');
+    expect(findings[0]).to.not.include('rm ');
+  });
+
+  it('doctor offers a file for removal once the inventory has all of it', async () => {
+    const findings = await examine({ ...kept, 'group_vars/web.yml': 'workers: 8\nport: 80\n' });
+    expect(findings).to.have.length(1);
+    expect(findings[0]).to.match(/: rm group_vars\/web.yml$/);
+  });
+
+  it('doctor gives one note for all vaults', async () => {
+    const vaults = ['all/a', 'all/b', 'web/c'].map(
+      (name) => [`group_vars/${name}.yml`, vaultText('token: a\n', 'password')] as const,
+    );
+    const files = { 'inventory.yaml': kept['inventory.yaml'], ...Object.fromEntries(vaults) };
+    const findings = await examine(files);
+    expect(findings).to.have.length(1);
+    expect(findings[0]).to.match(/^note: .*a.yml.*b.yml.*c.yml` are encrypted/);
+  });
+
+  it('neither command advises removing a file without a host, or a tag that has a file', async () => {
+    const files = { ...kept, 'host_vars/gone.yml': 'a: 1\n', 'group_vars/spare.yml': 'a: 1\n' };
+    const lines = [...(await examine(files)), ...(await lint(files)).split('\n')];
+    const advice = lines.filter((line) => /gone|spare/.test(line));
+    expect(advice).to.have.length(3);
+    expect(advice.join()).to.not.include('remove');
+  });
+});
+
+describe('after a full import,', () => {
+  const imported = {
+    'inventory.yaml': 'plugin: inventory-script\ninclude: [hosts.yaml, tags.yaml]\n',
+    'hosts.yaml': 'hosts: [{name: w1, tags: [web], vars: {rack: 1}}, {name: d1}]\n',
+    'tags.yaml': 'tags: {web: {vars: {port: 80}}}\n',
+    'group_vars/web.yml': 'port: 80\n',
+    'host_vars/w1.yml': 'rack: 1\n',
+  };
+  const removal = /: rm group_vars\/web.yml host_vars\/w1.yml$/;
+
+  it('doctor does not take included files for other inventories', async () => {
+    expect((await examine(imported)).join()).to.match(removal);
+  });
+
+  it('nor does lint', async () => {
+    const output = await lint({ ...imported, 'group_vars/web.yml': 'port: 81\n' });
+    expect(output).to.include('`port` in group_vars of web never takes effect');
+  });
+
+  it('doctor keeps a file for another inventory that may include the same tags', async () => {
+    const staging = 'plugin: inventory-script\ninclude: [tags.yaml]\nhosts: [{name: s1}]\n';
+    const findings = (await examine({ ...imported, 'staging.yaml': staging })).join();
+    expect(findings).to.include('group_vars/web.yml').and.not.include('rm group_vars');
+  });
+
+  it('doctor takes a folder of several sources for the one that was replaced', async () => {
+    const findings = await examine({
+      ...imported,
+      'ansible.cfg': '[defaults]\ninventory = inventory.yaml\n',
+      'old/web.ini': '[web]\nw1\n',
+      'old/more/db.ini': '[db]\nd1\n',
+    });
+    expect(findings.join()).to.include('if `old` is no longer in use').and.match(removal);
+  });
+});
+
+describe('doctor, for a typed inventory in the folder of its sources,', () => {
+  const project = (setting: string, hosts: string, more: Files = {}): Promise<readonly string[]> =>
+    examine(
+      {
+        'ansible.cfg': `[defaults]\ninventory = ${setting}\n`,
+        'inv/inventory.yaml': `plugin: inventory-script\nhosts: [${hosts}]\n`,
+        'inv/web.ini': '[web]\nw1\n',
+        'inv/db.ini': '[db]\nd1\n',
+        ...more,
+      },
+      /^ansible-cfg$/,
+    ).then((findings) => findings.filter((finding) => finding.startsWith('warning')));
+
+  it('warns while the setting names the folder, also after a host was added', async () => {
+    expect(await project('inv', '{name: w1}, {name: d1}, {name: new}')).to.deep.equal([
+      "warning: Ansible reads `inv/inventory.yaml` together with `inv/db.ini` and `inv/web.ini`, which list its hosts too, so a host that you disable or delete comes back → if the inventory was imported from there, name `inv/inventory.yaml` instead of the folder in Ansible's `inventory` setting",
+    ]);
+  });
+
+  it('names a disabled host that comes back, and keeps a plugin in the setting', async () => {
+    const plugin = { 'inv/cloud.aws_ec2.yml': 'plugin: amazon.aws.aws_ec2\n' };
+    expect((await project('inv', '{name: w1, disabled: true}, {name: "n[1:5]"}', plugin)).join())
+      .to.include('the disabled `w1` comes back')
+      .and.include('name `inv/inventory.yaml` and `inv/cloud.aws_ec2.yml` instead');
+  });
+
+  it('is content once the setting names the file', async () => {
+    expect(await project('inv/inventory.yaml', '{name: w1}, {name: d1}')).to.deep.equal([]);
+  });
+
+  it('accepts sources that only add a few of its hosts to groups', async () => {
+    expect(await project('inv', '{name: w1}, {name: "n[1:5]"}')).to.deep.equal([]);
+  });
+});
