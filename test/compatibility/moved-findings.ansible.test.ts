@@ -18,6 +18,8 @@ const servers = await importServers();
 
 /** The warnings and hints since 42e0bf04 that no release has reported in any way. */
 const newChecks: readonly Code[] = [
+  'lint/vault-order',
+  'ansible/leaked-variable',
   'lint/missing-handler',
   'lint/never-set',
   'lint/overwritten-result',

@@ -149,6 +149,8 @@ export type PageSetting = readonly [path: number, location: number, value: numbe
 export interface PageTag {
   readonly name: string;
   readonly order: number;
+  /** Ranks the `group_vars` of its group. Absent if the tag does not set it. */
+  readonly priority?: number;
   readonly location: number;
   readonly description?: string;
   /** The names of the included tags. */

@@ -89,7 +89,9 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
         <span class="of">{model.say('Tag')}</span> {name}
       </h1>
       <p class="facts">
-        {model.say('Order')} {tag.order} <span class="place">{model.location(tag.location)}</span>
+        {model.say('Order')} {tag.order}
+        {tag.priority !== undefined && `, priority ${tag.priority}`}{' '}
+        <span class="place">{model.location(tag.location)}</span>
       </p>
       {tag.description !== undefined && <p>{tag.description}</p>}
       <Includes data={model.data} tag={tag} />

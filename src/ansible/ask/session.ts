@@ -121,7 +121,9 @@ export interface MarkedRequest {
 /** What Ansible gets in place of a source, which it then does not open. */
 export interface StandIn {
   /** In the order in which Ansible would read them. */
-  readonly groups: readonly Pick<UnconvertedGroup, 'name' | 'hosts' | 'children'>[];
+  readonly groups: readonly (Pick<UnconvertedGroup, 'name' | 'hosts' | 'children'> & {
+    readonly priority?: number | undefined;
+  })[];
   /** JSON with the variables of each host. They are not among the assignments. */
   readonly values?: string;
 }

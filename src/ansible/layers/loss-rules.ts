@@ -1,4 +1,5 @@
-/** Names the rule by which Ansible prefers one layer of an ordinary inventory to another. */
+/** Names the rule by which Ansible prefers one variables file, or one layer of an ordinary inventory, to another. */
+import { formatLocation } from '../../base/source/position.js';
 import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import { decidingIn, type Contribution, type Leaf } from './fold.js';
 
@@ -17,7 +18,7 @@ export interface AnsibleRule {
   readonly text: string;
 }
 
-/** Undefined for a typed inventory, where the orders of the layers say why. */
+/** Undefined if a typed inventory sets the winner, because the orders of the layers then say why. */
 export function explainLoss(
   leaf: Leaf,
   { layer, node }: Contribution,
@@ -58,11 +59,12 @@ function compareGroups(high: RankedGroup, low: RankedGroup): AnsibleRule {
   if (high.depth < low.depth) return bySetting;
   if (high.depth > low.depth)
     return { rule: 'depth', text: `${high.name} is deeper (${high.depth} > ${low.depth})` };
-  if (high.priority > low.priority)
-    return {
-      rule: 'priority',
-      text: `${high.name} has a higher priority (${high.priority} > ${low.priority})`,
-    };
+  if (high.priority > low.priority) {
+    const span = high.prioritySpan ?? low.prioritySpan;
+    const place = span === undefined ? '' : `, ${formatLocation(span)}`;
+    const text = `${high.name} has a higher priority (${high.priority} > ${low.priority}${place})`;
+    return { rule: 'priority', text };
+  }
   return { rule: 'alphabet', text: `${high.name} comes after ${low.name} in the alphabet` };
 }
 

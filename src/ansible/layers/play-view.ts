@@ -242,7 +242,7 @@ function createArranger(
         order: undefined,
         combines: mergesMaps ? 'merge' : 'replace',
         isUnread: file.unread !== undefined,
-        ...(isReadByAnsible(inventory) && {
+        ...((isReadByAnsible(inventory) || group !== undefined) && {
           rank: planned.isOfLaterPlugin === true ? { group, isOfLaterPlugin: true } : { group },
         }),
       }

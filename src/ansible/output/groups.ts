@@ -14,6 +14,7 @@ import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import type { Assignment } from '../../inventory/resolve/services.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
 import { definitionData } from '../../inventory/model/definition-data.js';
 
 export interface Group {
@@ -25,6 +26,7 @@ export interface Group {
   readonly vars: Readonly<Record<string, Data>> | undefined;
   /** The `priority` of its tag. */
   readonly priority?: number | undefined;
+  readonly prioritySpan?: Span | undefined;
   /** The variables that it carries for hosts, as they are printed. */
   readonly entries?: readonly string[];
 }
@@ -86,7 +88,7 @@ function tagGroups(
 ): Map<string, Group> {
   const children = childGroups(inventory);
   const tags = new Map<string, Group>();
-  for (const [tag, { priority }] of inventory.tags) {
+  for (const [tag, { priority, prioritySpan }] of inventory.tags) {
     const name = tagGroup(tag, inventory.ansible);
     tags.set(tag, {
       name,
@@ -97,6 +99,7 @@ function tagGroups(
       ]),
       vars: undefined,
       priority,
+      prioritySpan,
     });
   }
   return tags;

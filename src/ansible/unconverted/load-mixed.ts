@@ -128,7 +128,7 @@ function describeTyped(resolved: ResolvedInventory, withValues: boolean): StandI
   const own = buildGroups(resolved);
   const groups = [...own, groupOfAll(resolved, own)]
     .sort((left, right) => byCodePoint(left.name, right.name))
-    .map(({ name, hosts, children }) => ({ name, hosts, children }));
+    .map(({ name, hosts, children, priority }) => ({ name, hosts, children, priority }));
   if (!withValues) return { groups };
   const members = resolved.hosts.map(
     (host) => `${JSON.stringify(host.host.name)}: ${emitHost(resolved, host, true)}`,

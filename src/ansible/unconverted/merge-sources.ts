@@ -16,6 +16,7 @@ import {
   type OtherLayers,
 } from '../layers/open-inventory.js';
 import { viewAsPlay } from '../layers/play-view.js';
+import type { GroupLinks } from '../vars-files/precedence.js';
 
 /** `other` has read the groups of `typed` too. `earlier` are the files that Ansible reads before `typed`. */
 export function mergeSources(
@@ -64,7 +65,7 @@ export function mergeSources(
       return { value: viewAsPlay(inventory, value).value, diagnostics };
     },
     listHosts: () => other.listHosts(),
-    listGroups: () => other.listGroups(),
+    listGroups: once(() => withPrioritySpans(other.listGroups(), typed.listGroups())),
     readSettings: (folder) => ({ ...typed.readSettings(folder), inventoryFolders, coreVersion }),
     listGroupLayers(group, settings) {
       const { below, above } = split(other.listGroupLayers(group, settings));
@@ -74,6 +75,18 @@ export function mergeSources(
       typedHosts.has(host.host.name) ? typed.listHostLayers(host, files) : {},
   };
   return inventory;
+}
+
+/** Ansible reports the priority of a group, but not the tag that sets it. Another source may have changed it. */
+function withPrioritySpans(
+  groups: readonly GroupLinks[],
+  typedGroups: readonly GroupLinks[],
+): readonly GroupLinks[] {
+  const typedByName = new Map(typedGroups.map((group) => [group.name, group]));
+  return groups.map((group) => {
+    const { priority, prioritySpan } = typedByName.get(group.name) ?? {};
+    return prioritySpan && priority === group.priority ? { ...group, prioritySpan } : group;
+  });
 }
 
 function byName({ hosts }: ResolvedInventory): ReadonlyMap<string, ResolvedHost> {

@@ -19,6 +19,7 @@ export interface GroupLinks {
   readonly children: readonly string[];
   /** `ansible_group_priority` as the inventory sets it on the group. */
   readonly priority?: number | undefined;
+  readonly prioritySpan?: RankedGroup['prioritySpan'];
 }
 
 export const rankOfAll: RankedGroup = { name: 'all', depth: 0, priority: 1 };
@@ -99,8 +100,11 @@ function createRanker(
   parents: ReadonlyMap<string, readonly string[]>,
 ): (name: string) => RankedGroup {
   const depths = measureDepths(groups, parents);
-  const priorities = new Map(groups.map(({ name, priority }) => [name, priority]));
-  return (name) => ({ name, depth: depths.get(name) ?? 1, priority: priorities.get(name) ?? 1 });
+  const byName = new Map(groups.map((group) => [group.name, group]));
+  return (name) => {
+    const { priority = 1, prioritySpan } = byName.get(name) ?? {};
+    return { name, depth: depths.get(name) ?? 1, priority, ...(prioritySpan && { prioritySpan }) };
+  };
 }
 
 /** Visits each group after all its parents. Groups in a cycle get no depth. */

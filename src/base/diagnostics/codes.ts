@@ -264,6 +264,7 @@ export const codes = {
   'lint/host-in-vars': warning,
   'lint/impossible-name': warning,
   'lint/ineffective-priority': warning,
+  'lint/vault-order': hint,
   'lint/duplicate-host': warning,
   'lint/vault-in-ini': warning,
   'lint/replaced-by-ansible': warning,
@@ -318,6 +319,7 @@ export const codes = {
 
   'ansible/host-pattern': error,
   'ansible/name-clash': warning,
+  'ansible/leaked-variable': warning,
   'ansible/shared-socket': warning,
   'ansible/no-match': warning,
   'ansible/carrier-match': warning,

@@ -32,6 +32,7 @@ import { validateEnvironments, validateEnvironment } from '../validate/validate-
 import { type OpenOptions, openAnalysis } from '../../ansible/analysis/analysis.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
+import { findLeakedVariables } from '../../ansible/layers/leaked-variables.js';
 import { findSharedSockets } from '../../ansible/layers/shared-sockets.js';
 import { unconvertedMember } from '../../tools/discover/member.js';
 
@@ -44,7 +45,7 @@ export const validateCommand = defineCommand({
     together: {
       kind: 'switch',
       description:
-        'warn if a host, tag or service is defined differently in two inventories that Ansible reads together',
+        'warn if inventories that Ansible reads together define a name differently, or leak variables to each other',
     },
     fix: {
       kind: 'switch',
@@ -166,10 +167,14 @@ function validateTyped(
     ...validate(path),
   }));
   const sound = validated.filter(({ valid }) => valid);
+  const byName = new Map(sound.map((each) => [each.file, each]));
   const clashes = [
-    findSharedSockets(store.system, new Map(sound.map((each) => [each.file, each])), playbookDir),
+    findSharedSockets(store.system, byName, playbookDir),
     ...(together
-      ? [findNameClashes(new Map(sound.map(({ file, resolved }) => [file, resolved])))]
+      ? [
+          findNameClashes(new Map(sound.map(({ file, resolved }) => [file, resolved]))),
+          findLeakedVariables(store.system, byName, playbookDir),
+        ]
       : []),
   ];
   return validated.slice(unaffected.length).map(({ file, diagnostics, ...resolution }) => {

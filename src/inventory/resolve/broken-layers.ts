@@ -14,7 +14,12 @@ import { countBefore } from '../../base/data/arrays.js';
 export type LacksLayer = (host: Host, tags: readonly Tag[]) => boolean;
 
 /** Tag fields that do not affect variables. */
-const harmlessTagFields: ReadonlySet<string> = new Set(['order', 'services', 'description']);
+const harmlessTagFields: ReadonlySet<string> = new Set([
+  'order',
+  'priority',
+  'services',
+  'description',
+]);
 
 /** Whether a section is known to contain no variable layer. */
 function isWithoutLayers(key: string): boolean {

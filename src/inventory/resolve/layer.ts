@@ -1,3 +1,4 @@
+import type { Span } from '../../base/source/source.js';
 import type { MapNode, Entry } from '../../formats/yaml/node.js';
 
 export type VarsKind = 'group_vars' | 'host_vars';
@@ -56,7 +57,7 @@ export interface Layer {
   readonly reduced?: readonly Entry[];
   /** True for a file that cannot be read, and may therefore set any variable. */
   readonly isUnread?: boolean;
-  /** Set in an ordinary inventory. `group` is undefined for the values of a host. */
+  /** Set in an ordinary inventory, and for all `group_vars`. `group` is undefined for the values of a host. */
   readonly rank?: {
     readonly group: RankedGroup | undefined;
     /** Set for a file that is read by the later of two vars plugins. */
@@ -71,4 +72,6 @@ export interface RankedGroup {
   /** The longest path from `all`. */
   readonly depth: number;
   readonly priority: number;
+  /** Where a tag of a typed inventory sets the priority. */
+  readonly prioritySpan?: Span | undefined;
 }

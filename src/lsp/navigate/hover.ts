@@ -5,6 +5,7 @@
  * - a name's definition;
  * - a field's purpose.
  */
+import { describePriority } from '../../inventory/model/describe-priority.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { findSensitiveTemplates } from '../../inventory/model/sensitive-templates.js';
 import { usesOf, type Use } from '../../tools/query/explain/uses.js';
@@ -184,7 +185,7 @@ function aboutTag(analysis: Analysis, mention: Mention): string | undefined {
       ? ''
       : `, includes ${tag.includes.map((include) => `\`${include.name}\``).join(', ')}`;
   return [
-    `${headOf(mention)}, order ${tag.order}${includes}`,
+    `${headOf(mention)}, order ${tag.order}${describePriority(tag)}${includes}`,
     descriptionIn(analysis, 'tags', tag.name) ?? '',
     namesOf(hosts),
   ]

@@ -42,7 +42,12 @@ import { findUnmatchedNames } from './plays/unmatched-names.js';
 import { findUnreadPlayFiles } from './plays/unread-parts.js';
 import { findUnreadVariables } from './plays/unread-variables.js';
 import { findLosingValues } from './precedence/lint-values.js';
-import { findMisplacedPriorities, findOutrankedPriorities } from './precedence/priorities.js';
+import {
+  findMisplacedPriorities,
+  findOutrankedPriorities,
+  findPrioritiesInVars,
+} from './precedence/priorities.js';
+import { findReversedVaults } from './precedence/vault-order.js';
 import { findRetiredWords } from './retired/retired-words.js';
 import { findSameAddresses } from './same-address.js';
 import { findUnusedSecretSources } from './secret-sources.js';
@@ -108,6 +113,7 @@ export const lintRules: readonly LintRule[] = [
     findNamedJumpHosts,
     findForeignTemplates,
     findLiteralJinja,
+    findPrioritiesInVars,
     listNullFields,
   ].map((find) => rule(['typed'], find)),
   rule(['typed', 'files'], findNotExecutable),
@@ -116,6 +122,7 @@ export const lintRules: readonly LintRule[] = [
   rule(['files', 'hosts'], findIgnoredPorts),
   rule(['files'], findMisplacedPriorities),
   rule(['files', 'hosts'], findOutrankedPriorities),
+  rule(['files', 'hosts'], findReversedVaults),
   rule(['files'], findDuplicateKeys),
   rule(['files'], findDuplicateHosts),
   rule(['files'], findMisreadLines),

@@ -156,6 +156,7 @@ const needingAllHosts: readonly (Code | undefined)[] = [
   'import/unused-value',
   'import/unused-vars-file',
   'lint/ineffective-priority',
+  'lint/vault-order',
   'lint/impossible-address',
   'lint/alias-wins',
   'lint/ignored-by-jump',

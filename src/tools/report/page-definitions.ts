@@ -62,6 +62,7 @@ export function pageTags(
   return inOrder(tags.values(), numbers.tags).map((tag: Tag) => ({
     name: tag.name,
     order: tag.order,
+    ...(tag.priority !== undefined && { priority: tag.priority }),
     location: ledger.location(tag),
     ...descriptionOf(descriptions, tag),
     includes: tag.includes.map((include) => include.name),

@@ -42,6 +42,20 @@ function create(sources: string, files: Files = {}, server = servers[0]): System
 const run = (system: System, line: string) => runCommandLine(system, line.split(' '));
 const both = 'inventory.yaml,legacy.ini';
 
+describe('the priority of a tag beside other sources', () => {
+  it('ranks its group_vars against those of their groups', async function () {
+    this.timeout(60_000);
+    const files = {
+      'inventory.yaml': typed.replace('prod: {}', 'prod: {}\n  edge: {priority: 2, hosts: [web1]}'),
+      'group_vars/edge.yml': 'zone: c\n',
+    };
+    for (const server of servers) {
+      const { stdout } = await run(create(both, files, server), 'explain web1 zone');
+      expect(stdout).to.include('zone = "c"').and.include('(2 > 1, inventory.yaml:6:20)');
+    }
+  });
+});
+
 describe('a typed inventory beside other sources', function () {
   this.timeout(120_000);
   const system = create(both);

@@ -31,6 +31,8 @@ def install_stand_ins(stand_ins: dict[str, Any], copy_root: str) -> None:
 def add(inventory: Any, groups: list[dict[str, Any]], values: str = "{}") -> None:
     for group in groups:
         name = inventory.add_group(group["name"])
+        if group.get("priority", 1) != 1:
+            inventory.groups[name].set_priority(group["priority"])
         for host in group["hosts"]:
             inventory.add_host(host, name)
         for child in group["children"]:

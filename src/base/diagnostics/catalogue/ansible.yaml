@@ -32,6 +32,25 @@ ansible/name-clash:
       hosts:
         - {name: legacy-db1, vars: {db_port: 3306}}
 
+ansible/leaked-variable:
+  cause: >-
+    If Ansible reads two inventories together, a host of one gets a variable of the other. They share `all` and every group of
+    the same name, and with it the `group_vars` beside each inventory and the values that `group_variables` puts on groups.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    staging/inventory.yaml: |
+      ansible: {group_variables: true}
+      vars: {reset_database: true}
+      hosts: [{name: stage1}]
+  command: validate --recursive --together
+  fix: >-
+    Set the variable in the `vars` of both inventories, move it to a group that only one of them has, or run a play for each.
+  corrected:
+    inventory.yaml: |
+      vars: {reset_database: false}
+      hosts: [{name: web1}]
+
 ansible/carrier-match:
   cause: >-
     With `variables: groups`, a host pattern also matches the groups named `inventory_values_…`. Ansible then selects

@@ -215,8 +215,8 @@ import/alphabetical-order:
       web: {hosts: {web1: }, vars: {port: 8080}}
   command: import -i hosts.yml
   fix: >-
-    Check that the right value wins, and set `ansible_group_priority` on its group in the inventory file. After an import,
-    the `order` of the tags decides.
+    Check that the right value wins, and set `ansible_group_priority` on its group in the inventory file. In a typed
+    inventory, set `priority` on its tag, or move the values to the `vars` of the tags, whose `order` decides.
 
 import/unrelated-depth:
   cause: >-

@@ -721,8 +721,8 @@ lint/ineffective-priority:
       ansible_group_priority: 10
   command: lint hosts
   fix: >-
-    Set it among the group's variables in the inventory file. To win over a deeper group, set the value on that group, on one
-    of its children, or on the host.
+    Set it among the group's variables in the inventory file, or as `priority` on the tag of a typed inventory. To win over a
+    deeper group, set the value on that group, on one of its children, or on the host.
   corrected:
     hosts: |
       [web]
@@ -731,6 +731,32 @@ lint/ineffective-priority:
       ansible_group_priority=10
     group_vars/web.yml: |
       {}
+
+lint/vault-order:
+  cause: >-
+    Two tags of a host have encrypted `group_vars`, and Ansible prefers the file of the tag with the lower `order`. The order
+    ranks only `vars`, so the host can get the user of one tag with the password of the other.
+  example:
+    inventory.yaml: |
+      tags:
+        db: {order: 20, vars: {db_user: postgres}}
+        web: {order: 10, vars: {db_user: www}}
+      hosts: [{name: app1, tags: [db, web]}]
+    group_vars/db.yml: |
+      $ANSIBLE_VAULT;1.1;AES256
+      36383031
+    group_vars/web.yml: |
+      $ANSIBLE_VAULT;1.1;AES256
+      62316534
+  fix: >-
+    Give the tag with the higher `order` a higher `priority` too. With the vault password, `lint` reports only files that set
+    the same variable.
+  corrected:
+    inventory.yaml: |
+      tags:
+        db: {order: 20, priority: 2, vars: {db_user: postgres}}
+        web: {order: 10, vars: {db_user: www}}
+      hosts: [{name: app1, tags: [db, web]}]
 
 lint/missing-handler:
   cause: >-

@@ -98,8 +98,11 @@ function compareFields(
     oldTag.includes.map(({ name }) => renames.get(name) ?? name),
     newTag.includes.map(({ name }) => name),
   ].map((names) => [...new Set(names)].sort(byCodePoint));
+  const { priority: oldPriority = 1 } = oldTag;
+  const { priority: newPriority = 1 } = newTag;
   return [
     ...(oldTag.order === newTag.order ? [] : [change('order', oldTag.order, newTag.order)]),
+    ...(oldPriority === newPriority ? [] : [change('priority', oldPriority, newPriority)]),
     ...(before?.join() === after?.join() ? [] : [change('includes', before ?? [], after ?? [])]),
   ];
 }

@@ -31,7 +31,7 @@ export function checkAlphabet(
     {
       related: [{ span: spanOf(low.entry), message: `\`${first}\` sets it here` }],
       help: isTyped
-        ? 'move the values to tags, whose `order` decides'
+        ? 'set `priority` on the tag that should win, or move the values to tags, whose `order` decides'
         : 'set `ansible_group_priority` on the group that should win, in the inventory file',
     },
   );

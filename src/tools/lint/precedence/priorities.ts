@@ -1,4 +1,4 @@
-/** Finds `ansible_group_priority` where Ansible ignores it, and where a deeper group wins in spite of it. */
+/** Finds `ansible_group_priority` where Ansible ignores it, and a priority in spite of which a deeper group wins. */
 import { findAnsibleRule } from '../../../ansible/layers/loss-rules.js';
 import { isSameData } from '../../../ansible/unconverted/host-layers.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -6,6 +6,9 @@ import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf, type Span } from '../../../base/source/source.js';
 import { someNames } from '../../../base/text/some-names.js';
 import type { Item } from '../../../formats/inventory-text/item.js';
+import { variableLayers } from '../../../inventory/model/variable-layers.js';
+import { plain, type Finding } from '../finding.js';
+import { filesOf, type Linted } from '../linted.js';
 import { asHint, unlessRefuted } from '../seriousness.js';
 import { listSections } from '../written/inventory-lines.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
@@ -14,8 +17,18 @@ import { openDoubts } from './doubts.js';
 
 const code = 'lint/ineffective-priority';
 
-function isPriority({ key }: Item): boolean {
+const typedHelp = 'instead, set `priority` on the tag whose `group_vars` should win';
+
+function isPriority({ key }: Pick<Item, 'key'>): boolean {
   return key === 'ansible_group_priority';
+}
+
+/** The `vars` of a typed inventory reach Ansible as variables of hosts, which rank no group. */
+export function findPrioritiesInVars(linted: Linted): Finding[] {
+  const message = '`ansible_group_priority` has no effect in `vars`';
+  return variableLayers(filesOf(linted))
+    .flatMap(({ entries }) => entries.filter(isPriority))
+    .map((entry) => plain(diagnostic(code, entry, message, { help: typedHelp })));
 }
 
 export function findMisplacedPriorities(
@@ -24,7 +37,7 @@ export function findMisplacedPriorities(
 ): readonly Foldable[] {
   const help =
     hosts?.inventory.format === 'typed'
-      ? 'remove it, and move the values that should win to a tag with a higher `order`'
+      ? typedHelp
       : "set it among the group's variables in the inventory file";
   const report = (span: Span, place: string): Foldable => ({
     diagnostic: diagnostic(code, span, `\`ansible_group_priority\` has no effect ${place}`, {
@@ -61,19 +74,35 @@ export function findOutrankedPriorities(
     const isOutranked = (shallow?.priority ?? 0) > Math.max(deep?.priority ?? 1, 1);
     return isOutranked && !isSameData(winner.node, loser.node) ? shallow?.name : undefined;
   });
-  return listSections(files.scanned, 'vars').flatMap(({ group, lines }) => {
-    const [item, losses] = [lines.findLast(isPriority), outranked.get(group)];
-    if (item === undefined || losses === undefined) return [];
+  return listPriorities(files, hosts).flatMap(({ group, span }) => {
+    const losses = outranked.get(group);
+    if (span === undefined || losses === undefined) return [];
     const [{ high }] = losses;
     const names = losses
       .filter((loss) => loss.high.layer.name === high.layer.name)
       .map(({ low }) => low.entry.key);
     const message = `group \`${group}\` loses ${someNames(names)} to the deeper group \`${high.layer.name ?? ''}\`: a priority only orders groups of the same depth`;
-    const finding = diagnostic(code, item, message, {
+    const finding = diagnostic(code, span, message, {
       related: [{ span: spanOf(high.entry), message: 'this value wins' }],
       help: 'nest the two groups equally deep, or set the value on the hosts',
     });
     const doubt = doubts.ofWinner(losses[0]);
     return unlessRefuted({ diagnostic: deciding.has(group) ? asHint(finding) : finding }, doubt);
   });
+}
+
+/** Where each group gets its priority: in an ordinary source, or from its tag. */
+function listPriorities(
+  { scanned }: LintedFiles,
+  { inventory }: LintedHosts,
+): readonly { readonly group: string; readonly span: Span | undefined }[] {
+  return [
+    ...listSections(scanned, 'vars').map(({ group, lines }) => ({
+      group,
+      span: lines.findLast(isPriority),
+    })),
+    ...inventory
+      .listGroups()
+      .map(({ name, prioritySpan }) => ({ group: name, span: prioritySpan })),
+  ];
 }

@@ -2,6 +2,7 @@
  * Explains why a host has its tags and services: where each one is assigned, and the chain of
  * included tags that leads to it. Prints one line for each, or JSON.
  */
+import { describePriority } from '../../../inventory/model/describe-priority.js';
 import type { Host, Inventory, Name, Tag } from '../../../inventory/model/inventory.js';
 import { findListItem } from '../../../inventory/model/list-items.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
@@ -28,6 +29,7 @@ type Assigner = 'host' | 'host_defaults' | 'list';
 interface ExplainedMembership {
   readonly name: string;
   readonly order: number;
+  readonly priority?: number | undefined;
   /** The state of a service; undefined for a tag. */
   readonly state: string | undefined;
   /** Where the host, or the last tag of `through`, refers to it. */
@@ -52,9 +54,9 @@ export function membershipText(
   const isUnconverted = ordinaryGroups !== undefined;
   if (memberships.length === 0) return `no ${isUnconverted && kind === 'tags' ? 'groups' : kind}\n`;
   return memberships
-    .map(({ name, order, state, span, through, assigner, records }) => {
+    .map(({ name, order, priority, state, span, through, assigner, records }) => {
       const source = isUnconverted ? describeListing(through) : describeAssigner(through, assigner);
-      const line = `${name} (${isUnconverted ? 'depth' : 'order'} ${order}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
+      const line = `${name} (${isUnconverted ? 'depth' : 'order'} ${order}${describePriority({ priority })}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
       const lines = [line, ...records.map((origin) => `  ${recordOriginText(origin)}`)];
       return lines.map((text) => `${escapeControls(text)}\n`).join('');
     })
@@ -81,16 +83,17 @@ export function describeListing(through: readonly string[]): string {
     : `through group ${through.join(', a child of ')}`;
 }
 
-/** `{"host", "tags": [{"name", "order", "state"?, "place", "through", "default"?}]}`, and the same with `services`. */
+/** `{"host", "tags": [{"name", "order", "priority"?, "state"?, "place", "through", "default"?}]}`, and the same with `services`. */
 export function membershipJson(
   kind: MembershipKind,
   resolved: ResolvedHost,
   { inventory }: ResolvedInventory,
 ): string {
   const data = membershipsOf(kind, resolved, inventory).map(
-    ({ name, order, state, span, through, assigner, records }) => ({
+    ({ name, order, priority, state, span, through, assigner, records }) => ({
       name,
       order,
+      ...(priority === undefined ? {} : { priority }),
       ...(state === undefined ? {} : { state }),
       place: { file: span.source.path, ...positionAt(span.source, span.start) },
       through,
@@ -143,6 +146,7 @@ export function membershipsOf(
     return {
       name: tag.name,
       order: tag.order,
+      priority: tag.priority,
       state: undefined,
       span: findName(names, tag.name) ?? hostName,
       through,

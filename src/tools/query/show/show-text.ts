@@ -1,4 +1,5 @@
 /** `show --format text`: a summary of the resolved inventory, with one block for each host. */
+import { describePriority } from '../../../inventory/model/describe-priority.js';
 import { nodeToJson } from '../../../inventory/model/json.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolve.js';
 import { findReason, isDisabled } from '../../../inventory/model/disabled-hosts.js';
@@ -52,7 +53,7 @@ function hostBlock(host: ResolvedHost): string {
   const lines = [
     host.host.name,
     ...(isDisabled(host.host) ? [`  disabled: ${findReason(host.host) ?? 'true'}`] : []),
-    `  tags: ${host.tags.length === 0 ? '(none)' : host.tags.map((tag) => `${tag.name} (${tag.order})`).join(', ')}`,
+    `  tags: ${host.tags.length === 0 ? '(none)' : host.tags.map((tag) => `${tag.name} (${tag.order}${describePriority(tag)})`).join(', ')}`,
     ...(transport === undefined ? [] : [`  transport: ${transport.join(', ')}`]),
     ...(variables.length === 0
       ? []
