@@ -11,6 +11,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { measureBinary } from './binary.mjs';
+import { measureConverted } from './converted.mjs';
 import { faultyShapes, faultyText } from './faulty.mjs';
 import { measureFiles } from './files.mjs';
 import { generate } from './generate.mjs';
@@ -64,6 +65,7 @@ const parts = {
   plays: playsTable,
   script: () =>
     measureScript(bench, { shapes: shapes.filter((shape) => shape !== 'vars'), rounds }),
+  converted: () => measureConverted(bench, rounds),
   reclass: () => measureReclass(bench, { sizes: sizes ?? [1000, 5000], rounds }),
   'start-up': () => measureStartUp(bench),
   binary: () => measureBinary(bench),

@@ -137,7 +137,7 @@ ${table(['shape', ...headings], rows)}`;
  * Returns the cores, and a function that describes a play. Its route is `plugin` or `script` for an
  * inventory of ours, and undefined for any other source.
  */
-async function preparePlays({ work, tool, env: toolEnv, ansibleEnv }) {
+export async function preparePlays({ work, tool, env: toolEnv, ansibleEnv }) {
   const playbook = join(work, 'play.json');
   const expected = 'the play started';
   const tasks = [{ debug: { msg: expected } }];

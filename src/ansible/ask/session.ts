@@ -112,6 +112,8 @@ export interface MarkedRequest {
   readonly marks: Readonly<Record<string, string>>;
   /** The real paths of the variables files that count as empty. */
   readonly hidden: readonly string[];
+  /** The variables that the marked files lose. */
+  readonly dropped?: readonly string[];
   /** An executable inventory to read instead of the sources, as if it were at `target`. */
   readonly result?: { readonly copy: string; readonly target: string };
   /** The folder of the playbooks, from this request on. */

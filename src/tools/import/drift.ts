@@ -4,13 +4,9 @@ import { resolveApplied } from '../../inventory/pipeline.js';
 import { receivedValues } from '../../inventory/resolve/received-values.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';
-import {
-  parsePlayFacts,
-  type AnsibleDocument,
-  type Variables,
-} from '../../ansible/ask/ansible-document.js';
+import { parsePlayFacts, type AnsibleDocument } from '../../ansible/ask/ansible-document.js';
 import { findDifferences, type ImportDifference } from './compare.js';
-import { mapAllLeaves } from '../../ansible/ask/leaves.js';
+import { decryptBoth } from './decrypt-both.js';
 import { launcher, mismatches, readCopy, writeCopy, type Proof } from './proof.js';
 import { compareKeyOrder, comparePlays, reportUnknownPlays } from './play-proof.js';
 
@@ -66,6 +62,7 @@ async function findPlayDrift(
   ];
 }
 
+/** Vault values are compared by their plaintext, so that re-encrypting a file does not count as drift. */
 async function compareDecrypted(
   proof: Proof,
   actual: AnsibleDocument,
@@ -74,26 +71,4 @@ async function compareDecrypted(
   if (findDifferences(inventory, actual).length === 0) return [];
   const [final, hostvars] = await decryptBoth(proof, inventory.final, actual.hostvars);
   return findDifferences({ ...inventory, final }, { ...actual, hostvars });
-}
-
-type ByOwner = ReadonlyMap<string, Variables>;
-
-/** Vault values are compared by their plaintext, so that re-encrypting a file does not count as drift. */
-async function decryptBoth(
-  { session }: Proof,
-  left: ByOwner,
-  right: ByOwner,
-): Promise<readonly [ByOwner, ByOwner]> {
-  const texts = new Set<string>();
-  for (const owners of [left, right])
-    mapAllLeaves(owners, (leaf) => {
-      if (leaf.kind === 'vault') texts.add(leaf.value);
-      return leaf;
-    });
-  if (texts.size === 0) return [left, right];
-  const { result } = await session.decrypt([...texts]);
-  const contents = new Map([...texts].map((text, index) => [text, result?.[index]]));
-  const decrypt = (leaf: Node): Node =>
-    leaf.kind === 'vault' ? { ...leaf, value: contents.get(leaf.value) ?? leaf.value } : leaf;
-  return [mapAllLeaves(left, decrypt), mapAllLeaves(right, decrypt)];
 }

@@ -14,6 +14,7 @@ import {
   type Variables,
 } from '../../ansible/ask/ansible-document.js';
 import { failureDiagnostics, type NamedSources } from '../../ansible/ask/failure-diagnostics.js';
+import { mapAllLeaves } from '../../ansible/ask/leaves.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { MarkedRequest } from '../../ansible/ask/session.js';
 import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
@@ -28,8 +29,10 @@ import {
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { findDifferences } from './compare.js';
+import { decryptBoth } from './decrypt-both.js';
 import { joinedHelp } from './folder-caveats.js';
 import { listLocked } from './kept/kept-files.js';
+import { listRedundantNames } from './kept/redundant-names.js';
 import { listFilesBeside } from './old-files.js';
 import { compareAddedHosts, compareKeyOrder } from './play-proof.js';
 import { locateCopy, type Proof } from './proof.js';
@@ -74,7 +77,8 @@ async function proveInFolder(
   );
   const locked = listLocked(sources.keptFiles).map((path) => system.realPath(path));
   const named = { ...request, playbookDir: playbookFolder };
-  const reading = { marks, hidden: locked, playbook_dir: playbookFolder };
+  const dropped = sources.keptFiles ? listRedundantNames(sources.inventory, sources.keptFiles) : [];
+  const reading = { marks, dropped, hidden: locked, playbook_dir: playbookFolder };
   const before = await readMarked(proof, named, reading);
   if (!before.ok) return before.error;
   const keepsAll = sources.keptFiles !== undefined;
@@ -93,16 +97,24 @@ async function proveInFolder(
 }
 
 async function readMarked(
-  { system, session }: Proof,
+  proof: Proof,
   request: NamedSources,
   marked: MarkedRequest,
 ): Promise<Result<MarkedReading, readonly Diagnostic[]>> {
+  const { system, session, sources } = proof;
   const { result, log } = await session.readMarked(marked);
   const document = parseAnsibleDocument(result);
   const plays = document && parsePlayFacts((await session.readPlays()).result);
-  return document && plays
-    ? ok({ ...document, plays })
-    : fail(failureDiagnostics(system, session, request, log));
+  if (!document || !plays) return fail(failureDiagnostics(system, session, request, log));
+  if (sources.encrypted.length === 0) return ok({ ...document, plays });
+  // The strings of an encrypted source are vault values in the result.
+  const [hostvars, added] = await decryptBoth(proof, document.hostvars, plays.added);
+  const asText = (leaf: Node): Node => (leaf.kind === 'vault' ? { ...leaf, kind: 'string' } : leaf);
+  return ok({
+    ...document,
+    hostvars: mapAllLeaves(hostvars, asText),
+    plays: { ...plays, added: mapAllLeaves(added, asText) },
+  });
 }
 
 /** The path of a kept file from which the value, or a part of it, comes. */

@@ -17,6 +17,8 @@ hidden: set[str] = set()
 missed: set[str] = set()
 # The text that stands for each value of a file. It shows which file wins, even among equal values.
 marks: dict[str, str] = {}
+# The variables that marked files lose, because others stand for them.
+dropped: set[str] = set()
 
 # Ansible loads the file of a group again for each of its hosts.
 find_real_path = cache(os.path.realpath)
@@ -39,4 +41,6 @@ def load_file(load: Any, loader: Any, file_name: str, *args: Any, **options: Any
         return {}
     data = load(loader, file_name, *args, **options)
     # An inventory plugin such as `constructed` needs the real values.
-    return mark(data, marks[path]) if data and path in marks and "source" not in attempt else data
+    if not isinstance(data, dict) or path not in marks or "source" in attempt:
+        return data
+    return {key: mark(value, marks[path]) for key, value in data.items() if key not in dropped}

@@ -11,7 +11,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { System } from '../../../base/platform/system.js';
 import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';
-import { displayName } from '../../../base/source/display-name.js';
+import { relativePath } from '../../../base/source/relative-path.js';
 import { startOf } from '../../../base/source/source.js';
 import { someNames } from '../../../base/text/some-names.js';
 import { listPrioritizedGroups } from '../group-tree.js';
@@ -128,11 +128,11 @@ function refuseConflict(
   const winners = hostsOf(wins);
   const start = `loses to ${nameRival(rival)} on ${someNames(losers)}`;
   if (loss.wins) return reportConflict(sources, loss, rival, `${start} with some of its keys`);
-  const folder = displayName(system, firstWin.folder) || '.';
+  const folder = relativePath(system.cwd, firstWin.folder) || '.';
   const where =
     winners.length > 0
       ? `on ${someNames(winners)}`
-      : `in \`${folder}\`, where Ansible does not load that file`;
+      : `for commands and plays in \`${folder}\`, where Ansible does not load that file`;
   return reportConflict(sources, loss, rival, `${start}, but wins ${where}`);
 }
 

@@ -16,7 +16,6 @@ import {
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { fail, ok } from '../../../base/data/result.js';
 import type { VarsFile } from '../../../inventory/resolve/host-files.js';
-import type { Sources } from '../read-sources.js';
 
 /** What the plays of one folder read. */
 export interface FolderOfPlays {
@@ -40,7 +39,7 @@ export interface KeptFiles {
 export async function readKeptFiles(
   files: Files,
   session: AnsibleSession,
-  { sourceFolders }: Pick<Sources, 'sourceFolders'>,
+  { sourceFolders }: { readonly sourceFolders: readonly string[] },
   playbookFolders: readonly string[],
 ): Promise<KeptFiles> {
   const { system } = files;
