@@ -101,6 +101,15 @@ describe('hover', () => {
   }
 });
 
+describe('hover over a tag with a priority', () => {
+  it('shows it beside the order', () => {
+    const { session, located, offset } = edit({
+      'inventory.yaml': 'tags: {web: {priority: 5}}\nhosts: [{name: web1, tags: [w|>eb]}]\n',
+    });
+    expect(hoverAt(located(), offset, session.analyses())?.text).to.include('order 0, priority 5');
+  });
+});
+
 describe('hover in a project with host_vars', () => {
   it('shows the value that a play gets, and its file', () => {
     const { session, located, offset } = edit({
