@@ -8,12 +8,13 @@ import { tagGroup, serviceGroup } from '../../inventory/model/safe-name.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import { memo } from '../../base/data/memo.js';
 import { type Span, spanOf } from '../../base/source/source.js';
-import { plain, removable, type Finding } from './finding.js';
+import { someNames } from '../../base/text/some-names.js';
+import { plain, removable, type Finding, type RuleFinding } from './finding.js';
 import { findGroupTarget, hasHosts, inventoryOf, type GroupTarget, type Linted } from './linted.js';
 import { holdsAnchor } from './removal-edits.js';
 import { isReachedByData } from './data-reach.js';
 
-export function findUnusedTags(linted: Linted): Finding[] {
+export function findUnusedTags(linted: Linted): RuleFinding[] {
   if (!hasHosts(linted)) return [];
   const { tags, ansible } = inventoryOf(linted);
   const { groups } = linted.resolution.resolved;
@@ -29,7 +30,7 @@ export function findUnusedTags(linted: Linted): Finding[] {
         ? ''
         : `, and it is only included by unused tags: ${includers.map(({ name }) => `\`${name}\``).join(', ')}`;
     const target = findGroupTarget(linted, tagGroup(tag.name, ansible));
-    if (target !== undefined) return plain(reportTargeted(tag, target));
+    if (target !== undefined) return foldByTarget(plain(reportTargeted(tag, target)), tag, target);
     const message = `tag \`${tag.name}\` is unused: no host has it${suffix}`;
     const report = (help: string): Diagnostic =>
       diagnostic('lint/unused-tag', tag, message, { help });
@@ -46,6 +47,15 @@ export function findUnusedTags(linted: Linted): Finding[] {
       return plain(report('remove it, unless a play adds hosts to its group'));
     return removable(report('remove it, or add it to a host'), `Remove the tag \`${tag.name}\``);
   });
+}
+
+/** A converted project may have many empty groups, which one computed name may read, or which have only a file. */
+function foldByTarget(finding: Finding, { name }: Tag, target: GroupTarget): RuleFinding {
+  const { span, isCertain, isFile } = target;
+  if (isCertain) return finding;
+  const key = isFile === true ? 'file' : `${span.start} ${span.source.path}`;
+  const describe = (names: readonly string[]): string => `no host has the tags ${someNames(names)}`;
+  return { ...finding, fold: { key, name, describe } };
 }
 
 function reportTargeted(tag: Tag, { span, isCertain, isFile }: GroupTarget): Diagnostic {

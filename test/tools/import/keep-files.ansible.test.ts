@@ -155,6 +155,7 @@ const refused: Record<string, Row> = {
     says: [
       'hosts:7:1: error: `port` of group `web` loses to `group_vars/eu.yml:2:1` on `w1`, but wins on `w2`',
       'move it to the `group_vars` of `web`',
+      'so that `eu` still wins, also set `ansible_group_priority=2` for it',
     ],
   },
   'the same with equal values': {
@@ -174,6 +175,7 @@ const refused: Record<string, Row> = {
     },
     says: [
       'loses to `plays/group_vars/all.yml:1:1`',
+      'it may then override the value of `all`',
       'but wins for commands and plays in `.`, where Ansible does not load that file',
     ],
   },

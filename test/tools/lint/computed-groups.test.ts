@@ -111,4 +111,13 @@ describe('lint --fix, with computed names,', () => {
       message: 'its group may be used here',
     });
   });
+
+  it('has one finding for all tags that one computed name may read', async () => {
+    const tags = 'tags: {cache_a: {}, cache_b: {}}\nhosts: [{name: web1}]\n';
+    const files = { 'inventory.yaml': tags, ...reading("groups['cache_' ~ site]") };
+    const findings = await listFindings(systemWith(files), []);
+    expect(
+      findings.filter(({ code }) => code === 'lint/unused-tag').map(({ message }) => message),
+    ).to.deep.equal(['no host has the tags `cache_a` and `cache_b`']);
+  });
 });

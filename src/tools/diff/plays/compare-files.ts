@@ -6,6 +6,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { spanOf, startOf } from '../../../base/source/source.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
+import { findGroupVariables } from '../../../inventory/resolve/group-variables.js';
 import { nodeValue, secretValue } from '../inventory/compared-values.js';
 import { actionOf, type Cause, type Change } from '../model.js';
 import { compareValues } from '../inventory/key-order.js';
@@ -24,6 +25,8 @@ export interface ReachedFiles {
   readonly cause: Cause;
   /** True if the layers of tasks show for every host whether it loads them. */
   readonly isDecided?: boolean;
+  /** True if they are the `group_vars` of `all` for the implicit `localhost`. Where they lack a value, it gets that of the inventory. */
+  readonly isAboveInventory?: boolean;
 }
 
 export interface FileChanges {
@@ -34,7 +37,7 @@ export interface FileChanges {
 /** A file whose variables cannot be read is only named. */
 export function compareFiles(
   sides: Both<PlaySide>,
-  { paths, hosts, cause }: ReachedFiles,
+  { paths, hosts, cause, isAboveInventory }: ReachedFiles,
 ): FileChanges {
   const parsed = mapBoth(sides, (side, key) =>
     paths[key].map((path) => ({ path, ...parseShown(side, path) })),
@@ -56,9 +59,11 @@ export function compareFiles(
         maps.flatMap(({ entries }) => entries.map(({ key, value }) => [key, value] as const)),
       ),
   );
-  const all = [...new Set([...values.new.keys(), ...values.old.keys()])].flatMap((name) =>
-    compareValues(values.old.get(name), values.new.get(name), [name]),
-  );
+  const below = mapBoth(sides, (side) => (isAboveInventory ? listValuesOfAll(side) : undefined));
+  const all = [...new Set([...values.new.keys(), ...values.old.keys()])].flatMap((name) => {
+    const seen = mapBoth(values, (inFiles, key) => inFiles.get(name) ?? below[key]?.get(name));
+    return compareValues(seen.old, seen.new, [name]);
+  });
   const changes = all.map((difference): Change => {
     const { keys, old, new: current, reorders } = difference;
     const aspect = (node: Node | undefined, other: Node | undefined): Change['old'] =>
@@ -78,6 +83,11 @@ export function compareFiles(
     };
   });
   return { changes, differences: all.filter(({ reorders }) => reorders === undefined) };
+}
+
+/** What a typed inventory puts on the group `all`. */
+function listValuesOfAll({ side: { resolved } }: PlaySide): ReadonlyMap<string, Node> | undefined {
+  return resolved.inventory.ansible.groupVariables && findGroupVariables(resolved).get('all');
 }
 
 function nameUnread(

@@ -31,7 +31,7 @@ export function findReach(
   added: ReadonlySet<string>,
   followsTasks: boolean,
 ): ReachedFiles | undefined {
-  const { kind, owner, parent, paths } = files;
+  const { kind, owner, parent } = files;
   const plays = side.plays();
   const { project } = plays;
   const isBeside = (folder: string): boolean =>
@@ -40,18 +40,8 @@ export function findReach(
     isBeside(side.inventory.files.system.realPath(folder)),
   );
   const readers = project.plays.filter(({ folder }) => isOwn || isBeside(folder.path));
-  const reach = (hosts: readonly string[], where: string): ReachedFiles => ({
-    paths,
-    hosts,
-    cause: {
-      kind,
-      name: kind === 'group_vars' ? owner : undefined,
-      order: undefined,
-      reason: 'edited',
-      over: undefined,
-      where,
-    },
-  });
+  const reach = (hosts: readonly string[], where: string): ReachedFiles =>
+    describeReach(files, hosts, where);
   const read = readInventory(side);
   const members =
     kind === 'group_vars' ? read.membersOf(owner) : [owner].filter((host) => read.hosts.has(host));
@@ -76,7 +66,11 @@ export function findReach(
   const isLocal =
     !read.hosts.has('localhost') && owner === (kind === 'group_vars' ? 'all' : 'localhost');
   const local = isLocal ? readers.find(targetsLocalhost) : undefined;
-  if (local !== undefined) return reach([], `for localhost in ${describePlay(local)}`);
+  if (local !== undefined)
+    return {
+      ...reach([], `for localhost in ${describePlay(local)}`),
+      isAboveInventory: kind === 'group_vars',
+    };
   const unread = project.gaps.find(
     (gap) =>
       gap.kind === 'invalid' && !hasWrongShape(gap) && isBeside(dirname(gap.span.source.path)),
@@ -84,6 +78,16 @@ export function findReach(
   return unread && !isOwn
     ? reach(members, `beside ${unread.name}, which cannot be read`)
     : undefined;
+}
+
+function describeReach(
+  { kind, owner, paths }: OwnerFiles,
+  hosts: readonly string[],
+  where: string,
+): ReachedFiles {
+  const name = kind === 'group_vars' ? owner : undefined;
+  const cause: Cause = { kind, name, order: undefined, reason: 'edited', over: undefined, where };
+  return { paths, hosts, cause };
 }
 
 /** The hosts whose groups are known in all these plays, so that their layers show every change. */

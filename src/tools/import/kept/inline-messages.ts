@@ -1,8 +1,10 @@
 /** The messages about inline group values that compete with `group_vars`. None shows a line of an encrypted file. */
+import { rankGroups } from '../../../ansible/vars-files/precedence.js';
 import { adviseToOpen } from '../../../ansible/vars-files/read-vars-file.js';
-import { diagnostic, type Diagnostic, type Related } from '../../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { startOf, type Span } from '../../../base/source/source.js';
+import { listPrioritizedGroups } from '../group-tree.js';
 import type { Sources } from '../read-sources.js';
 import { spanIn } from '../source-spans.js';
 import type { InlineValue, Rival } from './inline-values.js';
@@ -20,12 +22,6 @@ export function nameRival({ file, entry }: Rival): string {
   return entry === undefined ? `\`${file.vars.source.name}\`` : `\`${formatLocation(entry)}\``;
 }
 
-export function relateRival({ file, entry }: Rival): readonly Related[] {
-  return entry === undefined || file.isEncrypted
-    ? []
-    : [{ span: entry, message: 'this value overrides it today' }];
-}
-
 /** `problem` completes a sentence that starts with the value. */
 export function reportConflict(
   sources: Sources,
@@ -33,15 +29,28 @@ export function reportConflict(
   rival: Rival,
   problem: string,
 ): Diagnostic {
+  const move = `move it to the \`group_vars\` of \`${value.group}\` beside the sources, and import again`;
   return diagnostic(
     'import/inline-conflict',
     locateValue(sources, value),
     `${nameValue(value)} ${problem}; in a typed inventory, it would always win`,
-    {
-      related: relateRival(rival),
-      help: `move it to the \`group_vars\` of \`${value.group}\` beside the sources, let \`diff\` show that no host changes, and import again`,
-    },
+    { help: `${move}; ${describeMove(sources, value, rival)}` },
   );
+}
+
+/** In a file, the value ranks by its group, so it may overtake its rival. */
+function describeMove({ inventory }: Sources, { group }: InlineValue, { file }: Rival): string {
+  const { owner } = file;
+  const check = '`diff` shows whether a host changes';
+  if (group === 'all' || group === owner) return check;
+  const ranked = rankGroups(listPrioritizedGroups(inventory), () => [group, owner])('');
+  const [moved, kept] = [group, owner].map((name) => ranked.find((rank) => rank.name === name));
+  if (moved === undefined || kept === undefined) return check;
+  if (owner === 'all' || moved.depth > kept.depth)
+    return `it may then override the value of \`${owner}\`, so put that into the \`host_vars\` of the hosts that need it; ${check}`;
+  return ranked.indexOf(moved) > ranked.indexOf(kept)
+    ? `so that \`${owner}\` still wins, also set \`ansible_group_priority=${moved.priority + 1}\` for it in the sources; ${check}`
+    : check;
 }
 
 /** The error for a locked file that may override an inline value. */

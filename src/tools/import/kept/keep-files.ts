@@ -22,7 +22,6 @@ import {
   locateValue,
   nameRival,
   nameValue,
-  relateRival,
   reportConflict,
 } from './inline-messages.js';
 import { createJudge, type Fate, type Rival } from './inline-values.js';
@@ -141,6 +140,5 @@ function reportOmitted(sources: Sources, { loss, rival }: Contested): Diagnostic
     'import/unused-value',
     locateValue(sources, loss),
     `${nameValue(loss)} is omitted, because no host gets it: ${nameRival(rival)} overrides it`,
-    { related: relateRival(rival) },
   );
 }
