@@ -4,7 +4,7 @@ import type { Source, Span, Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { scanJinja, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
-import { splitPattern } from '../output/split-pattern.js';
+import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
 import { itemsOf } from './fields.js';
 import { visitCodeOfFile } from './file-reads.js';
 import type { Play, Project } from './model.js';

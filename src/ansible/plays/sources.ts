@@ -20,7 +20,7 @@ import {
 } from '../../inventory/expr/template-files.js';
 import { createIgnoreTest } from '../files/ignored-paths.js';
 import { matchHosts } from '../output/host-pattern.js';
-import { splitPattern } from '../output/split-pattern.js';
+import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
 import { unknownFor } from '../templates/convert-value.js';
 import type { HostVariables } from '../templates/template-inventory.js';
 import { countWrites } from './state.js';

@@ -5,7 +5,7 @@
 import { carrierNames } from '../../ansible/output/host-carriers.js';
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
-import { splitPattern } from '../../ansible/output/split-pattern.js';
+import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
 import {
   diagnostic,
   hasErrors,

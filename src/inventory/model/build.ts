@@ -18,6 +18,7 @@ import type {
   SecretSource,
   Service,
   Tag,
+  TagPattern,
   TagService,
 } from './inventory.js';
 import {
@@ -198,6 +199,7 @@ function buildTag(entry: Entry): Tag {
   const priority = map && findEntry(map, 'priority')?.value;
   const transport = map && findEntry(map, 'transport');
   const hosts = map && findEntry(map, 'hosts')?.value;
+  const match = map && findEntry(map, 'match')?.value;
   return {
     name,
     source,
@@ -213,7 +215,17 @@ function buildTag(entry: Entry): Tag {
     transportLayer: transport && buildTagTransport(name, order ?? 0, transport),
     hosts: hosts && (hosts.kind === 'list' ? nameListOf(hosts) : noNames),
     hasOnlyHosts: hosts !== undefined && map?.entries.length === 1,
+    patterns: match && [buildPattern(match)],
   };
+}
+
+function buildPattern(node: Node): TagPattern {
+  const { source, start, end } = node;
+  const texts = (node.kind === 'list' ? node.items : [node]).flatMap((span) => {
+    const value = textOf(span);
+    return value === undefined ? [] : { value, span };
+  });
+  return { texts, source, start, end };
 }
 
 function integerOf(node: Node | undefined): number | undefined {

@@ -89,6 +89,14 @@ export interface Tag extends Name {
   readonly hosts?: NameList | undefined;
   /** True if `hosts` is its only key. Such an entry may repeat a tag of another file. */
   readonly hasOnlyHosts?: boolean | undefined;
+  /** One pattern for each entry of the tag that has `match`. The hosts of all of them get the tag. */
+  readonly patterns?: readonly TagPattern[] | undefined;
+}
+
+/** The value of a tag's `match`. */
+export interface TagPattern extends Span {
+  /** The string, or the strings of the list. Each may have several terms, as in `web:&eu`. */
+  readonly texts: readonly Spanned<string>[];
 }
 
 export type ServiceState = 'present' | 'absent';

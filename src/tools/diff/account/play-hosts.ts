@@ -1,7 +1,7 @@
 /** Finds the plays that gain or lose hosts, also because they were added or removed. */
 import { couplesHosts } from '../../../ansible/analysis/plays/steps.js';
 import { matchHosts as selectHosts } from '../../../ansible/output/host-pattern.js';
-import { splitPattern } from '../../../ansible/output/split-pattern.js';
+import { splitPattern } from '../../../inventory/hosts/patterns/split-pattern.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { describePlay, type Play } from '../../../ansible/playbooks/model.js';
 import { listCreated } from '../../../ansible/playbooks/run-time.js';

@@ -5,7 +5,7 @@
  */
 import type { PlayRun } from '../../../ansible/analysis/plays/steps.js';
 import type { StandInHost, UnknownHosts } from '../../../ansible/layers/unknown-hosts.js';
-import { compileGlob } from '../../../ansible/output/glob.js';
+import { compileGlob } from '../../../inventory/hosts/patterns/glob.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
 import { canCreate, listCreated } from '../../../ansible/playbooks/run-time.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';

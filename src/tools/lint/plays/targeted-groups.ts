@@ -1,6 +1,6 @@
 /** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
-import { compileGlob } from '../../../ansible/output/glob.js';
+import { compileGlob } from '../../../inventory/hosts/patterns/glob.js';
 import { listGroupReads } from '../../../ansible/playbooks/computed-groups.js';
 import { fitsPattern } from '../../../ansible/playbooks/name-pattern.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
