@@ -16,9 +16,11 @@ import {
 } from '../../inventory/resolve/trace.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { type Node, type Entry, findEntry } from '../../formats/yaml/node.js';
+import { pushAll } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Span } from '../../base/source/source.js';
+import { rankAmended } from './amended-writers.js';
 import type { Layer } from './host-layers.js';
 
 /** The reason why a contribution is not among the winners. */
@@ -71,7 +73,10 @@ export interface Leaf {
 }
 
 /** Returns the contributions that determine a value: its winners or its remover, if any. */
-export function decidingIn({ winners, remover }: Leaf): readonly Contribution[] {
+export function decidingIn({
+  winners,
+  remover,
+}: Pick<Leaf, 'winners' | 'remover'>): readonly Contribution[] {
   if (winners.length > 0) return winners;
   return remover === undefined ? [] : [remover];
 }
@@ -155,6 +160,10 @@ function addWriter(orders: WritersByOrder, layer: Layer, entry: Entry): void {
   else orders.push([{ layer, entry }]);
 }
 
+function traceWriters(orders: WritersByOrder, focus?: readonly string[]): Trace<Layer> {
+  return trace(orders.flatMap(rankAmended), focus);
+}
+
 /** The layer that has the last word on a variable. Lower ones count only if values are merged. */
 export function findDecidingLayer(layers: readonly Layer[], name: string): Layer | undefined {
   return layers.findLast(({ vars }) => findEntry(vars, name) !== undefined);
@@ -176,7 +185,7 @@ export function foldBelow(
   // Most values replace everything below them, which then needs no trace.
   if (top.combines === 'replace' || (top.combines === 'merge' && value.kind !== 'map'))
     return value.kind === 'unset' ? undefined : value;
-  return tracedValue(trace(listWriters(layers, name)));
+  return tracedValue(traceWriters(listWriters(layers, name)));
 }
 
 function listWriters(layers: readonly Layer[], name: string): WritersByOrder {
@@ -191,7 +200,7 @@ function listWriters(layers: readonly Layer[], name: string): WritersByOrder {
 /** The contributions that make up the value of a variable, lowest first. */
 export function listWinners(layers: readonly Layer[], name: string): readonly Contribution[] {
   const orders = listWriters(layers, name);
-  return orders.length === 0 ? [] : fold(trace(orders), contest).winners;
+  return orders.length === 0 ? [] : fold(traceWriters(orders), contest).winners;
 }
 
 /** A value that a higher layer overrides. */
@@ -220,7 +229,7 @@ export function findLostValues(layers: readonly Layer[], name: string): LostValu
     ];
   };
   const orders = listWriters(layers, name);
-  return orders.length === 0 ? [] : visit(trace(orders), [name], []);
+  return orders.length === 0 ? [] : visit(traceWriters(orders), [name], []);
 }
 
 function variableNames(layers: readonly Layer[]): string[] {
@@ -239,7 +248,7 @@ function traceAt(
   const orders = variablesOf(layers).get(name);
   return keys
     .slice(0, depth - 1)
-    .reduce((path, key) => path?.children.get(key), orders && trace(orders, keys));
+    .reduce((path, key) => path?.children.get(key), orders && traceWriters(orders, keys));
 }
 
 /** Whether the path of a leaf may be shown: at least one layer states it explicitly. */
@@ -299,21 +308,32 @@ const contest: Algebra<Layer, Ranking> = {
   initial: () => ({ winners: [], losers: [], remover: undefined }),
   write(ranking, { writers, twins, effect, keepsLower }) {
     if (!keepsLower) overrideWinners(ranking, effect);
-    if (effect === 'unset') ranking.remover = contributionOf(writers[0]);
-    else for (const writer of writers) ranking.winners.push(contributionOf(writer));
-    for (const twin of twins) ranking.losers.push(loserOf(contributionOf(twin), 'identical'));
+    const contributions = writers.flatMap((writer) => enter(ranking, writer));
+    if (effect === 'unset') ranking.remover = contributions[0];
+    else pushAll(ranking.winners, contributions);
+    for (const twin of twins.flatMap((writer) => enter(ranking, writer)))
+      ranking.losers.push(loserOf(twin, 'identical'));
     return ranking;
   },
   drop(ranking, { writer, reason }) {
-    ranking.losers.push(loserOf(contributionOf(writer), reason));
+    for (const dropped of enter(ranking, writer)) ranking.losers.push(loserOf(dropped, reason));
     return ranking;
   },
   cover(ranking, { writer, effect }) {
     overrideWinners(ranking, effect);
-    ranking.remover = { ...contributionOf(writer), isSpelled: false };
+    const cover = enter(contest.initial(), writer).at(-1);
+    ranking.remover = cover && { ...cover, isSpelled: false };
     return ranking;
   },
 };
+
+/** The contributions of a writer. For an amended tag, those that lose within the tag are added to the losers. */
+function enter(ranking: Ranking, writer: Writer<Layer>): readonly Contribution[] {
+  if (writer.parts === undefined) return [contributionOf(writer)];
+  const withinTag = fold(writer.parts, contest);
+  pushAll(ranking.losers, withinTag.losers);
+  return decidingIn(withinTag);
+}
 
 function overrideWinners(ranking: Ranking, effect: Effect): void {
   for (const winner of ranking.winners)

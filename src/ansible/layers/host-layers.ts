@@ -3,6 +3,7 @@ import { secretVariablesOf } from '../output/secret-variables.js';
 import type { Inventory, Tag } from '../../inventory/model/inventory.js';
 import { serviceData } from '../../inventory/resolve/service-data.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
+import { listTagEntries } from '../../inventory/model/tag-entries.js';
 import type { Membership } from '../../inventory/resolve/constructed-groups.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import type { Assignment } from '../../inventory/resolve/services.js';
@@ -53,14 +54,16 @@ export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly
   return layers.filter((layer) => layer !== undefined);
 }
 
-/** The inventory's `vars`, and those of these tags. */
+/** The inventory's `vars`, and those of these tags and of their amendments. */
 export function listSharedLayers({ vars }: Inventory, tags: readonly Tag[]): readonly Layer[] {
   return [
     ...vars.flatMap((map) => layer('inventory', map) ?? []),
-    ...tags.flatMap(({ name, order, vars: map }): Layer[] =>
-      map === undefined ? [] : [{ kind: 'tag', name, order, vars: map }],
-    ),
+    ...tags.flatMap(listTagEntries).flatMap((entry) => tagLayer(entry) ?? []),
   ];
+}
+
+function tagLayer({ name, order, vars, amendment }: Tag): Layer | undefined {
+  return vars && { kind: 'tag', name, order, vars, ...(amendment && { amendsTag: true }) };
 }
 
 function toolVariables(resolved: ResolvedHost, inventory: Inventory): MapNode {
@@ -87,8 +90,10 @@ function toolVariables(resolved: ResolvedHost, inventory: Inventory): MapNode {
   ]);
 }
 
+type LayerOwner = Pick<Layer, 'kind' | 'name' | 'order' | 'amendsTag'>;
+
 /** The description of a layer: "tag `home` (order 20)". */
-export function describeLayer(layer: Pick<Layer, 'kind' | 'name' | 'order'>): string {
+export function describeLayer(layer: LayerOwner): string {
   const { kind, name = '', order } = layer;
   const amendment = name === '' ? 'an amendment' : `an amendment of ${name}`;
   switch (kind) {
@@ -96,7 +101,7 @@ export function describeLayer(layer: Pick<Layer, 'kind' | 'name' | 'order'>): st
       return "the inventory's vars";
     case 'tag':
     case 'tag_transport':
-      return `${kind === 'tag' ? '' : 'transport of '}tag ${name} (order ${order ?? 0})`;
+      return describeTagLayer(layer);
     case 'host':
       return order === undefined ? "the host's vars" : amendment;
     case 'transport':
@@ -116,6 +121,11 @@ export function describeLayer(layer: Pick<Layer, 'kind' | 'name' | 'order'>): st
     default:
       return `${otherLayers[kind]} ${name}`.trimEnd();
   }
+}
+
+function describeTagLayer({ kind, name = '', order = 0, amendsTag }: LayerOwner): string {
+  const owner = `${amendsTag ? 'an amendment of ' : ''}tag ${name} (order ${order})`;
+  return kind === 'tag' ? owner : `transport ${amendsTag ? 'in' : 'of'} ${owner}`;
 }
 
 const otherLayers = {

@@ -56,7 +56,7 @@ export const transportKinds: ReadonlySet<Layer['kind']> = new Set(Object.values(
 
 export function toLayer(
   host: Host,
-  { owner, name, order }: Pick<TransportLayer, 'owner' | 'name' | 'order'>,
+  { owner, name, order, amendsTag }: Pick<TransportLayer, 'owner' | 'name' | 'order' | 'amendsTag'>,
   values: ReadonlyMap<string, Node> = new Map(),
 ): Layer {
   const entries = [...values].map(([key, value]): Entry => ({ key, value, ...spanOf(value) }));
@@ -65,6 +65,7 @@ export function toLayer(
     name,
     // As with their `vars`, the order puts amendments above the host.
     order: owner === 'amendment' ? 1 : order,
+    ...(amendsTag && { amendsTag }),
     vars: { kind: 'map', entries, ...spanOf(host.definition.name) },
   };
 }

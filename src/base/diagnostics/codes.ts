@@ -155,6 +155,7 @@ export const codes = {
   'check/host-defaults': error,
   'check/duplicate-host': error,
   'check/amended-host': error,
+  'check/amended-tag': error,
   'check/listed-host': error,
   'check/disabled': error,
   'check/host-range': error,

@@ -31,6 +31,7 @@ import {
   isAmendment,
   isWrittenBy,
 } from '../model/host-owner.js';
+import { listTagTransports } from '../model/tag-entries.js';
 
 /** Checks the transports of the entries of `hosts`, of tags and of `host_defaults`. */
 export function checkTransports(
@@ -40,7 +41,7 @@ export function checkTransports(
 ): Diagnostic[] {
   const shared = [
     ...files.flatMap((file) => file.hostDefaults ?? []),
-    ...[...tags.values()].flatMap((tag) => tag.transportLayer ?? []),
+    ...[...tags.values()].flatMap(listTagTransports),
   ];
   const diagnostics = shared.flatMap(({ transport }) => checkTransport(transport, true));
   const clashes = new Map<string, Diagnostic>();

@@ -6,17 +6,13 @@
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { transportLayerOf } from '../model/host-owner.js';
 import type { Host, HostDefinition, NameList } from '../model/inventory.js';
 import { nameList } from '../model/read.js';
 import { clashesAt } from '../resolve/conflicts.js';
-import { overlay, type Path } from '../resolve/overlay.js';
-import { writtenPath } from '../resolve/path-text.js';
-import { findTransportClashes } from '../resolve/transport-conflicts.js';
-import { unify } from '../resolve/unify.js';
+import { findAmendmentClashes, mergeAmendedVars, reportAmendmentClash } from './amend-values.js';
 import { matchAmendments, type KnownHosts } from './match-amendments.js';
 
 export function amendHosts(
@@ -43,7 +39,7 @@ function amend(
   return {
     ...definition,
     tags: joinTags([definition, ...amendments].map(({ tags }) => tags)),
-    vars: layers.length === 0 ? definition.vars : mergeVars(definition.vars, layers, diagnostics),
+    vars: mergeAmendedVars(definition.vars, layers, diagnostics),
     disabled: mergeDisabled(definition, amendments),
     amended: { original: definition, by: amendments },
   };
@@ -74,38 +70,8 @@ function joinTags(lists: readonly NameList[]): NameList {
   });
 }
 
-/** Markers stay in the result, so that they also act on the values of tags. */
-function mergeVars(
-  own: MapNode | undefined,
-  layers: readonly Node[],
-  diagnostics: Diagnostic[],
-): MapNode | undefined {
-  const higher = layers.reduce((merged, layer) => unify(merged, layer));
-  const merged =
-    own === undefined
-      ? higher
-      : overlay(own, higher, root, {
-          marked: () => undefined,
-          badAppend: (lower, list, path) =>
-            void diagnostics.push(
-              diagnostic(
-                'resolve/append-to-non-list',
-                list,
-                `\`!append\` at \`${writtenPath(path)}\` needs a list to append to`,
-                {
-                  related: [{ span: lower, message: 'the inherited value is set here' }],
-                },
-              ),
-            ),
-        });
-  return merged.kind === 'map' ? merged : own;
-}
-
-const root: Path = { key: 'vars', parent: undefined };
-
 function findConflicts(host: string, amendments: readonly HostDefinition[]): Diagnostic[] {
   if (amendments.length < 2) return [];
-  const variables = amendments.flatMap((by) => (by.vars ? [{ by, value: by.vars }] : []));
   // Two reasons both say "true".
   const switches = amendments.flatMap(({ disabled: by }) =>
     by
@@ -113,18 +79,10 @@ function findConflicts(host: string, amendments: readonly HostDefinition[]): Dia
       : [],
   );
   return [
-    ...clashesAt(root, variables),
-    ...findTransportClashes(amendments.flatMap((amendment) => transportLayerOf(amendment) ?? [])),
-    ...clashesAt({ key: 'disabled', parent: undefined }, switches),
-  ].map(({ path, first, second }) =>
-    diagnostic(
-      'source/amendment-conflict',
-      second.value,
-      `two amendments both set \`${writtenPath(path)}\` on host \`${host}\``,
-      {
-        related: [{ span: first.value, message: 'the other one sets it here' }],
-        help: 'set it in only one of them',
-      },
+    ...findAmendmentClashes(
+      amendments.flatMap(({ vars }) => vars ?? []),
+      amendments.flatMap((amendment) => transportLayerOf(amendment) ?? []),
     ),
-  );
+    ...clashesAt({ key: 'disabled', parent: undefined }, switches),
+  ].map((clash) => reportAmendmentClash(clash, `host \`${host}\``));
 }

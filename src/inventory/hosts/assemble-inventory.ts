@@ -8,8 +8,9 @@ import type { SourcedDefinitions } from '../host-sources/add-source-hosts.js';
 import type { Workspace } from '../load/load.js';
 import { combineDefinitions } from '../model/combine-definitions.js';
 import { transportLayerOf } from '../model/host-owner.js';
-import type { Inventory } from '../model/inventory.js';
+import type { FileDefinitions, Inventory } from '../model/inventory.js';
 import { amendHosts } from './amend-hosts.js';
+import { amendTags } from './amend-tags.js';
 import { completeTransports } from './complete-transports.js';
 import { addHostDefaults } from './host-defaults.js';
 import { addListingTags, type ListOptions } from './tag-lists.js';
@@ -24,7 +25,7 @@ export function assembleInventory(
     ? addHostDefaults(written, workspace.inclusions)
     : undefined;
   const { files, defaults } = defaulted?.value ?? { files: written, defaults: new Map() };
-  const combined = combineDefinitions(workspace.path, files);
+  const combined = combineWithAmendedTags(workspace, files);
   const amendments = sourced?.amendments ?? files.flatMap((file) => file.amendments);
   const amended =
     amendments.length === 0
@@ -58,4 +59,14 @@ function applyLists(inventory: Inventory, options: ListOptions): Outcome<Invento
   return [...inventory.tags.values()].some((tag) => tag.hosts)
     ? addListingTags(inventory, options)
     : { value: inventory, diagnostics: [] };
+}
+
+function combineWithAmendedTags(
+  { path, complete }: Workspace,
+  files: readonly FileDefinitions[],
+): Outcome<Inventory> {
+  const combined = combineDefinitions(path, files);
+  if (!files.some(({ tags }) => tags.some((tag) => tag.amendment))) return combined;
+  const { value, diagnostics } = amendTags(combined.value, files, complete);
+  return { value, diagnostics: [...combined.diagnostics, ...diagnostics] };
 }

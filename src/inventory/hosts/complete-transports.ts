@@ -16,7 +16,7 @@ import { warningCollector, type HostWarning } from '../resolve/host-warnings.js'
 import { tagSetsOf, type TagSet } from '../resolve/tag-sets.js';
 import { findLosses } from './lost-settings.js';
 import { sparedHostFinder, type IsSpared } from './spared-hosts.js';
-import { addOwnLayers, byPeerRank, stackLayers } from './stack-layers.js';
+import { addOwnLayers, sortTagTransports, stackLayers } from './stack-layers.js';
 import { findAddress } from './stack-transports.js';
 
 type Layers = readonly TransportLayer[];
@@ -92,12 +92,7 @@ function inheritanceFinder(
   return (definition) => {
     const { layers, byTags } = ofFile(definition.name.source);
     const set = findTagSet?.(definition);
-    return memo(byTags, set, () => [
-      ...layers,
-      ...(set?.tags ?? [])
-        .flatMap((tag) => tag.transportLayer ?? [])
-        .sort((left, right) => (left.order ?? 0) - (right.order ?? 0) || byPeerRank(left, right)),
-    ]);
+    return memo(byTags, set, () => [...layers, ...sortTagTransports(set?.tags ?? [])]);
   };
 }
 

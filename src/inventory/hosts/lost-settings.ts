@@ -16,8 +16,9 @@ import {
 } from '../model/transport.js';
 import { publicText } from '../resolve/connection-settings.js';
 import type { HostWarning } from '../resolve/host-warnings.js';
+import { replacesKind } from '../resolve/transport-kinds.js';
 import { findDropper, findKindLayer, type Stacking } from './stack-layers.js';
-import { findAddress, replacesKind } from './stack-transports.js';
+import { findAddress } from './stack-transports.js';
 
 /** A layer with a transport, on top of another. */
 interface Meeting {

@@ -92,7 +92,10 @@ function listFurtherJumps(hop: Host, spared: TransportLayer, routes: Routes): Tr
     if (jump === undefined || layer === spared) continue;
     if (layer.owner === 'host' || layer.owner === 'amendment') return [layer];
     // If two jump hosts have each other's layers, the one of the lower layer is the first hop.
-    const isHigher = (layer.order ?? -Infinity) > (spared.order ?? -Infinity);
+    const isHigher =
+      layer.order === spared.order
+        ? layer.amendsTag === true && spared.amendsTag !== true
+        : (layer.order ?? -Infinity) > (spared.order ?? -Infinity);
     if (!isHigher || !findRoute(layer, routes).has(hop)) layers.push(layer);
   }
   return layers;

@@ -4,9 +4,11 @@
  */
 import type { Node } from '../../formats/yaml/node.js';
 import { asWritten, isInLayer, transportLayerOf } from '../model/host-owner.js';
-import type { HostDefinition } from '../model/inventory.js';
+import type { HostDefinition, Tag } from '../model/inventory.js';
+import { listTagTransports } from '../model/tag-entries.js';
 import { settingsOf, type Transport, type TransportLayer } from '../model/transport.js';
-import { replacesKind, stackTransports, withoutNullOptions } from './stack-transports.js';
+import { listKeptTransports, replacesKind } from '../resolve/transport-kinds.js';
+import { stackTransports, withoutNullOptions } from './stack-transports.js';
 
 type Layers = readonly TransportLayer[];
 
@@ -17,6 +19,25 @@ export interface Stacking {
   readonly result: Transport | undefined;
   /** Set for a default that does not count: the layer that has chosen another kind. */
   readonly skippedFor: TransportLayer | undefined;
+}
+
+/** The layers of these tags and of their amendments, lowest first. */
+export function sortTagTransports(tags: readonly Tag[]): Layers {
+  return tags
+    .flatMap((tag) =>
+      listTagTransports(tag).map((layer) => ({ layer, tag, rank: rankInOrder(layer, tag) })),
+    )
+    .sort((left, right) => left.tag.order - right.tag.order || left.rank - right.rank)
+    .map(({ layer }) => layer);
+}
+
+/** A definition must lie below its amendments. If they replace it whole, they must not take another tag with it. */
+function rankInOrder(layer: TransportLayer, tag: Tag): number {
+  const rank = rankAmongPeers(layer);
+  if (tag.amended === undefined || layer.amendsTag) return rank;
+  const kept = listKeptTransports(tag);
+  if (!kept.includes(layer)) return -2;
+  return kept.some((amendment) => rankAmongPeers(amendment) < rank) ? -1 : rank;
 }
 
 /** Adds the layers of the host and of its amendments to those of `host_defaults` and tags. */

@@ -19,7 +19,7 @@ import {
   type Transport,
   type TransportField,
 } from '../model/transport.js';
-import { identical } from '../resolve/unify.js';
+import { replacesKind } from '../resolve/transport-kinds.js';
 
 export function stackTransports(lower: Transport | undefined, higher: Transport): Transport {
   if (lower === undefined || replacesKind(lower, higher)) return withoutNullFields(higher);
@@ -35,15 +35,6 @@ export function stackTransports(lower: Transport | undefined, higher: Transport)
   // The result has the place of the `type`, which is that of `ansible_connection`.
   const { type, source, start, end } = higher.type === 'untyped' ? lower : higher;
   return { type, fields: fillIn(higher.fields, lower.fields), source, start, end };
-}
-
-/** Whether both have a kind, and it is not the same. */
-export function replacesKind(lower: Transport, higher: Transport): boolean {
-  if (lower.type === 'untyped' || higher.type === 'untyped') return false;
-  if (lower.type !== 'plugin' || higher.type !== 'plugin') return lower.type !== higher.type;
-  const [below, above] = [lower.connection, higher.connection];
-  if (below === undefined || above === undefined) return true;
-  return !identical(below, above);
 }
 
 /** The fields of the higher layer, then those that it omits. A null only removes the lower field. */

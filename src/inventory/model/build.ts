@@ -194,12 +194,14 @@ function buildTagTransport(name: string, order: number, entry: Entry): Transport
 function buildTag(entry: Entry): Tag {
   const { key: name, value, source, start, end } = entry;
   const map = value.kind === 'map' ? value : undefined;
-  const orderNode = map && findEntry(map, 'order')?.value;
+  const field = (key: string): Node | undefined => map && findEntry(map, key)?.value;
+  const orderNode = field('order');
   const order = integerOf(orderNode);
-  const priority = map && findEntry(map, 'priority')?.value;
+  const priority = field('priority');
   const transport = map && findEntry(map, 'transport');
-  const hosts = map && findEntry(map, 'hosts')?.value;
-  const match = map && findEntry(map, 'match')?.value;
+  const hosts = field('hosts');
+  const amends = field('amends');
+  const match = field('match');
   return {
     name,
     source,
@@ -215,6 +217,7 @@ function buildTag(entry: Entry): Tag {
     transportLayer: transport && buildTagTransport(name, order ?? 0, transport),
     hosts: hosts && (hosts.kind === 'list' ? nameListOf(hosts) : noNames),
     hasOnlyHosts: hosts !== undefined && map?.entries.length === 1,
+    amendment: amends === undefined || boolOf(amends) === false ? undefined : map,
     patterns: match && [buildPattern(match)],
   };
 }

@@ -1,11 +1,12 @@
 /**
  * Combines all files into one inventory. The first definition of a name is used; a second is an
  * error. The exception is a tag, which one other file may name again with nothing but `hosts`.
+ * Amendments define nothing, and `inventory/hosts/` applies them.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { buildAnsible } from './build-ansible.js';
 import type { FileDefinitions, Inventory, Name, Tag } from './inventory.js';
-import { nameList, noNames } from './read.js';
+import { joinNameLists, noNames } from './read.js';
 import { expandHosts } from './build-hosts.js';
 
 /** Combines files in reading order. The `ansible` options come from the entry file. */
@@ -71,11 +72,12 @@ export function combineTags(
   const tags = new Map<string, Tag>();
   const namedTwice = new Set<string>();
   for (const entry of files.flatMap((file) => file.tags)) {
+    if (entry.amendment !== undefined) continue;
     const { name } = entry;
     const before = tags.get(name);
     if (before === undefined) tags.set(name, entry);
     else if (namedTwice.has(name) || !(before.hasOnlyHosts === true || entry.hasOnlyHosts === true))
-      diagnostics.push(reportDuplicate('tag', entry, before, adviseOnRepeatedTag(entry, before)));
+      diagnostics.push(reportDuplicate('tag', entry, before, repeatedTagHelp));
     else {
       namedTwice.add(name);
       tags.set(name, entry.hasOnlyHosts ? withHostsOf(before, entry) : withHostsOf(entry, before));
@@ -86,19 +88,11 @@ export function combineTags(
 
 /** The hosts that the definition lists itself come first. */
 function withHostsOf(definition: Tag, { hosts: added = noNames }: Tag): Tag {
-  const { hosts: own = noNames } = definition;
-  const hosts = nameList([...own.names, ...added.names], () => [
-    ...own.withSpans(),
-    ...added.withSpans(),
-  ]);
-  return { ...definition, hosts };
+  return { ...definition, hosts: joinNameLists([definition.hosts ?? noNames, added]) };
 }
 
-function adviseOnRepeatedTag(entry: Tag, before: Tag): string | undefined {
-  return (entry.hosts ?? before.hosts) === undefined
-    ? undefined
-    : 'only one other file may name a tag again, and with nothing but `hosts`';
-}
+const repeatedTagHelp =
+  'to change a tag of another file, add `amends: true` to the entry that should override it';
 
 function reportDuplicate(kind: string, definition: Name, before: Name, help?: string): Diagnostic {
   return diagnostic(

@@ -83,8 +83,14 @@ export interface Tag extends Name {
   readonly prioritySpan?: Span | undefined;
   readonly includes: readonly Name[];
   readonly services: readonly TagService[];
+  /** For an amended tag, the merged result. Its markers still act on lower layers. */
   readonly vars: MapNode | undefined;
+  /** For an amended tag, only the highest layer; `listTagTransports` gives all of them. */
   readonly transportLayer?: TransportLayer | undefined;
+  /** Set for an entry with `amends: true`, which defines no tag: its fields. */
+  readonly amendment?: MapNode | undefined;
+  /** Set if amendments were merged into it: the tag before, and the amendments. */
+  readonly amended?: { readonly original: Tag; readonly by: readonly Tag[] } | undefined;
   /** The items of `hosts` as they are written, so with ranges. Undefined without that key. */
   readonly hosts?: NameList | undefined;
   /** True if `hosts` is its only key. Such an entry may repeat a tag of another file. */
@@ -304,6 +310,7 @@ export interface FileDefinitions {
   readonly hostDefaults: HostDefaults | undefined;
   readonly includes: readonly Spanned<string>[];
   readonly vars: MapNode | undefined;
+  /** All entries of `tags`, also those that only list hosts, or amend a tag. */
   readonly tags: readonly Tag[];
   readonly services: readonly Service[];
   readonly secretSources: readonly SecretSource[];

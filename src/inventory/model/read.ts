@@ -108,3 +108,11 @@ export function nonEmptyTextAt(map: MapNode | undefined, key: string): Spanned<s
   const text = textAt(map, key);
   return text?.value === '' ? undefined : text;
 }
+
+/** The names of all lists in their order, with any repetitions. */
+export function joinNameLists(lists: readonly NameList[]): NameList {
+  return nameList(
+    lists.flatMap(({ names }) => names),
+    () => lists.flatMap((list) => list.withSpans()),
+  );
+}

@@ -48,6 +48,8 @@ export interface TransportLayer {
   readonly name?: string | undefined;
   /** The order of the tag. */
   readonly order?: number | undefined;
+  /** Set for an amendment of the tag, which lies above the layer of its definition. */
+  readonly amendsTag?: true | undefined;
   /** Undefined for `transport: null`, which removes what the lower layers say. */
   readonly transport: Transport | undefined;
   readonly span: Span;

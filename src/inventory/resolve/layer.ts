@@ -47,6 +47,8 @@ export interface Layer {
   readonly name: string | undefined;
   /** The tag's order, for a tag. */
   readonly order: number | undefined;
+  /** Set for an amendment of the tag. It lies above the tag's own layer, but not above other tags of that order. */
+  readonly amendsTag?: true | undefined;
   readonly vars: MapNode;
   /**
    * Set if Ansible combines the layer with its neighbours, to its `hash_behaviour`. Such a layer has

@@ -19,6 +19,8 @@ export interface Writer<Layer> {
   readonly parent?: Writer<Layer>;
   /** True if it and its peers replace the lower value, whatever their markers are. */
   readonly isWhole?: boolean;
+  /** Set if the value was merged from several layers before it met its peers: the history of that merge at this path. */
+  readonly parts?: Trace<Layer> | undefined;
 }
 
 /** Writers of one path whose layers have the same order. */
@@ -294,10 +296,16 @@ function historyOf<Layer>(
 }
 
 function writersIn<Layer>(parent: Writer<Layer>, onlyKey: string | undefined): Writer<Layer>[] {
-  const { layer } = parent;
+  const { layer, parts } = parent;
   const { value } = parent.entry;
   if (value.kind !== 'map') return [];
-  if (onlyKey === undefined) return value.entries.map((entry) => ({ layer, entry, parent }));
+  const toWriter = (entry: Entry): Writer<Layer> => ({
+    layer,
+    entry,
+    parent,
+    parts: parts?.children.get(entry.key),
+  });
+  if (onlyKey === undefined) return value.entries.map(toWriter);
   const entry = findEntry(value, onlyKey);
-  return entry === undefined ? [] : [{ layer, entry, parent }];
+  return entry === undefined ? [] : [toWriter(entry)];
 }

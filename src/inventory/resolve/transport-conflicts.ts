@@ -1,5 +1,5 @@
 /**
- * Compares transports of which none wins: those of tags of one order, or of a host's amendments.
+ * Compares transports of which none wins: those of tags of one order, or of the amendments of a host or tag.
  * Loads late: only inventories with amendments, or with transports on tags, need it.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -16,8 +16,10 @@ import {
 } from '../model/transport.js';
 import { clashesAt, type SetterClash } from './conflicts.js';
 import { createHostTally, type DescribeHosts, type HostTally } from './host-list.js';
+import { overlayAlone } from './overlay.js';
 import { writtenPath } from './path-text.js';
 import type { TagSet } from './tag-sets.js';
+import { listKeptTransports } from './transport-kinds.js';
 
 /** Reports one error for each cause. `members` maps each tag set to the names of its selected hosts. */
 export function findTransportConflicts(
@@ -26,9 +28,9 @@ export function findTransportConflicts(
 ): Diagnostic[] {
   const causes = new Map<string, SetterClash<TransportLayer> & { readonly hosts: HostTally }>();
   for (const [{ tags }, { names }] of members) {
-    const layers = tags.flatMap((tag) => (tag.orderKnown ? (tag.transportLayer ?? []) : []));
-    for (const peers of layers.length < 2 ? [] : groupedBy(layers, ({ order }) => order).values())
-      for (const clash of findTransportClashes(peers)) {
+    const rivals = tags.filter((tag) => tag.orderKnown && tag.transportLayer !== undefined);
+    for (const peers of rivals.length < 2 ? [] : groupedBy(rivals, ({ order }) => order).values())
+      for (const clash of findTransportClashes(peers.map(listKeptTransports))) {
         const key = [clash.first.by.name, clash.second.by.name, writtenPath(clash.path)].join(' ');
         memo(causes, key, () => ({ ...clash, hosts: createHostTally() })).hosts.add(names);
       }
@@ -46,15 +48,19 @@ export function findTransportConflicts(
   );
 }
 
-/** If the kinds differ, that is the only clash. */
+/** Each peer has one layer, or several if it is an amended tag. If the kinds differ, that is the only clash. */
 export function findTransportClashes(
-  layers: readonly TransportLayer[],
+  peers: readonly (readonly TransportLayer[])[],
 ): readonly SetterClash<TransportLayer>[] {
-  if (layers.length < 2) return [];
-  const plugins = layers.flatMap(({ transport }) =>
-    transport?.type === 'plugin' ? transport : [],
+  if (peers.length < 2) return [];
+  const plugins = peers
+    .flat()
+    .flatMap(({ transport }) => (transport?.type === 'plugin' ? transport : []));
+  const setters = peers.map((layers) =>
+    layers
+      .map((by) => ({ by, value: toComparable(by, plugins) }))
+      .reduce((lower, { by, value }) => ({ by, value: overlayAlone(lower.value, value) })),
   );
-  const setters = layers.map((by) => ({ by, value: toComparable(by, plugins) }));
   const clashes = [...clashesAt({ key: 'transport', parent: undefined }, setters)];
   const ofKind = clashes.filter(({ path }) => path.key === 'type' || path.key === 'connection');
   return ofKind.length > 0 ? ofKind : clashes;

@@ -16,7 +16,7 @@ check/state:
 check/duplicate-definition:
   cause: >-
     The same name is defined twice, usually in two included files. Neither definition takes precedence. Only a tag may be
-    named again, by one other file and with nothing but `hosts`.
+    named again: with `amends: true`, or by one other file with nothing but `hosts`.
   example:
     inventory.yaml: |
       include: [web.yaml]
@@ -27,7 +27,7 @@ check/duplicate-definition:
       tags:
         web: {order: 20}
   fix: >-
-    Remove or rename one of the two. The message shows both places.
+    Remove or rename one of the two. The message shows both places. To change the values of a tag, add `amends: true`.
   corrected:
     web.yaml: |
       tags:
@@ -82,6 +82,30 @@ check/amended-host:
     hosts:
       - {name: "web[01:10]"}
       - {name: web03, amends: true, vars: {channel: canary}}
+
+check/amended-tag:
+  cause: >-
+    An entry of `tags` with `amends: true` names a tag that no file defines, or has a field that only the definition can have.
+    An amendment never creates a tag, and can have `vars`, `transport`, `hosts` and `match`.
+  example:
+    inventory.yaml: |
+      include: [tags.yaml]
+      tags:
+        wbe: {amends: true, vars: {workers: 8}}
+      hosts:
+        - {name: web1, tags: [web]}
+    tags.yaml: |
+      tags:
+        web: {vars: {workers: 4}}
+  fix: >-
+    Correct the name, or include the file that defines the tag. Set any other field in the definition.
+  corrected:
+    inventory.yaml: |
+      include: [tags.yaml]
+      tags:
+        web: {amends: true, vars: {workers: 8}}
+      hosts:
+        - {name: web1, tags: [web]}
 
 check/listed-host:
   cause: >-

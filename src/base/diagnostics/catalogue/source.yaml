@@ -531,7 +531,7 @@ source/host-gone:
 
 source/amendment-conflict:
   cause: >-
-    Two amendments set different values at the same path of one host. Like tags of one order, neither wins.
+    Two amendments set different values at the same path of one host or tag. Like tags of one order, neither wins.
   example:
     inventory.yaml: |
       host_sources:

@@ -1,0 +1,31 @@
+/** Decides whether one layer of a transport replaces another whole. The *kind* of a transport is its `type`, and for a plugin also its `connection`. */
+import type { Tag } from '../model/inventory.js';
+import { listTagTransports } from '../model/tag-entries.js';
+import type { Transport, TransportLayer } from '../model/transport.js';
+import { identical } from './unify.js';
+
+/** Whether both have a kind, and it is not the same. */
+export function replacesKind(lower: Transport, higher: Transport): boolean {
+  if (lower.type === 'untyped' || higher.type === 'untyped') return false;
+  if (lower.type !== 'plugin' || higher.type !== 'plugin') return lower.type !== higher.type;
+  const [below, above] = [lower.connection, higher.connection];
+  if (below === undefined || above === undefined) return true;
+  return !identical(below, above);
+}
+
+/** The layers of a tag's transport, without that of its definition if an amendment replaces it whole. */
+export function listKeptTransports(tag: Tag): readonly TransportLayer[] {
+  const layers = listTagTransports(tag);
+  const [first, ...amendments] = layers;
+  if (first?.amendsTag) return layers;
+  return amendments.some(({ transport }) => replacesWhole(first?.transport, transport))
+    ? amendments
+    : layers;
+}
+
+/** `transport: null` is undefined. Above a tag without a `type`, only `ssh` keeps the fields. */
+function replacesWhole(lower: Transport | undefined, higher: Transport | undefined): boolean {
+  if (lower === undefined || higher === undefined) return true;
+  if (lower.type !== 'untyped') return replacesKind(lower, higher);
+  return higher.type === 'plugin' || higher.type === 'local';
+}
