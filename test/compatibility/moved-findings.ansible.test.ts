@@ -19,6 +19,7 @@ const servers = await importServers();
 /** The warnings and hints since 42e0bf04 that no release has reported in any way. */
 const newChecks: readonly Code[] = [
   'lint/vault-order',
+  'ansible/unfixed-order',
   'ansible/leaked-variable',
   'lint/missing-handler',
   'lint/never-set',

@@ -18,7 +18,7 @@ import { finderOf } from '../templates/finder.js';
 import { distinctNotes } from '../templates/notes.js';
 import { withOwnOrigin, withOrigin, type Origin } from '../templates/origin.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import { setOrderNote } from '../templates/set-order.js';
+import { isOrderNote } from '../templates/result-order.js';
 import type { Evaluation } from '../templates/template-inventory.js';
 import { mapAt, textAt, undecidedAt, hasUnknownPart } from './nodes.js';
 import { knownValue, unknownValue, type Value, type UnknownValue } from './value.js';
@@ -71,7 +71,7 @@ export function computeItems(job: Job, plugin: string | undefined): Value {
     return unknown ?? unknownValue('input', written);
   const origin = originOf(job, listing, undefined);
   // The order of the items does not change any one of them.
-  const ofItems = { ...origin, notes: origin.notes.filter((note) => note !== setOrderNote) };
+  const ofItems = { ...origin, notes: origin.notes.filter((note) => !isOrderNote(note)) };
   const progress: Progress = { ...job, unknown: undefined, reused: new Set() };
   const nodes = items.flatMap(({ raw }) => {
     const node = computePart(progress, raw, ofItems, 1);

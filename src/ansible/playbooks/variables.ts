@@ -18,7 +18,7 @@ import {
   findLackingFilter,
 } from '../templates/parse-template.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import { setOrderNote } from '../templates/set-order.js';
+import { dependsOnGroupOrder, findUnorderedGroup, isOrderNote } from '../templates/result-order.js';
 import type { Evaluation, TemplateInventory } from '../templates/template-inventory.js';
 import { computeItems, computeParts, type Job } from './compute-parts.js';
 import { openChoices, toVariables, type Choices, type Lookups } from './choices.js';
@@ -69,19 +69,27 @@ interface Tolerance {
 /** A variable that nothing sets gets its `default()`, since only `-e` could change that. */
 const forNames: Tolerance = { acceptsNote: ({ kind }) => kind === 'assumption' };
 
+/** A list of tasks takes the hosts of a group in their written order, and says so where it shows a result. */
+const forVisibleNames: Tolerance = {
+  acceptsNote: (note) => forNames.acceptsNote(note) || findUnorderedGroup(note) !== undefined,
+};
+
 /** A condition on a variable that nothing sets is there for `-e`. */
 const forConditions: Tolerance = { acceptsNote: () => false };
 
 /** These notes travel with the value, and are shown with what reads it. */
 const forVisibleValues: Tolerance = {
-  acceptsNote: (note) => forNames.acceptsNote(note) || isOldCoreNote(note) || note === setOrderNote,
+  acceptsNote: (note) => forNames.acceptsNote(note) || isOldCoreNote(note) || isOrderNote(note),
   notesReads: true,
 };
 
 function forVisibleCondition({ node }: Expression): Tolerance {
   return {
-    acceptsNote: (note) =>
-      isOldCoreNote(note) ? !dependsOnTypes(node) : forVisibleValues.acceptsNote(note),
+    acceptsNote(note) {
+      const group = findUnorderedGroup(note);
+      if (group !== undefined) return !dependsOnGroupOrder(node, group);
+      return isOldCoreNote(note) ? !dependsOnTypes(node) : forVisibleValues.acceptsNote(note);
+    },
     acceptsPassword: true,
   };
 }
@@ -112,7 +120,7 @@ export function createTemplateRunner(
     return {
       ...lookups,
       evaluate: (node) =>
-        evaluate(node, forNames, (job) =>
+        evaluate(node, takesVisible ? forVisibleNames : forNames, (job) =>
           toValue(job, job.evaluator.evaluate(job.scope, node, [''])),
         ),
       compute: (node) => evaluate(node, forValues, computeParts),

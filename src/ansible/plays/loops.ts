@@ -21,7 +21,8 @@ import {
 import type { Variables } from '../playbooks/variables.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { originOfResult } from '../templates/origin.js';
-import { setOrderNote } from '../templates/set-order.js';
+import type { ResultNote } from '../templates/notes.js';
+import { isOrderNote } from '../templates/result-order.js';
 import { findDoubts, withDoubt, type Overlay } from './conditions.js';
 import { findFirst } from './find-files.js';
 import type { Doubts, TaskStep } from './trace.js';
@@ -137,8 +138,8 @@ export interface Iteration extends Pick<Pass<Node>, 'index' | 'gap' | 'limit'> {
   readonly isGuess: boolean;
   /** Set if the loop is not known, so that this stands for any number of items. It is the value of each. */
   readonly anyItem?: Value | undefined;
-  /** True if the order of the items differs between runs. */
-  readonly isShuffled?: boolean;
+  /** The notes that say why the order of the items differs between runs, if it does. */
+  readonly orderNotes?: readonly ResultNote[];
 }
 
 export const maxIterations = 500;
@@ -156,7 +157,7 @@ export function listIterations(step: TaskStep, ofTask: Variables): readonly Iter
       : undefined,
   );
   let anyItem = unknownValue('input', loop);
-  let isShuffled = false;
+  let orderNotes: readonly ResultNote[] = [];
   const passes = listPasses<Node>(step, variables, loop, {
     listItems(plugin) {
       const value = isPlainList(plugin, written)
@@ -165,8 +166,7 @@ export function listIterations(step: TaskStep, ofTask: Variables): readonly Iter
       const list = value.kind === 'unknown' ? value.parts : nodeOf(value);
       if (value.kind === 'unknown' && value.cause !== 'unsupported' && value.cause !== 'order')
         anyItem = alsoUnknown(value);
-      isShuffled =
-        list !== undefined && originOfResult(list)?.notes.includes(setOrderNote) === true;
+      orderNotes = (list && originOfResult(list)?.notes.filter(isOrderNote)) ?? [];
       return list && itemsOf(list).map((item) => ({ item }));
     },
     maxItems: maxIterations,
@@ -182,7 +182,7 @@ export function listIterations(step: TaskStep, ofTask: Variables): readonly Iter
     vars: mapAt(written, locals),
     isGuess: doubt !== undefined,
     anyItem: doubt === 'any' ? anyItem : undefined,
-    isShuffled,
+    orderNotes,
   }));
 }
 

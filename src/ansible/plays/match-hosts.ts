@@ -9,6 +9,12 @@ import { nowhere } from '../../base/source/source.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
+import {
+  findUnorderedHosts,
+  hasFixedOrder,
+  isPickedByChance,
+  withoutSubscript,
+} from '../output/group-order.js';
 import { matchHosts } from '../output/host-pattern.js';
 import type { ReadInventory } from '../output/read-back.js';
 import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
@@ -20,7 +26,6 @@ import { resolveOne } from '../playbooks/resolve-name.js';
 import { canCreate } from '../playbooks/run-time.js';
 import { lowest, negate, nodeOf, type Verdict } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
-import { hasFixedOrder, hasKnownOrder } from '../templates/members.js';
 import { findParents } from '../vars-files/precedence.js';
 import type { Join } from './joins.js';
 
@@ -112,7 +117,10 @@ function hostSelector(inventory: ReadInventory): (part: string) => Outcome<Reado
     });
 }
 
-/** An index from the end names another host once a task has added one to the group. Any index may name a stand-in. */
+/**
+ * An index from the end names another host once a task has added one to the group. Any index may name a stand-in,
+ * or a host whose position Ansible does not fix.
+ */
 function mayShift(
   part: string,
   host: string,
@@ -121,19 +129,16 @@ function mayShift(
 ): boolean {
   const group = withoutSubscript(part);
   if (isStandInName(host)) return group !== part && select(group).value.has(host);
-  if (members === undefined || !/\[-\d+\]$/.test(part)) return false;
+  if (members === undefined || group === part || !select(group).value.has(host)) return false;
+  if (/\[-\d+\]$/.test(part) && members.mayHaveGained(group)) return true;
   return (
-    select(group).value.has(host) &&
-    (members.mayHaveGained(group) || !hasKnownOrder(members, group))
+    findUnorderedHosts(members.read(), group).has(host) &&
+    isPickedByChance(members.read(), group, select(part).value)
   );
 }
 
 function isPlain(part: string): boolean {
   return /^[\w.-]+$/.test(part);
-}
-
-function withoutSubscript(part: string): string {
-  return part.replace(/\[[-\d:]+\]$/, '');
 }
 
 function toTerm(part: string): string {

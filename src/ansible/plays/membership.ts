@@ -142,7 +142,6 @@ export function membersAt(step: Step): Members {
         mayHaveCreated(step, 'new group', (created) => mayBeNewGroup(created, hosts.read()))
       );
     },
-    trustsOrder: takesVisible,
   };
 }
 

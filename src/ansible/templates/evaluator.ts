@@ -24,7 +24,7 @@ import { assess } from './assess.js';
 import type { OldCore } from './controller.js';
 import { finderOf } from './finder.js';
 import { addOldCoreNote, isNumberOrNull, type LookedUp } from './old-cores.js';
-import { setOrderNote } from './set-order.js';
+import { setOrderNote } from './result-order.js';
 import { createTrial } from './trial.js';
 import {
   addNotes,

@@ -6,10 +6,12 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { lazyDict, list, stopAt, type Input, type Raw } from '../../inventory/expr/expressions.js';
 import { decisive } from '../../inventory/expr/template-files.js';
+import { countOrderedHosts, hasFixedOrder } from '../output/group-order.js';
 import type { ReadInventory } from '../output/read-back.js';
 import { deferred, unknownBecause } from './convert-value.js';
 import { addNotes, type Frame } from './frames.js';
 import { assumption, type ResultNote } from './notes.js';
+import { groupOrderNote } from './result-order.js';
 import type { Members, Obstacle } from './template-inventory.js';
 
 /** The evaluation that reads them. */
@@ -38,8 +40,8 @@ export const gainedHosts: Obstacle = {
 
 /** What all steps with the same inventory share. The inputs let `diff` compare two results that are not known. */
 const sharedOf = oncePerObject((_inventory: ReadInventory) => ({
-  lists: new Map<string, Raw>(),
-  isOrdered: new Map<string, boolean>(),
+  lists: new Map<string, ReturnType<typeof list>>(),
+  notes: new Map<string, ResultNote>(),
   inputs: new Map<string, Input>(),
 }));
 
@@ -81,14 +83,13 @@ function findGroup(members: Members, reader: Reader, group: string): Raw | undef
     return undefined;
   }
   const hosts = memo(sharedOf(inventory).lists, group, () => list(inventory.membersOf(group)));
-  if (reader.current().ignoresGroupOrder || hasKnownOrder(members, group)) return hosts;
-  const note: ResultNote = {
-    kind: 'run-time',
-    text: `Ansible may list the hosts of the group \`${group}\` in another order`,
-  };
+  if (reader.current().ignoresGroupOrder || hasFixedOrder(inventory, group)) return hosts;
+  const note = memo(sharedOf(inventory).notes, group, () =>
+    groupOrderNote({ name: group, orderedHosts: countOrderedHosts(inventory, group) }),
+  );
   return deferred(() => {
     addNotes(reader.current(), [note]);
-    return list(inventory.membersOf(group));
+    return hosts;
   });
 }
 
@@ -131,36 +132,4 @@ function noteInput(
 
 export function stopAtRunTime(message: string): never {
   return stopAt(unknownBecause({ kind: 'run-time', message }));
-}
-
-const groupsInOrder =
-  /\bgroups\b(?!(?:\.\w+|\[[^[\]]{1,200}\])\s*\|\s*(?:sort|length|count)\b(?!\s*\())/;
-
-/** True for `groups.all | sort`, and false for `groups.all | first`. */
-export function ignoresGroupOrder(text: string): boolean {
-  return text.includes('groups') && !groupsInOrder.test(text);
-}
-
-export function hasKnownOrder({ read, trustsOrder }: Members, group: string): boolean {
-  return (
-    trustsOrder === true ||
-    memo(sharedOf(read()).isOrdered, group, () => hasFixedOrder(read(), group))
-  );
-}
-
-/**
- * Whether Ansible always lists the hosts of a group in the same order. It does not if two groups
- * on one level below it have children, because it keeps each level in a Python set.
- */
-export function hasFixedOrder({ groups }: ReadInventory, group: string): boolean {
-  const seen = new Set([group]);
-  const listUnseen = (name: string): readonly string[] =>
-    groups.get(name)?.children.filter((child) => !seen.has(child)) ?? [];
-  for (let level = [group]; level.length > 0;) {
-    const [children = [], ...others] = level.map(listUnseen).filter(({ length }) => length > 0);
-    if (others.length > 0) return false;
-    for (const child of children) seen.add(child);
-    level = [...children];
-  }
-  return true;
 }

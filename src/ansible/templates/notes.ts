@@ -12,11 +12,23 @@ export type ResultNote = { readonly text: string } & (
   | {
       /**
        * `gap`: a file of the plays was not read. `old-core`: the installed Ansible may give another result.
-       * `run-time`: a run may have other values, or another order.
+       * `run-time`: a run may have other values.
        */
       readonly kind: 'gap' | 'old-core' | 'run-time';
     }
+  | {
+      /** A run may have another order: that of the hosts of `group`, or else that of a set filter. */
+      readonly kind: 'order';
+      readonly group?: UnorderedGroup;
+    }
 );
+
+/** A group whose hosts Ansible does not always list in the same order. */
+export interface UnorderedGroup {
+  readonly name: string;
+  /** The number of hosts at its start whose positions are fixed all the same. */
+  readonly orderedHosts: number;
+}
 
 export function assumption(subject: string, claim: string): ResultNote {
   return { kind: 'assumption', subject, text: `the result assumes that ${claim}` };

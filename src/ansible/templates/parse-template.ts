@@ -5,8 +5,7 @@ import { readsOfTemplate } from '../../inventory/expr/read-variables.js';
 import { scanJinja } from '../../inventory/expr/scan-jinja.js';
 import { parseVariable, hasFilter } from '../../inventory/expr/template-files.js';
 import { listLookupReads } from './lookup-reads.js';
-import { dependsOnSetOrder } from './set-order.js';
-import { ignoresGroupOrder } from './members.js';
+import { dependsOnGroupOrder, dependsOnSetOrder } from './result-order.js';
 import type { Obstacle } from './template-inventory.js';
 
 export type ParsedTemplate = {
@@ -59,10 +58,14 @@ export function createTemplateReader({ trees, paths }: ParsedTemplates): {
   };
 }
 
+/** For a template with statements. It fits `groups.all | first`, but not `groups.all | sort`. */
+const groupsInOrder =
+  /\bgroups\b(?!(?:\.\w+|\[[^[\]]{1,200}\])\s*\|\s*(?:sort|length|count)\b(?!\s*\())/;
+
 function parse(text: string): ParsedTemplate {
   const traits = {
     usesSets: /[|.'"]\s*(?:union|intersect|(?:symmetric_)?difference)\b/.test(text),
-    ignoresGroupOrder: ignoresGroupOrder(text),
+    ignoresGroupOrder: text.includes('groups') && !groupsInOrder.test(text),
     inspectsTypes: /\b(?:type_debug|vault_encrypted)\b/.test(text),
   };
   const parsed = parseVariable(text);
@@ -72,7 +75,11 @@ function parse(text: string): ParsedTemplate {
       traits.usesSets &&
       (text.includes('{%') ||
         expressionsIn(template.statements).some((node) => dependsOnSetOrder(node)));
-    return { ...traits, usesSets, template };
+    const ignoresGroupOrder =
+      text.includes('groups') && !text.includes('{%')
+        ? !expressionsIn(template.statements).some((node) => dependsOnGroupOrder(node))
+        : traits.ignoresGroupOrder;
+    return { ...traits, usesSets, ignoresGroupOrder, template };
   }
   const { kind, message, unknownPlugin } = parsed.error;
   const isInvalid = kind === 'syntax' && unknownPlugin === undefined;

@@ -42,8 +42,6 @@ export interface Members {
   readonly mayHaveGained: (group: string) => boolean;
   /** Whether there may be hosts, or groups, that `read` lacks. */
   readonly mayHaveMore: (kind: 'host' | 'group') => boolean;
-  /** True to take the hosts of a group in the written order, even where Ansible may choose another. */
-  readonly trustsOrder?: boolean;
   /** True if no play was followed. A result then notes each missing host or group that it relies on. */
   readonly isBeforePlays?: boolean;
 }

@@ -324,6 +324,7 @@ export const codes = {
   'ansible/shared-socket': warning,
   'ansible/no-match': warning,
   'ansible/carrier-match': warning,
+  'ansible/unfixed-order': warning,
   'ansible/not-on-group': warning,
   'ansible/unread-vars-file': warning,
   'ansible/vars-file-type': warning,

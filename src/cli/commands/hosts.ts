@@ -2,10 +2,7 @@
  * `hosts [PATTERN]`: lists hosts selected by Ansible patterns, tags, services and conditions on
  * their variables. The exit code is 1 if no hosts match.
  */
-import { carrierNames } from '../../ansible/output/host-carriers.js';
-import { matchHosts } from '../../ansible/output/host-pattern.js';
 import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
-import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
 import {
   diagnostic,
   hasErrors,
@@ -28,6 +25,7 @@ import type { CommandRequest } from '../arguments/context.js';
 import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import { withInventoryName } from '../inventory/suggest-host.js';
 import { limitPatterns, argumentSource } from '../inventory/limit-patterns.js';
+import { matchPatterns } from '../inventory/match-patterns.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
 import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
@@ -266,14 +264,8 @@ async function chooseHosts(
   let names: readonly string[] = [...byName.keys()];
   if (hasPattern && isValid) {
     const limits = limit === undefined ? [] : limitPatterns(system, limit, diagnostics);
-    const matched = readBack(resolved, carrierNames(resolved));
-    const first =
-      pattern === undefined
-        ? resolved.hosts.map(({ host }) => host.name)
-        : collect(matchHosts(matched, splitPattern(argumentSource('PATTERN', pattern))));
-    const limitedNames =
-      limits.length === 0 ? undefined : new Set(collect(matchHosts(matched, limits)));
-    names = first.filter((name) => byName.has(name) && limitedNames?.has(name) !== false);
+    const matched = collect(matchPatterns(inventory, resolved, pattern, limits));
+    names = matched.filter((name) => byName.has(name));
   }
   const hosts = names
     .flatMap((name) => byName.get(name) ?? [])

@@ -52,6 +52,7 @@ const pointingAtName: ReadonlySet<Code> = new Set<Code>([
 
 /** The codes whose place is a value, and whose `fold` has the name. */
 const foldedByName: ReadonlySet<Code> = new Set<Code>([
+  'ansible/unfixed-order',
   'lint/disabled-host',
   'lint/false-as-string',
   'lint/wrong-fact-key',

@@ -39,6 +39,7 @@ import { findUnknownWords } from './plays/unknown-words.js';
 import { findUnlistedHosts } from './plays/unlisted-hosts.js';
 import { findUnloadedVars } from './plays/unloaded-vars.js';
 import { findUnmatchedNames } from './plays/unmatched-names.js';
+import { findPicksByChance } from './plays/unordered-hosts.js';
 import { findUnreadPlayFiles } from './plays/unread-parts.js';
 import { findUnreadVariables } from './plays/unread-variables.js';
 import { findLosingValues } from './precedence/lint-values.js';
@@ -135,6 +136,7 @@ export const lintRules: readonly LintRule[] = [
   rule(['hosts'], findIgnoredJumpSettings),
   rule(['files'], findMergedGroups),
   rule(['files', 'hosts'], findPatternRanges),
+  rule(['files', 'hosts'], findPicksByChance),
   ofPlaybooks(rule(['files'], findMissingVarsFiles)),
   rule(['files', 'hosts'], findLosingValues),
   rule(['files', 'hosts', 'playbooks'], findOverriddenByPlay),

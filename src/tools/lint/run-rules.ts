@@ -122,6 +122,7 @@ const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/misdirected-task',
   'lint/disabled-host',
   'lint/range-in-pattern',
+  'ansible/unfixed-order',
   'lint/unloaded-vars',
 ];
 

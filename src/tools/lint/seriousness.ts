@@ -84,6 +84,7 @@ const seriousCodes: readonly Code[] = [
   'lint/unread-variable',
   'lint/broken-condition',
   'import/unused-vars-file',
+  'ansible/unfixed-order',
   'import/alphabetical-order',
   'import/replaced-map',
 ];

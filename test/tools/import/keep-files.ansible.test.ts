@@ -160,7 +160,7 @@ const refused: Record<string, Row> = {
   },
   'the same with equal values': {
     files: { hosts: inline, 'group_vars/eu.yml': 'port: 8080\n' },
-    says: ['import/inline-conflict'],
+    says: ['[import/inline-conflict]'],
   },
   'the same with a vault': {
     files: { hosts: inline, 'group_vars/eu.yml': seal('port: zqv\n') },
@@ -222,7 +222,11 @@ const refused: Record<string, Row> = {
   },
   'a folder in which Ansible would lose the files': {
     line: keep.replace('-o ', '-o new/'),
-    says: ['would no longer load `group_vars`', 'write it to `inventory.yaml`'],
+    says: [
+      'would no longer load `group_vars`',
+      '[import/wrong-folder]',
+      'write it to `inventory.yaml`',
+    ],
   },
   'a folder in which Ansible would find more files': {
     files: { 'lists/hosts': hosts },

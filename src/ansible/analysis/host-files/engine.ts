@@ -29,13 +29,13 @@ import {
 import { createEvaluator, type Evaluator } from '../../templates/evaluator.js';
 import { finderOf } from '../../templates/finder.js';
 import { createFrame, type Frame } from '../../templates/frames.js';
-import { includesNote, type ResultNote } from '../../templates/notes.js';
+import type { ResultNote } from '../../templates/notes.js';
 import { addOldCoreNote } from '../../templates/old-cores.js';
 import { holdsUnlogged } from '../../templates/origin.js';
 import type { ParsedTemplate } from '../../templates/parse-template.js';
 import type { SecretOptions } from '../../templates/read-secret.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import { dependsOnSetOrder, setOrderNote } from '../../templates/set-order.js';
+import { listOrderNotes } from '../../templates/result-order.js';
 import type { Input, Inputs, Segment } from './model.js';
 import { effortOf, type Effort } from './effort.js';
 import { findFactName } from '../../templates/fact-keys.js';
@@ -229,10 +229,7 @@ function createWatcher(
       } finally {
         stack.length = depth;
       }
-      const ofOrder =
-        node && dependsOnSetOrder(node, includesNote(frame.notes, setOrderNote))
-          ? [setOrderNote]
-          : [];
+      const ofOrder = node ? listOrderNotes(node, frame.notes) : [];
       const notes = oldCore && frame.readsDiffering ? addOldCoreNote(ofOrder, oldCore) : ofOrder;
       for (const note of notes) observed?.notes.set(note.text, note);
       const own = frame.inputs ?? [];

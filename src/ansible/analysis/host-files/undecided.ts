@@ -28,6 +28,7 @@ import {
 } from '../../templates/convert-value.js';
 import { decideCondition, dependsOnTypes, parseWhen } from '../../templates/decide-condition.js';
 import { isOldCoreNote } from '../../templates/notes.js';
+import { dependsOnGroupOrder, findUnorderedGroup } from '../../templates/result-order.js';
 import { asUnlogged } from '../../templates/origin.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import type { Engine } from './engine.js';
@@ -182,7 +183,11 @@ function decide(
     if ('kind' in result) return undefined;
     if (result.unknown) return result.inputs;
     const { value, inputs } = result;
-    const mayDiffer = [...notes.values()].some(isOldCoreNote) && dependsOnTypes(expression.node);
+    const mayDiffer = [...notes.values()].some((note) => {
+      const group = findUnorderedGroup(note);
+      if (group !== undefined) return dependsOnGroupOrder(expression.node, group);
+      return isOldCoreNote(note) && dependsOnTypes(expression.node);
+    });
     if (typeof value === 'boolean' && !mayDiffer) return value;
     return [
       inputs,

@@ -20,7 +20,6 @@ import type { Variables } from '../../playbooks/variables.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import { distinctNotes } from '../../templates/notes.js';
 import { asUnlogged, originOfResult, withOwnOrigin } from '../../templates/origin.js';
-import { setOrderNote } from '../../templates/set-order.js';
 import { noteComputedArguments } from '../computed-names.js';
 import { findEntryDoubts, ownDoubt, withDoubt, hasFlag } from '../conditions.js';
 import { findDoubtsIn, listIterations, overlayOf, type Iteration } from '../loops.js';
@@ -116,14 +115,14 @@ function assignAll(
 }
 
 /** What a loop builds from items in a random order has that order too. */
-function inOrderOf({ isShuffled }: Iteration, assignment: Assignment): Assignment {
+function inOrderOf({ orderNotes = [] }: Iteration, assignment: Assignment): Assignment {
   const node =
-    isShuffled === true && !isTemplated(assignment.entry.key)
+    orderNotes.length > 0 && !isTemplated(assignment.entry.key)
       ? nodeOf(assignment.value)
       : undefined;
   const origin = node && originOfResult(node);
   if (node === undefined || origin === undefined) return assignment;
-  const notes = distinctNotes([...origin.notes, setOrderNote]);
+  const notes = distinctNotes([...origin.notes, ...orderNotes]);
   return { ...assignment, value: knownValue(withOwnOrigin(node, { ...origin, notes })) };
 }
 

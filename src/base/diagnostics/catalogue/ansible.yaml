@@ -51,6 +51,35 @@ ansible/leaked-variable:
       vars: {reset_database: false}
       hosts: [{name: web1}]
 
+ansible/unfixed-order:
+  cause: >-
+    A subscript, as in `groups.choir[0]` or the pattern `choir[0]`, picks a host from a group whose hosts come from its
+    grandchildren. Ansible does not fix the order of these, so another run may pick another host. In `lint`, it is a hint for `all`.
+  example: |
+    tags:
+      choir: {}
+      high: {order: 1, includes: [choir]}
+      low: {order: 1, includes: [choir]}
+      altos: {order: 2, includes: [high]}
+      basses: {order: 2, includes: [low]}
+    hosts:
+      - {name: alto1, tags: [altos]}
+      - {name: bass1, tags: [basses]}
+  command: hosts choir[0]
+  fix: >-
+    A group's own hosts come first, in a fixed order. So give a tag all its members in `hosts` or `match`, or list the
+    first host in the group itself. In a template, `groups.choir | sort | first` works too.
+  corrected: |
+    tags:
+      choir: {hosts: [alto1, bass1]}
+      high: {order: 1, includes: [choir]}
+      low: {order: 1, includes: [choir]}
+      altos: {order: 2, includes: [high]}
+      basses: {order: 2, includes: [low]}
+    hosts:
+      - {name: alto1, tags: [altos]}
+      - {name: bass1, tags: [basses]}
+
 ansible/carrier-match:
   cause: >-
     With `variables: groups`, a host pattern also matches the groups named `inventory_values_…`. Ansible then selects

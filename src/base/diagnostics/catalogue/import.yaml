@@ -58,8 +58,8 @@ import/skipped-file:
 import/needs-running:
   cause: >-
     A source is an inventory script or the configuration of a plugin. Commands that read an ordinary Ansible inventory
-    run nothing from the project by default. Other plugins that Ansible would load get a warning.
-    `import --keep-files` converts only static files.
+    run nothing from the project by default, and `import --keep-files` converts only static files. Other plugins that Ansible
+    would load get a warning.
   example:
     groups.yml: |
       plugin: constructed
@@ -72,7 +72,7 @@ import/encrypted-file:
   cause: >-
     A file is encrypted as a whole with Ansible Vault. Either its password is missing, or `import` finds values that inline
     vault text cannot hold: numbers, booleans, null and templates. With `--keep-encrypted`, Ansible would not load the file
-    beside the new inventory. With `--keep-files`, the password is only needed if the file may override an inline group value.
+    beside the new inventory.
   situation: >-
     The encrypted file `group_vars/web.yml` sets `pin: 1234`.
   fix: >-

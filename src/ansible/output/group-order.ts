@@ -1,0 +1,75 @@
+/**
+ * Which hosts of a group have no fixed position in it. Ansible lists a group's own hosts, then those of its children,
+ * and then goes on level by level. It keeps the groups of a level in a Python set, so here `groups.choir` starts with
+ * the hosts of `altos` in one run, and with those of `basses` in another:
+ *
+ *     [choir:children]  high, low
+ *     [high:children]   altos
+ *     [low:children]    basses
+ */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { ReadInventory } from './read-back.js';
+
+const unorderedByGroup = oncePerObject(
+  (_inventory: ReadInventory) => new Map<string, ReadonlySet<string>>(),
+);
+
+/** Empty if Ansible always lists the hosts of the group in the same order. */
+export function findUnorderedHosts(inventory: ReadInventory, group: string): ReadonlySet<string> {
+  return memo(unorderedByGroup(inventory), group, () => walkLevels(inventory, group));
+}
+
+export function hasFixedOrder(inventory: ReadInventory, group: string): boolean {
+  return findUnorderedHosts(inventory, group).size === 0;
+}
+
+/** The number of hosts at the start of the group whose positions are fixed. */
+export function countOrderedHosts(inventory: ReadInventory, group: string): number {
+  const unordered = findUnorderedHosts(inventory, group);
+  const members = inventory.membersOf(group);
+  return unordered.size === 0 ? members.length : members.findIndex((host) => unordered.has(host));
+}
+
+/** Whether a subscript that selects these hosts of the group may select others in another run. */
+export function isPickedByChance(
+  inventory: ReadInventory,
+  group: string,
+  picked: Iterable<string>,
+): boolean {
+  const unordered = findUnorderedHosts(inventory, group);
+  const count = unordered.size === 0 ? 0 : [...picked].filter((host) => unordered.has(host)).length;
+  return count > 0 && count < unordered.size;
+}
+
+function walkLevels({ groups }: ReadInventory, group: string): ReadonlySet<string> {
+  const unordered = new Set<string>();
+  const seenGroups = new Set([group]);
+  const seenHosts = new Set<string>();
+  const listNewHosts = (siblings: readonly string[]): readonly string[] => [
+    ...new Set(
+      siblings
+        .flatMap((name) => groups.get(name)?.hosts ?? [])
+        .filter((host) => !seenHosts.has(host)),
+    ),
+  ];
+  // Each item of a level has the children of one parent, whose order is fixed.
+  for (let level = [[group]]; level.length > 0;) {
+    const blocks = level.map(listNewHosts).filter((hosts) => hosts.length > 0);
+    const isFixed = new Set(blocks.map((hosts) => hosts.join('\n'))).size < 2;
+    for (const host of blocks.flat()) {
+      seenHosts.add(host);
+      if (!isFixed) unordered.add(host);
+    }
+    const parents = new Set(level.flat());
+    for (const parent of parents) seenGroups.add(parent);
+    level = [...parents].map((parent) =>
+      (groups.get(parent)?.children ?? []).filter((child) => !seenGroups.has(child)),
+    );
+  }
+  return unordered;
+}
+
+/** The name of a group or host in a pattern such as `web[0]` or `web[1:3]`. */
+export function withoutSubscript(pattern: string): string {
+  return pattern.replace(/\[[-\d:]+\]$/, '');
+}
