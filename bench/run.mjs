@@ -20,6 +20,7 @@ import { measureLint } from './lint.mjs';
 import { maxRepeatedSeconds, table } from './measure.mjs';
 import { measureNetbox } from './netbox.mjs';
 import { measureOrdinary } from './ordinary.mjs';
+import { measurePatterns } from './patterns.mjs';
 import { drawPlays } from './picture.mjs';
 import { measurePlaybooks } from './playbooks.mjs';
 import { measureProjectEditor } from './project-editor.mjs';
@@ -73,6 +74,7 @@ const parts = {
   limits: () => measureLimits(bench, rounds),
   sites: () => measureSites(bench, rounds),
   lists: () => measureLists(bench, rounds),
+  patterns: () => measurePatterns(bench, rounds),
   services: () => measureServices(bench, rounds),
   sources: () => measureSources(bench, { sizes: sizes ?? [10_000, 100_000], rounds }),
   netbox: () => measureNetbox(bench, rounds),

@@ -28,6 +28,8 @@ import type { HostSources } from './model/host-source.js';
 import { findOmittedFromGroups } from './resolve/group-variables.js';
 import { includesDisabled } from '../base/platform/include-disabled.js';
 import { assembleInventory } from './hosts/assemble-inventory.js';
+import { checkWildcards } from './hosts/patterns/wildcard-warnings.js';
+import { hasPatterns } from './model/tag-patterns.js';
 import { withoutDisabled } from './model/disabled-hosts.js';
 import { type Silencing, addWarnings } from './resolve/add-warnings.js';
 
@@ -324,9 +326,16 @@ function* withWarnings(resolution: Resolution, { hosts, tags }: Selection): Step
   const { loaded, resolved, valid, diagnostics } = resolution;
   const omitted =
     valid && loaded.inventory.ansible.groupVariables ? findOmittedFromGroups(resolved) : [];
+  const hasAllHosts = loaded.workspace.complete && loaded.hostSources?.isComplete !== false;
+  const wildcards = hasPatterns(loaded.inventory)
+    ? checkWildcards(loaded.inventory, hasAllHosts)
+    : [];
   const whole = valid && hosts.length + tags.length === 0 ? resolved : undefined;
-  const warned = yield* addWarnings(loaded, whole, [...diagnostics, ...omitted], (all) =>
-    inReadingOrder(loaded, all),
+  const warned = yield* addWarnings(
+    loaded,
+    whole,
+    [...diagnostics, ...omitted, ...wildcards],
+    (all) => inReadingOrder(loaded, all),
   );
   return { ...resolution, ...warned };
 }

@@ -18,6 +18,7 @@ const servers = await importServers();
 
 /** The warnings and hints since 42e0bf04 that no release has reported in any way. */
 const newChecks: readonly Code[] = [
+  'check/match-wildcard',
   'lint/vault-order',
   'ansible/unfixed-order',
   'ansible/leaked-variable',

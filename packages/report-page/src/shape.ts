@@ -155,6 +155,8 @@ export interface PageTag {
   readonly description?: string;
   /** The names of the included tags. */
   readonly includes: readonly string[];
+  /** The patterns that choose its hosts. Absent if it has no `match`. */
+  readonly patterns?: readonly string[];
   readonly services: readonly (readonly [name: string, state: 'present' | 'absent'])[];
   readonly vars: readonly PageSetting[];
   /** The fields of its transport. Empty for `transport: null`, and absent if it has none. */

@@ -94,7 +94,7 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
         <span class="place">{model.location(tag.location)}</span>
       </p>
       {tag.description !== undefined && <p>{tag.description}</p>}
-      <Includes data={model.data} tag={tag} />
+      <Relations data={model.data} tag={tag} />
       {tag.services.length > 0 && <AssignedServices services={tag.services} />}
       {tag.transport && <TagTransport model={model} fields={tag.transport} />}
       <TagValues model={model} tag={tag} hosts={hosts.length} />
@@ -109,18 +109,28 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
   );
 }
 
-/** Shows the tags that a tag includes, and the tags that include it. */
-function Includes({
+/** Shows the patterns of a tag, the tags that it includes, and the tags that include it. */
+function Relations({
   data: { tags, isUnconverted },
-  tag: { name, includes },
+  tag: { name, includes, patterns = [] },
 }: {
   readonly data: Model['data'];
   readonly tag: PageTag;
 }): JSX.Element | null {
   const includedBy = tags.filter((tag) => tag.includes.includes(name)).map((tag) => tag.name);
-  if (includes.length === 0 && includedBy.length === 0) return null;
+  if (patterns.length + includes.length + includedBy.length === 0) return null;
   return (
     <dl class="pairs">
+      {patterns.length > 0 && (
+        <>
+          <dt>Matches</dt>
+          <dd class="chips">
+            {patterns.map((pattern) => (
+              <code key={pattern}>{pattern}</code>
+            ))}
+          </dd>
+        </>
+      )}
       {includes.length > 0 && (
         <TagPair title={isUnconverted ? 'Parents' : 'Includes'} names={includes} />
       )}

@@ -1,8 +1,7 @@
 /**
- * Selects hosts by Ansible's patterns, such as `web:&site_a:!old`, in Ansible's order: first the patterns without a
- * sign, then those with `&`, then those with `!`, regardless of their position. A pattern is the name of a host or
- * group, a glob, or `~` with a regular expression; names and globs can have a subscript. Follows Ansible's
- * `InventoryManager`.
+ * Selects the hosts of Ansible's groups by its patterns, such as `web:&site_a:!old`, in Ansible's order. A pattern is
+ * the name of a host or group, a glob, or `~` with a regular expression; names and globs can have a subscript.
+ * Follows Ansible's `InventoryManager`.
  * Loads late: only `hosts --limit` and the editor need it.
  */
 import { describeDisabled, locateDisabling } from '../../inventory/model/disabled-hosts.js';
@@ -14,6 +13,13 @@ import type { Spanned } from '../../base/source/source.js';
 import { nearest, didYouMean } from '../../base/text/suggest.js';
 import { carrierPrefix } from './carriers.js';
 import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
+import {
+  combineTerms,
+  missingTerm,
+  readTerm,
+  splitSubscript,
+  type Term,
+} from '../../inventory/hosts/patterns/terms.js';
 import type { ReadInventory } from './read-back.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 
@@ -29,40 +35,20 @@ export function matchHosts(
 ): Outcome<readonly string[]> {
   if (patterns.length === 0) return { value: inventory.membersOf('all'), diagnostics: [] };
   const diagnostics: Diagnostic[] = [];
-  const hostsByPattern = new Map<string, readonly string[]>();
-  const matching = (pattern: HostPattern): readonly string[] =>
-    memo(hostsByPattern, pattern.value, () => matchOne(inventory, pattern, diagnostics));
-  let selectedHosts = new Set<string>();
-  for (const pattern of inOrder(patterns)) {
-    const { value } = pattern;
-    if (inventory.hosts.has(value)) selectedHosts.add(value);
-    else if (value.startsWith('!'))
-      for (const host of matching(unsigned(pattern))) selectedHosts.delete(host);
-    else if (value.startsWith('&')) {
-      const matchedHosts = new Set(matching(unsigned(pattern)));
-      selectedHosts = new Set([...selectedHosts].filter((host) => matchedHosts.has(host)));
-    } else for (const host of matching(pattern)) selectedHosts.add(host);
-  }
+  const hostsByPattern = new Map<string, ReadonlySet<string>>();
+  const hostsOf = (term: Term): ReadonlySet<string> =>
+    term.sign === '' && inventory.hosts.has(term.value)
+      ? new Set([term.value])
+      : memo(hostsByPattern, term.value, () => new Set(matchOne(inventory, term, diagnostics)));
+  const selectedHosts = combineTerms(patterns.map(readTerm), hostsOf, () =>
+    inventory.membersOf('all'),
+  );
   return {
     value: diagnostics.some((diagnostic) => diagnostic.severity === 'error')
       ? []
       : [...selectedHosts],
     diagnostics,
   };
-}
-
-/** Without a pattern that adds hosts, `&` and `!` apply to all hosts. */
-function inOrder(patterns: readonly HostPattern[]): readonly HostPattern[] {
-  const signed = (sign: string): readonly HostPattern[] =>
-    patterns.filter(({ value }) => value.startsWith(sign));
-  const regular = patterns.filter(({ value }) => !/^[!&]/.test(value));
-  const [first] = patterns;
-  const everything = first === undefined ? [] : [{ value: 'all', span: first.span }];
-  return [...(regular.length === 0 ? everything : regular), ...signed('&'), ...signed('!')];
-}
-
-function unsigned({ value, span }: HostPattern): HostPattern {
-  return { value: value.slice(1), span: { ...span, start: Math.min(span.start + 1, span.end) } };
 }
 
 function matchOne(
@@ -72,8 +58,8 @@ function matchOne(
 ): readonly string[] {
   if (pattern.value === '') {
     diagnostics.push(
-      diagnostic('ansible/host-pattern', pattern.span, 'expected a pattern after `&` or `!`', {
-        help: 'write the pattern directly after the sign, without a space',
+      diagnostic('ansible/host-pattern', pattern.span, missingTerm.message, {
+        help: missingTerm.help,
       }),
     );
     return [];
@@ -95,39 +81,6 @@ function matchOne(
       ),
     );
   return taken ?? [];
-}
-
-type Subscript = (hosts: readonly string[]) => readonly string[] | undefined;
-
-/**
- * Parses `x[0]`, `x[-1]`, `x[0:2]` (both ends included) and `x[1:]`. In a regular expression,
- * brackets are never a subscript.
- */
-function splitSubscript(pattern: string): {
-  readonly expression: string;
-  readonly subscript: Subscript | undefined;
-} {
-  const match = pattern.startsWith('~')
-    ? null
-    : /^(.+)\[(?:(-?[0-9]+)|([0-9]+)[:-]([0-9]*))\]$/su.exec(pattern);
-  if (match === null) return { expression: pattern, subscript: undefined };
-  const [, expression = '', single, from = '0', to = ''] = match;
-  const hostAt =
-    (index: number): Subscript =>
-    (hosts) => {
-      const host = hosts.at(index);
-      return host === undefined ? undefined : [host];
-    };
-  if (single !== undefined) return { expression, subscript: hostAt(Number(single)) };
-  const start = Number(from);
-  // Ansible treats an end of 0 as missing.
-  return {
-    expression,
-    subscript:
-      to !== '' && Number(to) === 0
-        ? hostAt(start)
-        : (hosts) => hosts.slice(start, to === '' ? undefined : Number(to) + 1),
-  };
 }
 
 /**

@@ -32,11 +32,36 @@ export function findCycles(names: Iterable<string>, edges: Edges): Cycle[] {
   return cycles;
 }
 
-function walk(start: string, edges: Edges, done: Set<string>, cycles: Cycle[]): void {
+/** Lists the names and all that they lead to. Outside a cycle, each comes after those that it refers to. */
+export function inDependencyOrder(names: Iterable<string>, edges: Edges): readonly string[] {
+  const done = new Set<string>();
+  for (const name of names) if (!done.has(name)) walk(name, edges, done, undefined);
+  return [...done];
+}
+
+/** The references on a shortest way from one name to another. Empty if both are the same, or if there is no way. */
+export function findPath<Edge extends Name>(
+  start: string,
+  end: string,
+  edges: (name: string) => readonly Edge[],
+): readonly Edge[] {
+  const arrivals = new Map<string, { readonly from: string; readonly edge: Edge } | undefined>([
+    [start, undefined],
+  ]);
+  for (const from of arrivals.keys())
+    for (const edge of edges(from))
+      if (!arrivals.has(edge.name)) arrivals.set(edge.name, { from, edge });
+  const path: Edge[] = [];
+  for (let step = arrivals.get(end); step !== undefined; step = arrivals.get(step.from))
+    path.push(step.edge);
+  return path.reverse();
+}
+
+/** Adds each name to `done` once all its references have been followed. */
+function walk(start: string, edges: Edges, done: Set<string>, cycles: Cycle[] | undefined): void {
   const path: SearchFrame[] = [];
   const depth = new Map<string, number>();
   const enter = (name: string): void => {
-    done.add(name);
     depth.set(name, path.length);
     path.push({ name, edges: edges(name), next: 0 });
   };
@@ -45,6 +70,7 @@ function walk(start: string, edges: Edges, done: Set<string>, cycles: Cycle[]): 
     const edge = step.edges[step.next++];
     if (edge === undefined) {
       depth.delete(step.name);
+      done.add(step.name);
       path.pop();
       continue;
     }
@@ -52,7 +78,7 @@ function walk(start: string, edges: Edges, done: Set<string>, cycles: Cycle[]): 
     if (first !== undefined) {
       const length = path.length - first;
       const nameAt = (index: number): string => path[first + (index % length)]?.name ?? '';
-      cycles.push({ text: chainOf(length + 1, nameAt), span: edge });
+      cycles?.push({ text: chainOf(length + 1, nameAt), span: edge });
     } else if (!done.has(edge.name)) enter(edge.name);
   }
 }

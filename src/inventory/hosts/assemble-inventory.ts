@@ -1,6 +1,6 @@
 /**
  * Turns the definitions of all files into one checked inventory. A host first gets its default tags,
- * its amendments and the tags that list it, because all its tags must be known before its transport is completed.
+ * its amendments and the tags that list or match it, because all its tags must be known before its transport is completed.
  */
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { checkInventory } from '../check/rules.js';
@@ -56,7 +56,7 @@ export function assembleInventory(
 }
 
 function applyLists(inventory: Inventory, options: ListOptions): Outcome<Inventory> {
-  return [...inventory.tags.values()].some((tag) => tag.hosts)
+  return [...inventory.tags.values()].some((tag) => tag.hosts ?? tag.patterns)
     ? addListingTags(inventory, options)
     : { value: inventory, diagnostics: [] };
 }

@@ -1,16 +1,27 @@
 /**
- * Gives each host the tags that list it in their `hosts`, as if the host named them itself. A list never
- * creates a host. An unknown name is an error, or a warning if a host source may have lost the host.
- * Loads late: only inventories in which a tag lists hosts need it.
+ * Gives each host the tags that list it in their `hosts` or select it with `match`, as if the host named them itself.
+ * A list never creates a host. An unknown name is an error, or a warning if a host source may have lost the host.
+ * Loads late: only inventories in which a tag chooses its hosts need it.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { counted } from '../../base/text/counted.js';
-import { nearestName } from '../../formats/yaml/advice.js';
+import { anyOf, nearestName } from '../../formats/yaml/advice.js';
 import { asWritten } from '../model/host-owner.js';
 import { countRange, hasRange, maxHostsOfRanges } from '../model/host-range.js';
-import type { Host, HostDefinition, Inventory, Name, NameList, Tag } from '../model/inventory.js';
+import type {
+  Host,
+  HostDefinition,
+  Inventory,
+  Name,
+  NameList,
+  Tag,
+  TagPattern,
+} from '../model/inventory.js';
 import { findListItem } from '../model/list-items.js';
+import { isPattern } from '../resolve/pattern-help.js';
+import { hasPatterns } from '../model/tag-patterns.js';
 import { adviseOnLostHost, expandName } from './named-hosts.js';
+import { matchTags, type Match } from './patterns/match-tags.js';
 
 export interface ListOptions {
   /** False if a missing file or an unread source may have more hosts. Unknown names are then not reported. */
@@ -18,10 +29,16 @@ export interface ListOptions {
   readonly hasSources: boolean;
 }
 
-/** A host with the tags that list it. */
-interface Member {
+/** A tag that chooses a host: with this pattern, or otherwise in its list. */
+interface Choice {
+  readonly tag: Tag;
+  readonly pattern?: TagPattern;
+}
+
+/** A host with the tags that choose it, each once. */
+export interface Member {
   readonly host: Host;
-  readonly tags: Tag[];
+  readonly choices: Choice[];
 }
 
 interface Matching extends ListOptions {
@@ -37,7 +54,7 @@ export function addListingTags(inventory: Inventory, options: ListOptions): Outc
   if (excess !== undefined) return { value: inventory, diagnostics: [excess] };
   const members = new Map<string, Member>();
   const inFileOrder = inventory.hosts.map((host) => {
-    const member: Member = { host, tags: [] };
+    const member: Member = { host, choices: [] };
     members.set(host.name, member);
     return member;
   });
@@ -45,8 +62,25 @@ export function addListingTags(inventory: Inventory, options: ListOptions): Outc
   const listedHosts = new Map<string, readonly string[]>();
   for (const tag of tags.values())
     if (tag.hosts !== undefined) listedHosts.set(tag.name, matchList(tag, tag.hosts, matching));
-  const hosts = completeHosts(inFileOrder);
-  return { value: { ...inventory, hosts, listedHosts }, diagnostics: matching.diagnostics };
+  const matched = hasPatterns(inventory) ? matchTags(inventory, members, options) : undefined;
+  addMatches(matched?.value ?? [], listedHosts);
+  return {
+    value: { ...inventory, hosts: completeHosts(inFileOrder), listedHosts },
+    diagnostics: [...matching.diagnostics, ...(matched?.diagnostics ?? [])],
+  };
+}
+
+/** Adds each tag to the hosts that it matches but does not list. The matches of one tag follow each other. */
+function addMatches(
+  matches: readonly Match[],
+  listedHosts: ReadonlyMap<string, readonly string[]>,
+): void {
+  for (const { tag, pattern, members } of matches) {
+    const choice: Choice = { tag, pattern };
+    const listed = new Set(listedHosts.get(tag.name));
+    for (const { host, choices } of members)
+      if (choices.at(-1)?.tag !== tag && !listed.has(host.name)) choices.push(choice);
+  }
 }
 
 /** Reports the range that exceeds the limit for all lists, before any of them is expanded. */
@@ -71,11 +105,12 @@ function findExcessRange(tags: Inventory['tags']): Diagnostic | undefined {
 /** Adds the tag to each member that it lists, and returns their names. */
 function matchList(tag: Tag, list: NameList, matching: Matching): readonly string[] {
   const listed: string[] = [];
+  const choice: Choice = { tag };
   const add = (name: string): boolean => {
     const member = matching.members.get(name);
     if (member === undefined) return false;
-    if (member.tags.at(-1) !== tag) {
-      member.tags.push(tag);
+    if (member.choices.at(-1) !== choice) {
+      member.choices.push(choice);
       listed.push(name);
     }
     return true;
@@ -110,27 +145,37 @@ function reportUnknown(
 ): Diagnostic {
   const more = others === 0 ? '' : `; ${counted(others, 'other host')} cannot be found either`;
   const message = `unknown host \`${name}\` in \`hosts\` of tag \`${tag.name}\`${more}`;
-  const tagHelp =
-    tags.has(name) && name !== tag.name
-      ? `\`${name}\` is a tag: write \`includes: [${tag.name}]\` in it`
-      : undefined;
+  const otherField = adviseOnOtherField(name, tag, tags);
   if (hasSources)
     return diagnostic('source/host-gone', item, message, {
-      help: tagHelp ?? adviseOnLostHost(name, members, 'it from the list'),
+      help:
+        otherField ??
+        `${adviseOnLostHost(name, members, 'it from the list')}, or define a new one below the top-level \`hosts\``,
     });
+  const creation =
+    'define the host below the top-level `hosts`: the list of a tag never creates one';
+  const near = item.name === name ? nearestName(name, members) : undefined;
   return diagnostic('check/listed-host', item, message, {
     help:
-      tagHelp ??
-      (item.name === name ? nearestName(name, members) : undefined) ??
-      'correct the name, or define the host below the top-level `hosts`: the list of a tag never creates one',
+      otherField ??
+      (near
+        ? anyOf(`${near.text} Otherwise, ${creation}`, near)
+        : `correct the name, or ${creation}`),
   });
+}
+
+/** Help for an item of a list that is a tag or a pattern. */
+function adviseOnOtherField(name: string, tag: Tag, tags: Inventory['tags']): string | undefined {
+  if (tags.has(name) && name !== tag.name)
+    return `\`${name}\` is a tag: write \`includes: [${tag.name}]\` in it`;
+  return isPattern(name) ? 'a pattern belongs below `match` of the tag' : undefined;
 }
 
 function completeHosts(members: readonly Member[]): readonly Host[] {
   let last: { readonly member: Member; readonly definition: HostDefinition } | undefined;
   return members.map((member) => {
-    const { host, tags } = member;
-    if (tags.length === 0) return host;
+    const { host, choices } = member;
+    if (choices.length === 0) return host;
     // The hosts of a range keep sharing one definition, and with it their merged variables.
     if (last === undefined || !areListedAlike(last.member, member))
       last = { member, definition: withListingTags(member) };
@@ -138,15 +183,15 @@ function completeHosts(members: readonly Member[]): readonly Host[] {
   });
 }
 
-/** Whether two hosts come from one entry, and are named by the same items. */
+/** Whether two hosts come from one entry, and are chosen by the same items and patterns. */
 function areListedAlike(left: Member, right: Member): boolean {
   return (
     left.host.definition === right.host.definition &&
-    left.tags.length === right.tags.length &&
-    left.tags.every(
-      (tag, index) =>
-        tag === right.tags[index] &&
-        findListItem(tag, left.host.name) === findListItem(tag, right.host.name),
+    left.choices.length === right.choices.length &&
+    left.choices.every(
+      (choice, index) =>
+        choice === right.choices[index] &&
+        findListItem(choice.tag, left.host.name) === findListItem(choice.tag, right.host.name),
     )
   );
 }
@@ -171,13 +216,13 @@ function withListingTags(member: Member): {
   };
 }
 
-/** The tags that a host has anyway, followed by those that only list it. A class, to save memory. */
+/** The tags that a host has anyway, followed by those that only choose it. A class, to save memory. */
 class TagsOfMember implements NameList {
   readonly names: readonly string[];
 
   constructor(private readonly member: Member) {
     const own = member.host.definition.tags.names;
-    const added = this.listAdded().map(({ name }) => name);
+    const added = this.listAdded().map(({ tag }) => tag.name);
     this.names = own.length === 0 ? added : [...own, ...added];
   }
 
@@ -185,8 +230,8 @@ class TagsOfMember implements NameList {
     const { name: host, definition } = this.member.host;
     return [
       ...definition.tags.withSpans(),
-      ...this.listAdded().map((tag) => {
-        const { source, start, end } = findListItem(tag, host) ?? tag;
+      ...this.listAdded().map(({ tag, pattern }) => {
+        const { source, start, end } = pattern ?? findListItem(tag, host) ?? tag;
         return { name: tag.name, source, start, end };
       }),
     ];
@@ -196,10 +241,10 @@ class TagsOfMember implements NameList {
     return this.withSpans();
   }
 
-  private listAdded(): readonly Tag[] {
-    const { host, tags } = this.member;
-    if (host.definition.tags.names.length === 0) return tags;
-    const own = new Set(host.definition.tags.names);
-    return tags.filter(({ name }) => !own.has(name));
+  private listAdded(): readonly Choice[] {
+    const { host, choices } = this.member;
+    if (host.definition.tags.names.length === 0) return choices;
+    const named = new Set(host.definition.tags.names);
+    return choices.filter(({ tag }) => !named.has(tag.name));
   }
 }

@@ -6,7 +6,8 @@
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Host, Tag } from '../model/inventory.js';
 import { sections } from '../schema/sections.js';
-import type { Document, Entry, MapNode } from '../../formats/yaml/node.js';
+import { entriesOf } from '../model/read.js';
+import { findEntry, type Document, type Entry, type MapNode } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
 import { countBefore } from '../../base/data/arrays.js';
 
@@ -53,7 +54,7 @@ export function layersLackedBy(
         else findBrokenTags(section, errors, brokenTags);
       } else if (isWithoutLayers(section.key)) shared -= countIn(errors, section);
     }
-    if (shared > 0) return () => true;
+    if (shared > 0 || hasBrokenPattern(root, errors)) return () => true;
   }
   return ({ definition: { name } }, tags) =>
     brokenHosts.has(positionKey(name.source.path, name.start)) ||
@@ -94,6 +95,14 @@ function findBrokenTags({ value }: Entry, errors: readonly number[], broken: Set
         : 0;
     if (countIn(errors, tag) > harmless) broken.add(tag.key);
   }
+}
+
+/** Any host may lack a tag whose `match` has an error. */
+function hasBrokenPattern(root: MapNode, errors: readonly number[]): boolean {
+  return entriesOf(root, 'tags').some(({ value }) => {
+    const match = value.kind === 'map' ? findEntry(value, 'match') : undefined;
+    return match !== undefined && countIn(errors, match) > 0;
+  });
 }
 
 function harmlessFieldsOf({ entries }: MapNode): readonly Entry[] {

@@ -89,7 +89,7 @@ function describeCause(
     `tags \`${first.by.name}\` and \`${second.by.name}\` both set \`${path}\` at order ${second.by.order}, on ${describeHosts(hosts)}`,
     {
       related: [{ span: first.value, message: `\`${first.by.name}\` sets it here` }],
-      help: 'raise the `order` of the tag that should win, or set the variable in only one of them; to combine lists, use different orders and `!append`',
+      help: `raise the \`order\` of the tag that should win, set the variable in only one of them, or move this value to a tag with \`match: "${second.by.name}:!${first.by.name}"\`; to combine lists, use different orders and \`!append\``,
     },
   );
 }

@@ -12,6 +12,10 @@ const patternSyntax = /^[!&~]|\*|:[!&]/;
 /** Matches each name in a pattern, such as `web-eu` and `old` in `web-eu:!old*`. */
 const nameInPattern = /[^!&:*]+/g;
 
+export function isPattern(name: string): boolean {
+  return patternSyntax.test(name);
+}
+
 /**
  * Undefined unless `name` is a pattern. `given` are all names that were passed with it. `toGroup` turns
  * the name of a tag or service into that of its group, since patterns only know groups.
@@ -21,7 +25,7 @@ export function helpForPattern(
   given: readonly string[] = [name],
   toGroup: (name: string) => string = (same) => same,
 ): string | undefined {
-  if (!patternSyntax.test(name)) return undefined;
+  if (!isPattern(name)) return undefined;
   const convert = (part: string): string =>
     part.startsWith('~') ? part : part.replace(nameInPattern, (word) => toGroup(word));
   const pattern = shellWord(given.map(convert).join(','));

@@ -48,6 +48,7 @@ export function completeNames(
       return offer('host source');
     if (matches(path, ['tags', '*', 'includes', 0])) return offer('tag', { except: path[1] });
     if (matches(path, ['tags', '*', 'hosts', 0])) return unlistedHosts(analysis, target);
+    if (matches(path.slice(0, 3), ['tags', '*', 'match'])) return terms(analysis, target);
     if (matches(path, ['hosts', 0, 'tags', 0]) || matches(path, ['host_defaults', 'tags', 0]))
       return offer('tag');
     const inTransport = stepsInTransport(path);
@@ -106,6 +107,23 @@ function jumps(analysis: Analysis, target: CompletionTarget): Candidate[] {
 function unlistedHosts(analysis: Analysis, target: CompletionTarget): Candidate[] {
   const listed = new Set([...target.items].filter((item) => item !== target.word).flatMap(hostsIn));
   return hostNames(analysis, target.before, listed).map((name) => candidate(target, 'host', name));
+}
+
+/** Completes the term at the cursor in a tag's `match`: other tags first, then `all` and the hosts. */
+function terms(analysis: Analysis, target: CompletionTarget): Candidate[] {
+  const { before, word, path } = target;
+  const typed = before.split(/[\s:,&!]/).at(-1) ?? '';
+  if (!/^[\p{L}\p{N}_.-]*$/u.test(typed)) return [];
+  const [rest = ''] = word.slice(before.length).split(/[\s:,]/, 1);
+  const cursor = target.start + before.length;
+  const term = { ...target, start: cursor - typed.length, end: cursor + rest.length };
+  return [
+    ...names(analysis, 'tag')
+      .filter(({ name }) => name !== path[1])
+      .map(({ name, ...texts }) => candidate(term, 'tag', name, texts)),
+    candidate(term, 'keyword', 'all', { rank: 2 }),
+    ...hostNames(analysis, typed).map((name) => candidate(term, 'host', name, { rank: 3 })),
+  ];
 }
 
 /** Returns all host names or, if there are too many, the first `maxHosts` that contain `typed`. */

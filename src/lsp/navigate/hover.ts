@@ -5,6 +5,7 @@
  * - a name's definition;
  * - a field's purpose.
  */
+import { patternText } from '../../inventory/model/tag-patterns.js';
 import { describePriority } from '../../inventory/model/describe-priority.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { findSensitiveTemplates } from '../../inventory/model/sensitive-templates.js';
@@ -184,8 +185,9 @@ function aboutTag(analysis: Analysis, mention: Mention): string | undefined {
     tag.includes.length === 0
       ? ''
       : `, includes ${tag.includes.map((include) => `\`${include.name}\``).join(', ')}`;
+  const matches = (tag.patterns ?? []).map((pattern) => `, matches \`${patternText(pattern)}\``);
   return [
-    `${headOf(mention)}, order ${tag.order}${describePriority(tag)}${includes}`,
+    `${headOf(mention)}, order ${tag.order}${describePriority(tag)}${includes}${matches.join('')}`,
     descriptionIn(analysis, 'tags', tag.name) ?? '',
     namesOf(hosts),
   ]

@@ -26,6 +26,7 @@ import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import { unknownType } from '../../inventory/types/type.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import { mentionsIn, type Mention } from '../navigate/mentions.js';
+import { findTermMentions } from '../navigate/term-mentions.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
@@ -174,6 +175,16 @@ export function indexInventory(
       (draft) => loaded.get(draft.source.path) ?? buildDefinitions(draft.source.path, draft.root),
     );
   const upstreams = upstreamsOf(system, definitions);
+  const listMentions = (): readonly Mention[] => {
+    const hasUpstreams = definitions.some((file) => file.upstreams.length > 0);
+    const tags = new Set(definitions.flatMap((file) => file.tags.map(({ name }) => name)));
+    return drafts.flatMap(({ root, kind }) =>
+      [
+        ...mentionsIn(root, { kind, inventory: path, upstreams, hasUpstreams }),
+        ...findTermMentions(root, path, tags),
+      ].sort((left, right) => left.span.start - right.span.start),
+    );
+  };
   let mentions: readonly Mention[] | undefined;
   return {
     path,
@@ -182,20 +193,7 @@ export function indexInventory(
     upstreams,
     dependencies,
     mentions: () =>
-      (mentions ??= withGroups(
-        withRepeatedTags(
-          drafts.flatMap((draft) =>
-            mentionsIn(draft.root, {
-              kind: draft.kind,
-              inventory: path,
-              upstreams,
-              hasUpstreams: definitions.some((file) => file.upstreams.length > 0),
-            }),
-          ),
-          definitions,
-        ),
-        definitions,
-      )),
+      (mentions ??= withGroups(withRepeatedTags(listMentions(), definitions), definitions)),
   };
 }
 

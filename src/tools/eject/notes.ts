@@ -17,6 +17,7 @@ export interface EjectNote {
     | 'sources'
     | 'upstreams'
     | 'expressions'
+    | 'patterns'
     | 'exports'
     | 'services'
     | 'own-variables'
@@ -86,6 +87,12 @@ function listLosses({ loaded }: OpenInventory, { inventory }: ResolvedInventory)
         `the values of ${list} are written as they are now, and no longer follow their upstream`,
     ],
     ['expressions', expressions, (list) => `the results of ${list} are written as they are now`],
+    [
+      'patterns',
+      names([...inventory.tags.values()].filter(({ patterns }) => patterns !== undefined)),
+      (list) =>
+        `the members of ${list} are written as they are now, and no longer follow \`match\``,
+    ],
     ['exports', names(exports), (list) => `other inventories cannot get ${list} from the result`],
     [
       'services',

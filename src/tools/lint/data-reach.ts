@@ -24,8 +24,10 @@ function listReached({ loaded: { hostSources, workspace, inventory } }: Resoluti
     .filter(({ entry }) => entry !== undefined);
   const names = new Set([
     ...hostSources.selectableTags.map(({ name }) => name),
-    // A source may bring back a listed host that it lacks today.
-    ...[...inventory.tags.values()].flatMap(({ name, hosts }) => (hosts?.names.length ? name : [])),
+    // A source may bring back a listed host that it lacks today, or bring one that a pattern matches.
+    ...[...inventory.tags.values()].flatMap(({ name, hosts, patterns }) =>
+      hosts?.names.length || patterns ? name : [],
+    ),
     ...[...entries, ...workspace.files.flatMap((file) => file.hostDefaults ?? [])].flatMap(
       ({ tags }) => tags.names,
     ),

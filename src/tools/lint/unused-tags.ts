@@ -4,6 +4,8 @@
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Tag, TagService } from '../../inventory/model/inventory.js';
+import { readWrittenTerms } from '../../inventory/hosts/patterns/written-terms.js';
+import type { Resolution } from '../../inventory/pipeline.js';
 import { tagGroup, serviceGroup } from '../../inventory/model/safe-name.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import { memo } from '../../base/data/memo.js';
@@ -18,8 +20,16 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
   if (!hasHosts(linted)) return [];
   const { tags, ansible } = inventoryOf(linted);
   const { groups } = linted.resolution.resolved;
+  const inPatterns = new Set(
+    [linted.resolution, ...linted.neighbours.resolutions]
+      .flatMap(listTagsInPatterns)
+      .map(linted.locationKey),
+  );
   const unused = [...tags.values()].filter(
-    (tag) => isUnused(linted, tag) && !groups.has(tagGroup(tag.name, ansible)),
+    (tag) =>
+      isUnused(linted, tag) &&
+      !inPatterns.has(linted.locationKey(tag)) &&
+      !groups.has(tagGroup(tag.name, ansible)),
   );
   const includersOf = includersByName(unused);
   const [otherSource] = unused.length === 0 ? [] : linted.findOtherSources();
@@ -47,6 +57,15 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
       return plain(report('remove it, unless a play adds hosts to its group'));
     return removable(report('remove it, or add it to a host'), `Remove the tag \`${tag.name}\``);
   });
+}
+
+/** A tag that a pattern names is needed even without hosts, as `canary` is in `web:!canary` between two releases. */
+function listTagsInPatterns({ loaded: { inventory } }: Resolution): readonly Tag[] {
+  return [...inventory.tags.values()]
+    .flatMap(({ patterns = [] }) =>
+      patterns.flatMap(({ texts }) => texts.flatMap(readWrittenTerms)),
+    )
+    .flatMap(({ value }) => inventory.tags.get(value) ?? []);
 }
 
 /** A converted project may have many empty groups, which one computed name may read, or which have only a file. */

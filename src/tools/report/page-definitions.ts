@@ -1,4 +1,5 @@
 /** Tags and services as defined in the files, for the page: descriptions, settings, components and owned resources. */
+import { patternText } from '../../inventory/model/tag-patterns.js';
 import { memo } from '../../base/data/memo.js';
 import { claimsOf } from '../../inventory/model/claims.js';
 import { componentData, isSpecial, type Data } from '../../inventory/model/component-data.js';
@@ -66,6 +67,7 @@ export function pageTags(
     location: ledger.location(tag),
     ...descriptionOf(descriptions, tag),
     includes: tag.includes.map((include) => include.name),
+    ...(tag.patterns && { patterns: tag.patterns.map(patternText) }),
     services: tag.services.map((service) => [service.name, service.state]),
     vars: [tag.vars, ...(groupVars.get(tag.name) ?? [])].flatMap((vars) =>
       settingsOf(vars, ledger),

@@ -198,6 +198,20 @@ hosts:
     );
   });
 
+  it('writes the present members of a tag with a pattern, and says so', async () => {
+    const cwd = projectWith(
+      fleet(`tags: {stable: {match: "web*:!web2", hosts: [db1], vars: {ttl: 60}}}
+hosts: [{name: "web[1:3]"}, {name: db1}]`),
+    );
+    const { stdout, stderr } = await ejectIn(server.systemIn(cwd), 'fleet');
+    expect(stdout.replace(/\s+/g, ' '), stderr).to.include(
+      'the members of `stable` are written as they are now, and no longer follow `match`',
+    );
+    expect(readTree(join(cwd, 'plain'))['hosts.yml']).to.match(
+      /stable:\s+hosts:\s+db1:\s+web1:\s+web3:\s*$/,
+    );
+  });
+
   describe('with an upstream', () => {
     const files = fleet(
       `upstreams: {core: {source: ../core}}

@@ -11,4 +11,11 @@ describe('report', () => {
     expect(stdout).to.include('{"name":"x","order":0,"priority":5,');
     expect(stdout).to.include('{"name":"y","order":0,"location":');
   });
+
+  it('has the pattern of a tag', async () => {
+    const text = 'hosts: [{name: a}, {name: b}]\ntags: {x: {match: [all, "!b"]}}\n';
+    const system = memorySystem({ '/inventory.yaml': text });
+    const { stdout } = await runCommandLine(system, ['report', '-o', '-']);
+    expect(stdout).to.include('"includes":[],"patterns":["all, !b"],');
+  });
 });

@@ -109,19 +109,80 @@ check/amended-tag:
 
 check/listed-host:
   cause: >-
-    The `hosts` of a tag name a host that the inventory does not have. The list never creates a host.
+    The `hosts` or the `match` of a tag has a name that the inventory does not define. Neither creates a host.
   example: |
     tags:
       queue: {hosts: [mq2, mq01]}
     hosts:
       - {name: "mq[1:2]"}
   fix: >-
-    Correct the name, remove it from the list, or define the host below the top-level `hosts`.
+    Correct the name, remove it, or define the host below the top-level `hosts`.
   corrected: |
     tags:
       queue: {hosts: [mq2, mq1]}
     hosts:
       - {name: "mq[1:2]"}
+
+check/match:
+  cause: >-
+    The `match` of a tag is not a valid pattern, has a subscript, or names a group that belongs to no tag. A pattern is
+    evaluated before variables and services, so it cannot see their groups.
+  example: |
+    tags:
+      web: {}
+      eu: {}
+      web_eu: {match: "web&eu"}
+    hosts:
+      - {name: web1, tags: [web, eu]}
+  fix: >-
+    Write tags, hosts and wildcards with `:` between them, each with at most one sign. For a condition on variables, use
+    `ansible.groups`.
+  corrected: |
+    tags:
+      web: {}
+      eu: {}
+      web_eu: {match: "web:&eu"}
+    hosts:
+      - {name: web1, tags: [web, eu]}
+
+check/match-cycle:
+  cause: >-
+    The hosts of a tag depend on themselves. Its `match` leads back to it, through other patterns or through `includes`.
+  example: |
+    tags:
+      web: {}
+      eu: {}
+      web_eu: {order: 10, match: "web:&eu", includes: [web]}
+    hosts:
+      - {name: web1, tags: [web, eu]}
+  fix: >-
+    Remove a term, or an item of `includes`. A host that `web:&eu` selects has both tags already.
+  corrected: |
+    tags:
+      web: {}
+      eu: {}
+      web_eu: {order: 10, match: "web:&eu"}
+    hosts:
+      - {name: web1, tags: [web, eu]}
+
+check/match-wildcard:
+  cause: >-
+    A term with `*` or `~` in `match` fits no host, or fits the name of another tag. Unlike in Ansible, such a term
+    matches only the names of hosts.
+  example: |
+    tags:
+      site_fra: {}
+      europe: {match: "site_*"}
+    hosts:
+      - {name: web1, tags: [site_fra]}
+  fix: >-
+    Name the tags that you mean, or write a term that fits only hosts.
+  corrected: |
+    tags:
+      site_fra: {}
+      europe: {match: site_fra}
+    hosts:
+      - {name: web1, tags: [site_fra]}
 
 check/disabled:
   cause: >-

@@ -28,7 +28,8 @@ resolve/equal-order-conflict:
     hosts:
       - {name: web1, tags: [web, slow]}
   fix: >-
-    Raise the `order` of the tag that should win, or set the variable in only one of them.
+    Raise the `order` of the tag that should win, or set the variable in only one of them. You can also move one value to
+    a tag that leaves out the hosts of the other, with `match: "web:!slow"`.
   corrected: |
     tags:
       web: {order: 10, vars: {timeout: 5}}

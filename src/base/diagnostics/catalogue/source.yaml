@@ -507,7 +507,7 @@ source/too-few:
 
 source/host-gone:
   cause: >-
-    An amendment names a host that its source does not have, or a tag lists a host that no source has. Neither creates a host.
+    An amendment names a host that its source does not have, or the `hosts` or `match` of a tag names one that no source has. Neither creates a host.
   example:
     inventory.yaml: |
       host_sources:
@@ -522,7 +522,7 @@ source/host-gone:
       name,ip
       web1,192.0.2.1
   fix: >-
-    Correct the name, or remove the amendment or the item of the list.
+    Correct the name, or remove the amendment, the item or the term.
   corrected:
     hosts.csv: |
       name,ip

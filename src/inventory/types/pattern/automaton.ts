@@ -36,8 +36,10 @@ export function makeAutomaton(tree: PatternNode): Automaton {
   const configurationsByKey = new Map<string, Configuration>();
   let cachedStates = 0;
   let resetCount = 0;
+  let initial: Configuration | undefined;
   const resetCache = (): void => {
     configurationsByKey.clear();
+    initial = undefined;
     cachedStates = 0;
     resetCount++;
   };
@@ -67,11 +69,12 @@ export function makeAutomaton(tree: PatternNode): Automaton {
       classes.forget();
     }
     resetCount = 0;
-    let current = remember({
+    initial ??= remember({
       members: Int32Array.of(states.start),
       before: 'nothing',
       next: undefined,
     });
+    let current = initial;
     for (let index = 0; index <= text.length; index++) {
       const code = text.codePointAt(index);
       if (code !== undefined && code > 0xffff) index++;

@@ -38,6 +38,8 @@ export function characterClasses(
 ): CharacterClasses {
   const expressions = tests.map((source) => new RegExp(`^${source}$`, 'u'));
   const byCode = new Map<number, CharacterClass>();
+  /** Repeats the ASCII part of `byCode`, because an array is faster. */
+  const byAscii = Array.from<CharacterClass | undefined>({ length: 128 });
   const bySignature = new Map<string, CharacterClass>();
   const isFull = (): boolean => byCode.size + bySignature.size * tests.length > maxCachedResults;
   const classOf = (code: number): CharacterClass => {
@@ -50,12 +52,14 @@ export function characterClasses(
     const characterClass = cached ?? { number: bySignature.size + 1, accepted, isWord };
     if (cached === undefined) bySignature.set(signature, characterClass);
     byCode.set(code, characterClass);
+    if (code < byAscii.length) byAscii[code] = characterClass;
     return characterClass;
   };
   return {
-    of: (code) => byCode.get(code) ?? classOf(code),
+    of: (code) => byAscii[code] ?? byCode.get(code) ?? classOf(code),
     forget() {
       byCode.clear();
+      byAscii.fill(undefined);
       bySignature.clear();
     },
     isFull,

@@ -5,6 +5,7 @@
 import { describePriority } from '../../../inventory/model/describe-priority.js';
 import type { Host, Inventory, Name, Tag } from '../../../inventory/model/inventory.js';
 import { findListItem } from '../../../inventory/model/list-items.js';
+import { patternText } from '../../../inventory/model/tag-patterns.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
 import { includeChains } from '../../../inventory/resolve/tag-sets.js';
 import { plural } from '../../../base/text/counted.js';
@@ -22,8 +23,8 @@ import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host
 
 export type MembershipKind = 'tags' | 'services';
 
-/** `list` is the `hosts` of the tag itself. */
-type Assigner = 'host' | 'host_defaults' | 'list';
+/** `list` is the `hosts` of the tag itself, and `pattern` the text of its `match`. */
+type Assigner = 'host' | 'host_defaults' | 'list' | { readonly pattern: string };
 
 /** One tag or service of a host. */
 interface ExplainedMembership {
@@ -63,16 +64,18 @@ export function membershipText(
     .join('');
 }
 
-const assignerNames: Readonly<Record<Assigner, string>> = {
+const assignerNames: Readonly<Record<Extract<Assigner, string>, string>> = {
   host: 'the host itself',
   host_defaults: 'host_defaults',
   list: 'the list of the tag',
 };
 
-/** Describes what assigns a tag or service: the host, `host_defaults`, the tag's list or a chain of tags. */
+/** Describes what assigns a tag or service: the host, `host_defaults`, the tag's list or pattern, or a chain of tags. */
 export function describeAssigner(through: readonly string[], assigner: Assigner): string {
-  if (through.length === 0) return assignerNames[assigner];
   const tags = `${plural(through.length, 'tag')} ${through.join(', which includes ')}`;
+  if (typeof assigner !== 'string')
+    return `${through.length === 0 ? '' : `${tags}, by `}the pattern ${assigner.pattern}`;
+  if (through.length === 0) return assignerNames[assigner];
   return assigner === 'host_defaults' ? `${tags} of host_defaults` : tags;
 }
 
@@ -83,7 +86,7 @@ export function describeListing(through: readonly string[]): string {
     : `through group ${through.join(', a child of ')}`;
 }
 
-/** `{"host", "tags": [{"name", "order", "priority"?, "state"?, "place", "through", "default"?}]}`, and the same with `services`. */
+/** `{"host", "tags": [{"name", "order", "priority"?, "state"?, "place", "through", "default"?, "match"?}]}`, and the same with `services`. */
 export function membershipJson(
   kind: MembershipKind,
   resolved: ResolvedHost,
@@ -98,6 +101,7 @@ export function membershipJson(
       place: { file: span.source.path, ...positionAt(span.source, span.start) },
       through,
       ...(assigner === 'host_defaults' ? { default: true } : {}),
+      ...(typeof assigner === 'string' ? {} : { match: assigner.pattern }),
       ...recordOriginData(records),
     }),
   );
@@ -156,14 +160,16 @@ export function membershipsOf(
   });
 }
 
-/** If several give a host the same tag, the host itself counts first, and the tag's list last. */
+/** If several give a host the same tag, the host itself counts first, and the tag's list and pattern last. */
 function findAssigner({ name: host, definition }: Host, tag: Tag | undefined): Assigner {
   const { written, amended, tags } = definition;
   if (tag === undefined || written === undefined) return 'host';
   if ([written, ...(amended?.by ?? [])].some((own) => own.tags.names.includes(tag.name)))
     return 'host';
-  const item = findListItem(tag, host);
-  const isItem = ({ name, source, start }: Name): boolean =>
-    name === tag.name && source === item?.source && start === item.start;
-  return item !== undefined && tags.withSpans().some(isItem) ? 'list' : 'host_defaults';
+  const place = tags.withSpans().find(({ name }) => name === tag.name);
+  const isPlace = (span: Span | undefined): boolean =>
+    span !== undefined && span.source === place?.source && span.start === place.start;
+  const pattern = tag.patterns?.find(isPlace);
+  if (pattern !== undefined) return { pattern: patternText(pattern) };
+  return isPlace(findListItem(tag, host)) ? 'list' : 'host_defaults';
 }

@@ -1,0 +1,83 @@
+/**
+ * Which tags must have all their hosts before a tag has its own: those that its patterns name, and those that
+ * include it. Here, `web_eu` depends on `web` and `eu`, and `eu` on `fra`:
+ *
+ *     fra: {includes: [eu]}
+ *     web_eu: {match: "web:&eu"}
+ */
+import { memo } from '../../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { spanOf } from '../../../base/source/source.js';
+import { nameChain } from '../../../base/text/name-chain.js';
+import { findPath, groupsOfCycles } from '../../check/cycles.js';
+import type { Inventory, Name } from '../../model/inventory.js';
+import type { Term } from './terms.js';
+
+/** The name of the tag that is needed, with the span of the term or of the item of `includes`. */
+export interface Dependency extends Name {
+  readonly dependent: string;
+  readonly field: 'match' | 'includes';
+}
+
+export type DependenciesOf = (tag: string) => readonly Dependency[];
+
+/** `termsByTag` has the terms of all patterns of each tag. */
+export function indexDependencies(
+  tags: Inventory['tags'],
+  termsByTag: ReadonlyMap<string, readonly Term[]>,
+): DependenciesOf {
+  const index = new Map<string, Dependency[]>();
+  const add = (dependency: Dependency): void => {
+    memo(index, dependency.dependent, () => []).push(dependency);
+  };
+  for (const [dependent, terms] of termsByTag)
+    for (const { value: name, span } of terms)
+      if (tags.has(name)) add({ ...spanOf(span), name, dependent, field: 'match' });
+  for (const { name, includes } of tags.values())
+    for (const include of includes)
+      add({ ...spanOf(include), name, dependent: include.name, field: 'includes' });
+  return (tag) => index.get(tag) ?? [];
+}
+
+/** A longer cycle has notes only for its first steps. */
+const maxNotes = 8;
+
+/** Reports one cycle for each set of tags that depend on each other. `check/tags.ts` reports those of `includes` alone. */
+export function findMatchCycles(
+  tags: readonly string[],
+  dependenciesOf: DependenciesOf,
+): readonly Diagnostic[] {
+  const groups = groupsOfCycles(tags, dependenciesOf);
+  const reported = new Set<number | string>();
+  const groupOf = (tag: string): number | string => groups.get(tag) ?? tag;
+  return tags.flatMap((tag) => {
+    const group = groupOf(tag);
+    const withinGroup = (name: string): readonly Dependency[] =>
+      dependenciesOf(name).filter((dependency) => groupOf(dependency.name) === group);
+    const first = withinGroup(tag).find(({ field }) => field === 'match');
+    if (first === undefined || reported.has(group)) return [];
+    reported.add(group);
+    return reportCycle(first, findPath(first.name, tag, withinGroup));
+  });
+}
+
+function reportCycle(first: Dependency, rest: readonly Dependency[]): Diagnostic {
+  const chain = nameChain([first.dependent, first.name, ...rest.map(({ name }) => name)]);
+  return diagnostic(
+    'check/match-cycle',
+    first,
+    `the hosts of tag \`${first.dependent}\` depend on themselves: ${chain}`,
+    {
+      related: rest.slice(0, maxNotes).map((step) => ({
+        span: step,
+        message:
+          step.field === 'match'
+            ? `\`${step.dependent}\` matches \`${step.name}\` here`
+            : `\`${step.name}\` includes \`${step.dependent}\` here`,
+      })),
+      help: rest.some(({ field }) => field === 'includes')
+        ? 'remove the term, or the item of `includes`: a tag also has the hosts of the tags that include it'
+        : 'remove a term, so that the tag does not lead back to itself',
+    },
+  );
+}
