@@ -6,6 +6,7 @@ export interface Part {
   readonly kind: LayerKind;
   readonly name: string | undefined;
   readonly order: number | undefined;
+  readonly amendsTag?: true;
   readonly location: string;
   readonly text: string;
   /** Descriptions of the upstream exports that the value comes from. */
@@ -127,11 +128,16 @@ function createLookups(data: PageData) {
     origins.set(from, [...(origins.get(from) ?? []), text(description)]);
   }
   const part = (index: number): Part => {
-    const [kind, name, order] = data.layers[data.parts[index * 3] ?? -1] ?? ['tool', null, null];
+    const [kind, name, order, amendsTag] = data.layers[data.parts[index * 3] ?? -1] ?? [
+      'tool',
+      null,
+      null,
+    ];
     return {
       kind,
       name: name ?? undefined,
       order: order ?? undefined,
+      ...(amendsTag && { amendsTag }),
       location: locationOf(data.parts[index * 3 + 1] ?? -1),
       text: text(data.parts[index * 3 + 2] ?? -1),
       origins: origins.get(data.parts[index * 3 + 1] ?? -1) ?? [],

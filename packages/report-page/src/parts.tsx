@@ -115,6 +115,7 @@ export function Layer({
       ) : (
         describeLayer(part)
       )}
+      {part.amendsTag && ', amended'}
       {(part.kind === 'tag' || part.kind === 'tag_transport') && (
         <span class="order"> order {part.order}</span>
       )}

@@ -73,7 +73,12 @@ export interface PageData {
 }
 
 /** A layer that sets values: its kind, and the name and order of a tag. */
-export type PageLayer = readonly [kind: LayerKind, name: string | null, order: number | null];
+export type PageLayer = readonly [
+  kind: LayerKind,
+  name: string | null,
+  order: number | null,
+  amendsTag?: true,
+];
 export type LayerKind =
   | 'inventory'
   | 'tag'

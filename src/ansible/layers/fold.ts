@@ -137,18 +137,20 @@ type WritersByOrder = Writer<Layer>[][];
 const variablesByLayers = new WeakMap<readonly Layer[], ReadonlyMap<string, WritersByOrder>>();
 
 function variablesOf(layers: readonly Layer[]): ReadonlyMap<string, WritersByOrder> {
-  return memo(variablesByLayers, layers, () => {
-    const variables = new Map<string, WritersByOrder>();
-    for (const layer of layers) {
-      for (const entry of layer.vars.entries)
-        addWriter(
-          memo(variables, entry.key, () => []),
-          layer,
-          entry,
-        );
-    }
-    return variables;
-  });
+  return memo(variablesByLayers, layers, groupWriters);
+}
+
+/** Maps each variable that the layers set to its writers. */
+export function groupWriters(layers: readonly Layer[]): ReadonlyMap<string, WritersByOrder> {
+  const variables = new Map<string, WritersByOrder>();
+  for (const layer of layers)
+    for (const entry of layer.vars.entries)
+      addWriter(
+        memo(variables, entry.key, () => []),
+        layer,
+        entry,
+      );
+  return variables;
 }
 
 function addWriter(orders: WritersByOrder, layer: Layer, entry: Entry): void {

@@ -10,6 +10,7 @@ import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostic
 import { nearestName } from '../../formats/yaml/advice.js';
 import type { FileDefinitions, Inventory, Tag } from '../model/inventory.js';
 import { joinNameLists } from '../model/read.js';
+import { isFixedByDefinition } from '../model/tag-entries.js';
 import { findAmendmentClashes, mergeAmendedVars, reportAmendmentClash } from './amend-values.js';
 import { byPeerRank } from './stack-layers.js';
 
@@ -61,17 +62,8 @@ function atOrderOf({ order }: Tag, entry: Tag): Tag {
   };
 }
 
-/** The schema has reported the fields that no tag can have. */
-const fieldsOfDefinitions: ReadonlySet<string> = new Set([
-  'order',
-  'priority',
-  'includes',
-  'services',
-  'description',
-]);
-
 function checkFields({ name, amendment }: Tag): Diagnostic[] {
-  const refused = amendment?.entries.filter(({ key }) => fieldsOfDefinitions.has(key)) ?? [];
+  const refused = amendment?.entries.filter(({ key }) => isFixedByDefinition(key)) ?? [];
   return refused.map((field) =>
     diagnostic(
       'check/amended-tag',

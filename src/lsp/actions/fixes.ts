@@ -59,17 +59,20 @@ function orderFixes(diagnostic: Diagnostic, { drafts, resolution }: Analysis): Q
   const isService = code === 'resolve/equal-service-order';
   if (!orderCodes.has(code)) return [];
   const section = isService ? 'services' : 'tags';
+  const definitions = isService ? services : tags;
   const spans =
     code === 'check/include-order' ? [span] : [span, ...related.map((note) => note.span)];
   const usedOrders = new Set(
-    [...(isService ? services : tags).values()].map((definition) => definition.order),
+    [...definitions.values()].map((definition) => definition.order),
   );
   const relatedTag =
     code === 'check/include-order' ? definitionAt(drafts, related[0]?.span, section) : undefined;
   const fixesByOwner = new Map<string, QuickFix>();
   for (const orderSpan of spans) {
-    const owner = definitionAt(drafts, orderSpan, section);
-    const order = (isService ? services : tags).get((relatedTag ?? owner)?.name ?? '')?.order;
+    // A value may stand in an amendment, which cannot have an order.
+    const name = definitionAt(drafts, orderSpan, section)?.name ?? '';
+    const owner = definitionAt(drafts, definitions.get(name), section);
+    const order = definitions.get((relatedTag ?? owner)?.name ?? '')?.order;
     if (owner === undefined || order === undefined || fixesByOwner.has(owner.name)) continue;
     let free = order + 1;
     while (usedOrders.has(free)) free++;

@@ -84,6 +84,10 @@ function keys(
     return offer('service')
       .filter(({ label }) => !target.siblings.has(label))
       .map((service) => ({ ...service, insert: keyed(target, service.label, '{}') }));
+  if (matches(target.path, ['tags']))
+    return offer('tag')
+      .filter(({ label }) => !target.siblings.has(label))
+      .map((tag) => ({ ...tag, insert: keyed(target, tag.label, '{amends: true}') }));
   if (!matches(target.path, ['variables'])) return [];
   return assignedPaths(analysis)
     .filter((name) => !target.siblings.has(name))

@@ -19,6 +19,7 @@ import { completeDefinition, fieldSnippet } from './snippets.js';
 import { typeFieldsAt } from './type-fields.js';
 import { completionTargetAt, type CompletionTarget } from './completion-target.js';
 import { completeYamlTag } from './yaml-tags.js';
+import { isFixedByDefinition } from '../../inventory/model/tag-entries.js';
 
 export function complete(
   context: CompletionContext,
@@ -97,7 +98,9 @@ function fieldCandidates(
   const required = new Set(
     schemas.flatMap((schema) => [schema, schema.else].flatMap((part) => part?.required ?? [])),
   );
+  const amendsTag = matches(target.path, ['tags', '*']) && siblings.get('amends') === 'true';
   return [...fields]
+    .filter(([name]) => !amendsTag || !isFixedByDefinition(name))
     .filter(([name]) => !siblings.has(name) || name === target.word)
     .map(([name, schema]) =>
       candidate(target, 'field', name, {

@@ -9,6 +9,7 @@ import { patternText } from '../../inventory/model/tag-patterns.js';
 import { describePriority } from '../../inventory/model/describe-priority.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { findSensitiveTemplates } from '../../inventory/model/sensitive-templates.js';
+import { formatLocation } from '../../base/source/position.js';
 import { usesOf, type Use } from '../../tools/query/explain/uses.js';
 import { redactRanges } from '../../base/secrecy/redact-text.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -189,6 +190,9 @@ function aboutTag(analysis: Analysis, mention: Mention): string | undefined {
   return [
     `${headOf(mention)}, order ${tag.order}${describePriority(tag)}${includes}${matches.join('')}`,
     descriptionIn(analysis, 'tags', tag.name) ?? '',
+    tag.amended
+      ? `amended at ${tag.amended.by.map((entry) => `\`${formatLocation(entry)}\``).join(', ')}`
+      : '',
     namesOf(hosts),
   ]
     .filter((paragraph) => paragraph !== '')

@@ -4,9 +4,12 @@
  * tree with a filter.
  */
 import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import { combineTags } from '../../inventory/model/combine-definitions.js';
+import { boolOf } from '../../inventory/model/read.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import { sshVariables } from '../../inventory/model/transport-names.js';
 import type { Entry, Node, StringNode } from '../../formats/yaml/node.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { parsePath } from '../../base/text/path-text.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import type { Span } from '../../base/source/source.js';
@@ -57,18 +60,20 @@ export function searchKeys(names: InventoryIndex, draft: Draft, search: KeySearc
     if (search.mayContain(node.value, node)) searchReferences(walk, node);
 }
 
+/** An amendment lies between its tag and the next order. */
+function strengthOfTag({ key, value }: Entry, names: InventoryIndex): number {
+  if (boolOf(nodeAt(value, 'amends')) === true) return (tagsOf(names).get(key)?.order ?? 0) + 0.5;
+  const order = nodeAt(value, 'order');
+  return order?.kind === 'int' ? Number(order.value) : 0;
+}
+
+const tagsOf = oncePerObject(({ definitions }: InventoryIndex) => combineTags(definitions));
+
 function searchLayers(walk: KeyWalk, { root }: Draft): void {
   const variables = pathIn(walk, 'variable', []);
   searchValue(walk, nodeAt(root, 'vars'), variables, strengths.inventory);
-  for (const { value: tag } of entriesOf(nodeAt(root, 'tags'))) {
-    const order = nodeAt(tag, 'order');
-    searchValue(
-      walk,
-      nodeAt(tag, 'vars'),
-      variables,
-      order?.kind === 'int' ? Number(order.value) : 0,
-    );
-  }
+  for (const tag of entriesOf(nodeAt(root, 'tags')))
+    searchValue(walk, nodeAt(tag.value, 'vars'), variables, strengthOfTag(tag, walk.names));
   const hosts = itemsOf(nodeAt(root, 'hosts'));
   for (const host of hosts) searchValue(walk, nodeAt(host, 'vars'), variables, strengths.host);
   const tags = entriesOf(nodeAt(root, 'tags')).map(({ value }) => value);

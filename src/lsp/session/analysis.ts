@@ -197,12 +197,17 @@ export function indexInventory(
   };
 }
 
-/** An entry that only lists hosts for a tag of another file refers to that tag. */
+/** An entry that amends a tag of another file, or only lists hosts for it, refers to that tag. */
 function withRepeatedTags(
   mentions: readonly Mention[],
   definitions: readonly FileDefinitions[],
 ): readonly Mention[] {
-  if (!definitions.some((file) => file.tags.some((tag) => tag.hasOnlyHosts))) return mentions;
+  if (
+    !definitions.some((file) =>
+      file.tags.some((tag) => tag.amendment !== undefined || tag.hasOnlyHosts),
+    )
+  )
+    return mentions;
   const tags = combineTags(definitions);
   return mentions.map((mention) => {
     const { kind, name, span, isDefinition } = mention;

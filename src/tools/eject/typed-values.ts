@@ -20,6 +20,7 @@ import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js'
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { transportVariables, writtenVariables } from '../../inventory/resolve/transport.js';
 import { createMerger } from '../../inventory/resolve/variables.js';
+import { listKeptTransports } from '../../inventory/resolve/transport-kinds.js';
 import { valueKey } from './values.js';
 
 export const jumpVariable = 'ansible_ssh_common_args';
@@ -89,7 +90,7 @@ export function readTypedValues(
   for (const tag of [...inventory.tags.values()].sort(byOrder)) {
     const merged = mergeTags(withIncluded(tag, inventory));
     const settings = new Map([
-      ...(tag.transportLayer ? transportSettings(tag.transportLayer, directArguments) : []),
+      ...listKeptTransports(tag).flatMap((layer) => transportSettings(layer, directArguments)),
       ...varsSettings(tag.vars ? [tag.vars] : [], merged, inventory),
       ...[...ownNames].filter((name) => changesOwnVariable(tag, name)).map(ownSetting),
     ]);

@@ -6,6 +6,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Resolution } from '../../inventory/pipeline.js';
 import type { Span } from '../../base/source/source.js';
 import type { Linted } from './linted.js';
+import { listTagEntries } from '../../inventory/model/tag-entries.js';
 
 const findReached = /* @__PURE__ */ oncePerObject(
   ({ resolution, neighbours, locationKey }: Linted): ReadonlySet<string> =>
@@ -40,7 +41,7 @@ function listReached({ loaded: { hostSources, workspace, inventory } }: Resoluti
     ...tags.flatMap(({ services }) =>
       services.flatMap(({ name }) => inventory.services.get(name) ?? []),
     ),
-    ...[...tags, ...entries].flatMap(({ vars }) => vars ?? []),
+    ...[...tags.flatMap(listTagEntries), ...entries].flatMap(({ vars }) => vars ?? []),
     ...inventory.vars,
   ];
 }

@@ -14,6 +14,7 @@ import { leavesOf } from './needed-values.js';
 import { removerFrom } from './remove-values.js';
 import { sequencesNamed, traceValues, type ValueUse } from './trace-values.js';
 import { isReachedByData } from './data-reach.js';
+import { listTagEntries } from '../../inventory/model/tag-entries.js';
 
 type ValueEffect = 'used' | 'loses' | 'repeats';
 
@@ -69,7 +70,7 @@ export function* findIdleValues(linted: Linted): Generator<Finding | undefined> 
 
 /** Tells values of tags from those of hosts, transports and expressions, which no `order` beats. */
 function tagTester(linted: Linted): (span: Span) => boolean {
-  const tags = [...inventoryOf(linted).tags.values()];
+  const tags = [...inventoryOf(linted).tags.values()].flatMap(listTagEntries);
   const bySource = groupedBy(
     tags.flatMap(({ vars }) => vars ?? []),
     ({ source }) => source,
@@ -190,9 +191,10 @@ interface NamedLayer {
 function* layersOf(linted: Linted): Generator<NamedLayer> {
   const { vars, tags, hosts } = inventoryOf(linted);
   for (const layer of vars) yield { vars: layer, owner: 'the inventory' };
-  for (const tag of tags.values())
-    if (tag.vars !== undefined)
-      yield { vars: tag.vars, owner: `tag \`${tag.name}\` (order ${tag.order})` };
+  for (const tag of [...tags.values()].flatMap(listTagEntries)) {
+    const owner = `${tag.amendment ? 'the amendment of ' : ''}tag \`${tag.name}\` (order ${tag.order})`;
+    if (tag.vars !== undefined) yield { vars: tag.vars, owner };
+  }
   const visited = new Set<MapNode>();
   for (const { definition } of hosts) {
     if (

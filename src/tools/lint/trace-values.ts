@@ -15,8 +15,15 @@ import { choose, valueMarker, type Marks } from './needed-values.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
 import { conditionAt, expressionAt } from '../../inventory/expr/expressions.js';
 import { readsOfExpression, readsOfTemplate } from '../../inventory/expr/read-variables.js';
+import { rankAmended } from '../../ansible/layers/amended-writers.js';
+import { groupWriters } from '../../ansible/layers/fold.js';
 import { listSharedLayers } from '../../ansible/layers/host-layers.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
+import { listTagEntries } from '../../inventory/model/tag-entries.js';
+import {
+  findOverlappingEntries,
+  withInnerEntries,
+} from '../../inventory/resolve/overlapping-entries.js';
 
 /** Records how the values of an inventory are used. */
 export interface ValueUse extends Marks {
@@ -40,6 +47,10 @@ export function* traceValues({
     overriddenBy: new Map(),
   };
   const markValues = valueMarker(marks);
+  const keep = (entries: readonly Entry[]): void => {
+    for (const entry of entries) marks.wins.add(entry);
+  };
+  for (const tag of inventory.tags.values()) keep(listAmendedDefaults(tag));
   const reached = new Set<MapNode>();
   const isOverridden = overrideTester(inventory, hosts);
   const done = new Set<string>();
@@ -48,6 +59,7 @@ export function* traceValues({
     const layers = listSharedLayers(inventory, tags);
     for (const { vars } of layers) reached.add(vars);
     const sequences = sequencesOf(layers, ids);
+    for (const { merged } of sequences.values()) keep(merged.flatMap(withInnerEntries));
     const owners = ownersIn(members);
     for (const [name, { ranks, key }] of sequences) {
       if (done.has(key)) continue;
@@ -117,11 +129,22 @@ function ownersIn(
   );
 }
 
+/** What an amendment overrides is still the value of the tag for any inventory without that amendment. */
+function listAmendedDefaults(tag: Tag): readonly Entry[] {
+  const original = tag.amended?.original.vars;
+  if (original === undefined) return [];
+  const overlapping = new Set(
+    findOverlappingEntries(listTagEntries(tag).flatMap(({ vars }) => vars ?? [])),
+  );
+  return original.entries.flatMap(withInnerEntries).filter((entry) => overlapping.has(entry));
+}
+
 interface Sequence {
-  readonly ranks: Entry[][];
+  readonly ranks: readonly Rank[];
   /** Identifies the variable and the layers that set it. */
-  key: string;
-  order: number;
+  readonly key: string;
+  /** The entries of an amended tag that meet other tags of its order as one merged entry. They cannot be judged singly. */
+  readonly merged: readonly Entry[];
 }
 
 /** Collects the values that the layers set for each variable, lowest first. */
@@ -131,20 +154,16 @@ function sequencesOf(
   only?: ReadonlySet<string>,
 ): ReadonlyMap<string, Sequence> {
   const sequences = new Map<string, Sequence>();
-  for (const { vars, order = -Infinity } of layers) {
-    const id = memo(ids, vars, () => ids.size);
-    for (const entry of vars.entries) {
-      if (only?.has(entry.key) === false) continue;
-      const sequence = sequences.get(entry.key);
-      if (sequence === undefined)
-        sequences.set(entry.key, { ranks: [[entry]], key: `${id} ${entry.key}`, order });
-      else {
-        if (sequence.order === order) sequence.ranks.at(-1)?.push(entry);
-        else sequence.ranks.push([entry]);
-        sequence.key = `${id} ${sequence.key}`;
-        sequence.order = order;
-      }
-    }
+  for (const [name, orders] of groupWriters(layers)) {
+    if (only?.has(name) === false) continue;
+    const ranked = orders.flatMap(rankAmended);
+    const written = orders.flat();
+    const mergedTags = new Set(ranked.flat().flatMap(({ layer, parts }) => (parts ? [layer.name] : [])));
+    sequences.set(name, {
+      ranks: ranked.map((writers) => writers.map(({ entry }) => entry)),
+      key: [...written.map(({ layer }) => memo(ids, layer.vars, () => ids.size)), name].join(' '),
+      merged: written.flatMap(({ layer, entry }) => (mergedTags.has(layer.name) ? entry : [])),
+    });
   }
   return sequences;
 }

@@ -31,6 +31,7 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
       !inPatterns.has(linted.locationKey(tag)) &&
       !groups.has(tagGroup(tag.name, ansible)),
   );
+  const amendedTags = listAmendedTags(linted);
   const includersOf = includersByName(unused);
   const [otherSource] = unused.length === 0 ? [] : linted.findOtherSources();
   return unused.map((tag) => {
@@ -50,6 +51,8 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
           `remove it, unless another source such as \`${otherSource}\` adds hosts to its group`,
         ),
       );
+    if (amendedTags.has(linted.locationKey(tag)))
+      return plain(report('add it to a host, or remove it together with its amendments'));
     if (
       ansible.groupVariables !== undefined &&
       (tag.vars !== undefined || tag.includes.length + includers.length > 0)
@@ -66,6 +69,14 @@ function listTagsInPatterns({ loaded: { inventory } }: Resolution): readonly Tag
       patterns.flatMap(({ texts }) => texts.flatMap(readWrittenTerms)),
     )
     .flatMap(({ value }) => inventory.tags.get(value) ?? []);
+}
+
+/** The location keys of the tags that any known inventory amends. Without its tag, an amendment is an error. */
+function listAmendedTags({ resolution, neighbours, locationKey }: Linted): ReadonlySet<string> {
+  const tags = [resolution, ...neighbours.resolutions].flatMap(({ loaded }) => [
+    ...loaded.inventory.tags.values(),
+  ]);
+  return new Set(tags.filter(({ amended }) => amended).map(locationKey));
 }
 
 /** A converted project may have many empty groups, which one computed name may read, or which have only a file. */

@@ -5,7 +5,7 @@ import { claimsOf } from '../../inventory/model/claims.js';
 import { componentData, isSpecial, type Data } from '../../inventory/model/component-data.js';
 import { dataToJson } from '../../inventory/model/json.js';
 import type { Components, Inventory, Name, Service, Tag } from '../../inventory/model/inventory.js';
-import { transportAsValue, type TransportLayer } from '../../inventory/model/transport.js';
+import { transportAsValue } from '../../inventory/model/transport.js';
 import { isSensitive, redacted } from '../../base/secrecy/secrecy.js';
 import {
   findEntry,
@@ -32,6 +32,8 @@ import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { taskFiles } from '../../inventory/model/service-files.js';
+import { overlayAlone } from '../../inventory/resolve/overlay.js';
+import { listKeptTransports } from '../../inventory/resolve/transport-kinds.js';
 
 /** The context needed to convert definitions. */
 export interface DefinitionContext {
@@ -72,12 +74,14 @@ export function pageTags(
     vars: [tag.vars, ...(groupVars.get(tag.name) ?? [])].flatMap((vars) =>
       settingsOf(vars, ledger),
     ),
-    ...(tag.transportLayer && { transport: transportSettings(tag.transportLayer, ledger) }),
+    ...(tag.transportLayer && { transport: transportSettings(tag, ledger) }),
   }));
 }
 
-function transportSettings(layer: TransportLayer, ledger: Ledger): PageSetting[] {
-  const written = transportAsValue(layer);
+function transportSettings(tag: Tag, ledger: Ledger): PageSetting[] {
+  const written = listKeptTransports(tag)
+    .map(transportAsValue)
+    .reduce((lower, higher) => overlayAlone(lower, higher));
   return written.kind === 'map' ? settingsOf(written, ledger) : [];
 }
 

@@ -47,12 +47,11 @@ export function openLedger(originsAt: (span: Span) => readonly string[] = () => 
   const texts = escapedTexts();
   const layers = register(
     // A report has no layers of plays.
-    ({ kind, name, order }: Layer): PageLayer => [
-      kind as PageLayer[0],
-      name ?? null,
-      order ?? null,
-    ],
-    ({ kind, name, order }) => `${kind} ${order ?? ''} ${name ?? ''}`,
+    ({ kind, name, order, amendsTag }: Layer): PageLayer => {
+      const owner = [kind as PageLayer[0], name ?? null, order ?? null] as const;
+      return amendsTag ? [...owner, true] : owner;
+    },
+    ({ kind, name, order, amendsTag }) => [kind, order, amendsTag, name].join(' '),
   );
   const lists = (): Register<readonly number[], readonly number[]> =>
     register(

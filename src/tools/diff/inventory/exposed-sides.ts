@@ -18,6 +18,7 @@ import { findReplacedValues } from './replaced-values.js';
 import type { Difference } from './node-differences.js';
 import { listAllFiles } from '../../../inventory/resolve/host-files.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
+import { listTagEntries } from '../../../inventory/model/tag-entries.js';
 
 /** A secret, or a word in a template, which may be the name of one. Must not be printed. */
 interface Candidate {
@@ -182,7 +183,8 @@ function listWritten(
     for (const { kind, name = host.name, vars: map, rank } of files?.listLayers() ?? [])
       if (rank !== undefined && !kind.endsWith('_vars')) inline.set(map, `${kind} ${name}`);
   for (const [map, name] of inline) add(name, map);
-  for (const tag of tags.values()) add(`tag ${tag.name}`, tag.vars);
+  for (const tag of [...tags.values()].flatMap(listTagEntries))
+    add(`${tag.amendment ? 'amendment' : 'tag'} ${tag.name}`, tag.vars);
   /** A setting of `host_defaults` or of a tag counts once, however many hosts get it. */
   const settings = new Set<Node>();
   for (const host of new Set(hosts.map(({ definition }) => definition))) {

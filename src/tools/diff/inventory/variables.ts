@@ -14,6 +14,7 @@ import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
 import { derivedControlPath } from '../../../inventory/resolve/control-path.js';
 import { ownValues } from '../../../inventory/resolve/received-values.js';
 import type { Variable } from '../../../inventory/resolve/variables.js';
+import { listTagEntries } from '../../../inventory/model/tag-entries.js';
 import { memoizePairs, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
@@ -174,7 +175,9 @@ function sharedOrigins(
  * its tag.
  */
 function hasSharedVars({ resolved }: Side): boolean {
-  const vars = [...resolved.inventory.tags.values()].flatMap((tag) => tag.vars ?? []);
+  const vars = [...resolved.inventory.tags.values()]
+    .flatMap(listTagEntries)
+    .flatMap((tag) => tag.vars ?? []);
   return new Set(vars).size < vars.length;
 }
 
