@@ -90,7 +90,7 @@ export function readTypedValues(
   for (const tag of [...inventory.tags.values()].sort(byOrder)) {
     const merged = mergeTags(withIncluded(tag, inventory));
     const settings = new Map([
-      ...listKeptTransports(tag).flatMap((layer) => transportSettings(layer, directArguments)),
+      ...tagTransportSettings(tag, directArguments),
       ...varsSettings(tag.vars ? [tag.vars] : [], merged, inventory),
       ...[...ownNames].filter((name) => changesOwnVariable(tag, name)).map(ownSetting),
     ]);
@@ -148,6 +148,18 @@ function varsSettings(
       const value = merged.get(name);
       return value ? [[name, { value, written: { span: entry, value: entry.value } }]] : [];
     });
+}
+
+/** The settings of a tag's transport, without those that an amendment removes with a null. */
+function tagTransportSettings(tag: Tag, directArguments: string): NamedSetting[] {
+  const settings = new Map<string, GroupSetting>();
+  for (const layer of listKeptTransports(tag)) {
+    const written = writtenVariables(layer.transport, { address: undefined, jump: undefined });
+    for (const { name, value } of written) if (value.kind === 'null') settings.delete(name);
+    for (const [name, setting] of transportSettings(layer, directArguments))
+      settings.set(name, setting);
+  }
+  return [...settings];
 }
 
 function transportSettings(layer: TransportLayer, directArguments: string): NamedSetting[] {

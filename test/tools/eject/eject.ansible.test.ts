@@ -31,6 +31,28 @@ function hostsIn(text = ''): Record<string, Record<string, unknown> | null> {
 describe('eject', function () {
   this.timeout(120_000);
 
+  it('gives the group of an amended tag its merged values', async () => {
+    const written = await ejected(
+      fleet(
+        `include: [tags.yaml]
+tags:
+  # More workers here.
+  web: {amends: true, hosts: [web1], transport: {user: null}, vars: {nginx: {workers: 8}}}
+hosts: [{name: web1}]
+`,
+        {
+          'fleet/tags.yaml':
+            'tags:\n  web: {transport: {user: ann, port: 2222}, vars: {nginx: {workers: 4, port: 80}}}\n',
+        },
+      ),
+    );
+    expect(parse(written['group_vars/web.yml'] ?? '')).to.deep.equal({
+      ansible_port: 2222,
+      nginx: { workers: 8, port: 80 },
+    });
+    expect(written['hosts.yml']).to.match(/# More workers here\.\n +web:/);
+  });
+
   it('writes each value where it was set, with its comment and notation', async () => {
     const written = await ejected(
       fleet(`# The shop

@@ -13,6 +13,7 @@ import type { Host, HostDefinition, Tag } from '../../../inventory/model/invento
 import { textToYaml } from '../../../inventory/model/yaml.js';
 import { readNotation, notationOf } from '../../../ansible/ask/outline/notation.js';
 import { textOf } from '../../../inventory/model/read.js';
+import { listTagEntries } from '../../../inventory/model/tag-entries.js';
 import {
   collectionField,
   createField,
@@ -141,8 +142,9 @@ function groupField(context: Context, name: string): OutputField {
   const vars = varsFields(context, group);
   const members = section('hosts:', memberFields(context, group, tag));
   const item = tag && comments.itemAt(tag);
-  if (tag !== undefined) writer.sources.add(tag.source.path);
-  const { above, beside } = takeNotes(context, item ? [item] : []);
+  const entries = tag ? listTagEntries(tag) : [];
+  for (const { source } of entries) writer.sources.add(source.path);
+  const { above, beside } = takeNotes(context, entries.flatMap((entry) => comments.itemAt(entry) ?? []));
   const children = group.children.map((child) => groupField(context, child));
   return createField(label, {
     above: [...above, ...describeTag(item)],
