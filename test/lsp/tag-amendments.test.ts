@@ -27,7 +27,9 @@ function offersIn(tag: string) {
 
 describe('the editor, for an amendment of a tag,', () => {
   it('offers to amend the tags of other files', () => {
-    const offers = offersIn('db: {amends: true}\n  |>').filter(({ detail }) => detail?.startsWith('order'));
+    const offers = offersIn('db: {amends: true}\n  |>').filter(({ detail }) =>
+      detail?.startsWith('order'),
+    );
     expect(offers.map(({ insert }) => insert)).to.deep.equal(['web: {amends: true}']);
   });
 
@@ -65,7 +67,9 @@ describe('the editor, for an amendment of a tag,', () => {
       'web: {amends: true, vars: {zone: a}}|>\n  eu: {order: 10, hosts: [web1], vars: {zone: b}}',
     );
     const { analysis } = located;
-    const fixes = analysis.resolution.diagnostics.flatMap((found) => fixesFor(found, analysis, analyses));
+    const fixes = analysis.resolution.diagnostics.flatMap((found) =>
+      fixesFor(found, analysis, analyses),
+    );
     const edits = fixes.find(({ title }) => title.includes('`web`'))?.edits ?? [];
     expect(places(edits.map(({ span }) => span))).to.deep.equal(['common.yaml:2:16 "10"']);
   });
@@ -74,7 +78,8 @@ describe('the editor, for an amendment of a tag,', () => {
     const { system, located, offset, analyses } = open(
       'web: {amends: true, vars: {workers: 8, text: "{{ wor|>kers }}"}}',
     );
-    expect(places(definitionsAt(system, located, offset, analyses))).to.deep.equal([
+    const spans = definitionsAt(system, located, offset, analyses);
+    expect(spans.flatMap((span) => places([span]))).to.deep.equal([
       'common.yaml:3:26 "workers"',
       'inventory.yaml:3:30 "workers"',
       'common.yaml:2:56 "workers"',

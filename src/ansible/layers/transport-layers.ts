@@ -5,12 +5,14 @@
  */
 import { spanOf } from '../../base/source/source.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
+import { stackLayers } from '../../inventory/hosts/stack-layers.js';
 import { isInLayer, listTransportLayers } from '../../inventory/model/host-owner.js';
 import type { Host } from '../../inventory/model/inventory.js';
 import { ownJump } from '../../inventory/model/jumps.js';
 import type { TransportLayer } from '../../inventory/model/transport.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { transportVariables, writtenVariables } from '../../inventory/resolve/transport.js';
+import { identical } from '../../inventory/resolve/unify.js';
 
 export function transportLayersOf(host: Host): readonly Layer[] {
   const received = transportVariables(host);
@@ -21,7 +23,9 @@ export function transportLayersOf(host: Host): readonly Layer[] {
     // A value that the program derives may have no place in a layer. It then counts as the highest.
     const owner = written.findLastIndex((layer) => isInLayer(value, layer));
     const index = owner < 0 ? written.length - 1 : owner;
-    const replaced = written.slice(0, index).map((layer) => findValue(layer, name));
+    const replaced = written
+      .slice(0, index)
+      .map((layer) => findLowerValue(layer, { written, index, name, value }));
     for (const [lower, old] of replaced.entries()) if (old) values[lower]?.set(name, old);
     const isWhole = value.kind === 'map' && replaced.some(Boolean);
     values[index]?.set(name, isWhole ? { ...value, marker: 'replace' } : value);
@@ -34,6 +38,32 @@ export function transportLayersOf(host: Host): readonly Layer[] {
       layer.owner === 'host_defaults' ? [] : toLayer(host, layer, values[index]),
     ),
   ].filter(({ vars }) => vars.entries.length > 0);
+}
+
+/** A variable that the host gets from the layer `written[index]`. */
+interface Received {
+  readonly written: readonly TransportLayer[];
+  readonly index: number;
+  readonly name: string;
+  readonly value: Node;
+}
+
+/** What a lower layer says about the variable. Tags of one order that agree must not seem to conflict. */
+function findLowerValue(layer: TransportLayer, received: Received): Node | undefined {
+  const { written, index, name, value } = received;
+  const lower = findValue(layer, name);
+  if (lower === undefined || layer.owner !== 'tag') return lower;
+  if (isDroppedWithinTag(layer, received)) return undefined;
+  const winner = written[index];
+  const rival = winner && winner.order === layer.order ? findValue(winner, name) : undefined;
+  return rival && identical(rival, lower) ? { ...value, ...spanOf(lower) } : lower;
+}
+
+/** Whether the amendments of a tag remove the variable, with a null or with another kind. */
+function isDroppedWithinTag(layer: TransportLayer, { written, name }: Received): boolean {
+  const ofTag = written.filter((other) => other.owner === 'tag' && other.name === layer.name);
+  if (ofTag.length < 2) return false;
+  return findValue({ ...layer, transport: stackLayers(ofTag).at(-1)?.result }, name) === undefined;
 }
 
 /** The arguments for a jump through a host exist only for the winner, so a loser shows `{host: NAME}`. */

@@ -62,9 +62,7 @@ function orderFixes(diagnostic: Diagnostic, { drafts, resolution }: Analysis): Q
   const definitions = isService ? services : tags;
   const spans =
     code === 'check/include-order' ? [span] : [span, ...related.map((note) => note.span)];
-  const usedOrders = new Set(
-    [...definitions.values()].map((definition) => definition.order),
-  );
+  const usedOrders = new Set([...definitions.values()].map((definition) => definition.order));
   const relatedTag =
     code === 'check/include-order' ? definitionAt(drafts, related[0]?.span, section) : undefined;
   const fixesByOwner = new Map<string, QuickFix>();

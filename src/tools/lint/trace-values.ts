@@ -158,7 +158,9 @@ function sequencesOf(
     if (only?.has(name) === false) continue;
     const ranked = orders.flatMap(rankAmended);
     const written = orders.flat();
-    const mergedTags = new Set(ranked.flat().flatMap(({ layer, parts }) => (parts ? [layer.name] : [])));
+    const mergedTags = new Set(
+      ranked.flat().flatMap(({ layer, parts }) => (parts ? [layer.name] : [])),
+    );
     sequences.set(name, {
       ranks: ranked.map((writers) => writers.map(({ entry }) => entry)),
       key: [...written.map(({ layer }) => memo(ids, layer.vars, () => ids.size)), name].join(' '),

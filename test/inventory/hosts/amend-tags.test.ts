@@ -55,15 +55,17 @@ type Fields = Readonly<Record<string, string>>;
 
 function fleetOf(fields: fc.Arbitrary<Fields>) {
   const sometimes = fc.oneof(fields, fc.constant<Fields>({}));
-  return fc.record({
+  const fleet = fc.record({
     inventoryVars: vars,
     low: sometimes,
     web: fields,
     amendment: fields,
     high: sometimes,
     host: sometimes,
-    peer: fields,
+    peer: fc.option(fields, { freq: 2 }),
   });
+  // A peer that repeats the amendment is often valid, although it contradicts the definition.
+  return fleet.map((parts) => ({ ...parts, peer: parts.peer ?? parts.amendment }));
 }
 
 type Fleet = ReturnType<typeof fleetOf> extends fc.Arbitrary<infer T> ? T : never;
@@ -105,7 +107,11 @@ function listValues({ resolved }: Resolution): string[] {
 }
 
 /** Runs a law that returns false for an invalid inventory, and demands enough valid ones. */
-function assertLaw(fleets: fc.Arbitrary<Fleet>, count: number, law: (fleet: Fleet) => boolean): void {
+function assertLaw(
+  fleets: fc.Arbitrary<Fleet>,
+  count: number,
+  law: (fleet: Fleet) => boolean,
+): void {
   const runs = propertyRuns(count);
   let validCount = 0;
   fc.assert(
@@ -127,6 +133,20 @@ describe('an amendment of a tag', () => {
       expect(actual.valid).to.equal(true);
       expect(listValues(actual)).to.deep.equal(listValues(expected));
       return true;
+    });
+  });
+
+  it('gives a transport that does not depend on the name of another tag of its order', () => {
+    assertLaw(fleetOf(withTransport), 300, (fleet) => {
+      const files = amend(fleet, 'web, peer');
+      const renamed = Object.entries(files).map(
+        ([path, text]) => [path, text.replaceAll('peer', 'zone')] as const,
+      );
+      const before = resolve(files);
+      const after = resolve(Object.fromEntries(renamed));
+      expect(after.valid).to.equal(before.valid);
+      if (before.valid) expect(listValues(after)).to.have.members(listValues(before));
+      return before.valid;
     });
   });
 

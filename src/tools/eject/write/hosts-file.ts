@@ -144,7 +144,10 @@ function groupField(context: Context, name: string): OutputField {
   const item = tag && comments.itemAt(tag);
   const entries = tag ? listTagEntries(tag) : [];
   for (const { source } of entries) writer.sources.add(source.path);
-  const { above, beside } = takeNotes(context, entries.flatMap((entry) => comments.itemAt(entry) ?? []));
+  const { above, beside } = takeNotes(
+    context,
+    entries.flatMap((entry) => comments.itemAt(entry) ?? []),
+  );
   const children = group.children.map((child) => groupField(context, child));
   return createField(label, {
     above: [...above, ...describeTag(item)],
