@@ -52,8 +52,8 @@ describe('the editor, for an amendment of a tag,', () => {
     const { session, located, offset, analyses } = open('w|>eb: {amends: true}');
     const references = ['inventory.yaml:3:3 "web"', 'inventory.yaml:5:25 "web"'];
     const mention = renameableAt(located, offset) ?? expect.fail('no name there');
-    const found = mentionsOf(mention, analyses).filter(({ isDefinition }) => !isDefinition);
-    expect(places(found.map(({ span }) => span))).to.have.members(references);
+    const uses = mentionsOf(mention, analyses).filter(({ isDefinition }) => !isDefinition);
+    expect(places(uses.map(({ span }) => span))).to.have.members(references);
     const result = rename(mention, 'front', analyses, session.withOpenTexts());
     const edits = result.ok ? result.value.edits : expect.fail(result.error);
     expect(places(edits.map(({ span }) => span))).to.have.members([
@@ -67,8 +67,8 @@ describe('the editor, for an amendment of a tag,', () => {
       'web: {amends: true, vars: {zone: a}}|>\n  eu: {order: 10, hosts: [web1], vars: {zone: b}}',
     );
     const { analysis } = located;
-    const fixes = analysis.resolution.diagnostics.flatMap((found) =>
-      fixesFor(found, analysis, analyses),
+    const fixes = analysis.resolution.diagnostics.flatMap((diagnostic) =>
+      fixesFor(diagnostic, analysis, analyses),
     );
     const edits = fixes.find(({ title }) => title.includes('`web`'))?.edits ?? [];
     expect(places(edits.map(({ span }) => span))).to.deep.equal(['common.yaml:2:16 "10"']);
