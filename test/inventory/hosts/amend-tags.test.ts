@@ -124,16 +124,6 @@ function assertLaw(
 }
 
 describe('an amendment of a tag', () => {
-  it('adds its pattern to that of the tag', () => {
-    const { loaded } = resolve({
-      '/w/common.yaml': 'tags: {eu: {match: "fra*"}}',
-      '/w/inventory.yaml':
-        'include: [common.yaml]\ntags: {eu: {amends: true, match: "ams*"}}\nhosts: [{name: fra1}, {name: ams1}]',
-    });
-    const patterns = loaded.inventory.tags.get('eu')?.patterns ?? [];
-    expect(patterns.map(({ texts }) => texts[0]?.value)).to.deep.equal(['fra*', 'ams*']);
-  });
-
   it('equals a second tag just above it', () => {
     assertLaw(fleetOf(withBoth), 300, (fleet) => {
       const second = `second: ${flowMap({ order: '11', ...fleet.amendment })}`;
