@@ -9,7 +9,7 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
-import { spanOf, nowhere, type Source, type Span } from '../../base/source/source.js';
+import type { Source, Span } from '../../base/source/source.js';
 import type { Document } from '../../formats/yaml/node.js';
 import type { VarsFile, HostFiles, HostStages } from '../../inventory/resolve/host-files.js';
 import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
@@ -17,17 +17,16 @@ import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/re
 import { type Selection, everything } from '../../inventory/resolve/select.js';
 import { type LoadedInventory, inReadingOrder, resolveHosts } from '../../inventory/pipeline.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
-import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
 import { buildGroups } from '../output/groups.js';
 import { renameGroups } from '../output/rename-groups.js';
-import { constructedGroup } from '../../inventory/model/safe-name.js';
 import { type CarriedVariables, carriedVariables } from '../output/host-carriers.js';
 import {
   type PlaySettings,
   readPlaySettings,
   withPlaybookFolder,
 } from '../vars-files/play-settings.js';
-import type { GroupLinks } from '../vars-files/precedence.js';
+import { rankAllGroups, rankGroups, rankOfAll, type GroupLinks } from '../vars-files/precedence.js';
+import { openGroupLayers, type GroupLayers } from './group-layers.js';
 import { splitLayers } from './split-layers.js';
 import type { UnknownHosts } from './unknown-hosts.js';
 import type { Files } from '../files/files.js';
@@ -73,6 +72,8 @@ export interface OpenInventory {
   readSettings(playbookDir: string | undefined): PlaySettings;
   /** What the inventory itself sets on a group, lowest first. Equal calls return the same layers. */
   listGroupLayers(group: RankedGroup, settings: PlaySettings): readonly Layer[];
+  /** Set under `group_variables`: the part of those layers that can change a host which the inventory lists in the group. */
+  readonly listLayersForMembers?: GroupLayers['listForMembers'] | undefined;
   /** The variables of a host that reach it through a carrier group, each with that group. */
   findCarried: CarriedVariables;
   /** What the inventory itself sets on a host. */
@@ -115,7 +116,7 @@ export function openTyped(
     ),
   );
   const carried = once(() => carriedVariables(resolveAll().value));
-  const groupLayers = once(() => listGroupMaps(resolveAll().value));
+  const groupLayers = inventory.ansible.groupVariables && openGroupLayers(() => resolveAll().value);
   return {
     format: 'typed',
     files,
@@ -136,8 +137,8 @@ export function openTyped(
         : buildGroups(value);
     }),
     readSettings: (playbookDir) => withPlaybookFolder(system, readSettings(), playbookDir),
-    listGroupLayers: ({ name }, { mergesMaps }) =>
-      mergesMaps && inventory.ansible.groupVariables ? (groupLayers().get(name) ?? []) : [],
+    listGroupLayers: (group, playSettings) => groupLayers?.listAll(group, playSettings) ?? [],
+    listLayersForMembers: groupLayers?.listForMembers,
     findCarried: (host) =>
       (inventory.ansible.variables === 'hosts' ? undefined : carried()(host)) ?? new Map(),
     listHostLayers: (host, own) => splitLayers(host, own, inventory),
@@ -182,34 +183,22 @@ export function listDocuments(inventory: OpenInventory): readonly Document[] {
   ];
 }
 
-/**
- * A host of the inventory overrides all that `group_variables` puts on its groups, unless Ansible
- * merges maps, so only the variables that are a map somewhere count.
- */
-function listGroupMaps(resolved: ResolvedInventory): ReadonlyMap<string, readonly Layer[]> {
-  const all = [...listGroupVariables(resolved, 'merge')];
-  const entries = all.flatMap(([, layers]) => layers.flatMap(({ vars }) => vars.entries));
-  const maps = new Set(entries.flatMap(({ key, value }) => (value.kind === 'map' ? key : [])));
-  const keepMaps = ({ vars, ...layer }: Layer): Layer => ({
-    ...layer,
-    vars: { ...vars, entries: vars.entries.filter(({ key }) => maps.has(key)) },
-  });
-  return new Map(all.map(([name, layers]) => [name, layers.map(keepMaps)]));
+/** What the inventory itself sets on each of its groups, including `all`. Lowest first. */
+export function listAllGroupLayers(inventory: OpenInventory): readonly Layer[] {
+  const settings = inventory.readSettings(undefined);
+  return [rankOfAll, ...rankAllGroups(inventory.listGroups())].flatMap((group) =>
+    inventory.listGroupLayers(group, settings),
+  );
 }
 
-/** What `group_variables` puts on each group. */
-export function listGroupVariables(
-  resolved: ResolvedInventory,
-  combines: 'merge' | 'replace',
-): ReadonlyMap<string, readonly Layer[]> {
-  return new Map(
-    [...findGroupVariables(resolved)].map(([listed, values]) => {
-      const name = resolved.hasRenamedGroups === true ? constructedGroup(listed) : listed;
-      const entries = [...values].map(([key, value]) => ({ ...spanOf(value), key, value }));
-      const vars = { ...spanOf(entries[0] ?? nowhere), kind: 'map', entries } as const;
-      return [name, [{ kind: 'group', name, order: undefined, vars, combines }]];
-    }),
-  );
+/** What the inventory itself gives a host that a play creates in these groups. Lowest first. */
+export function listLayersOfAddedHost(
+  inventory: OpenInventory,
+  groups: readonly string[],
+): readonly Layer[] {
+  const settings = inventory.readSettings(undefined);
+  const ranked = rankGroups(inventory.listGroups(), () => groups)('');
+  return [rankOfAll, ...ranked].flatMap((group) => inventory.listGroupLayers(group, settings));
 }
 
 /** Where the values of references to upstreams come from. Only a typed inventory has any. */

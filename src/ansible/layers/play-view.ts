@@ -118,7 +118,8 @@ function planPlay(
     folders.all.length > 0 ||
     isReadByAnsible(inventory) ||
     playLayers !== undefined ||
-    (settings.mergesMaps && resolved.inventory.ansible.groupVariables !== undefined);
+    (inventory.listLayersForMembers !== undefined &&
+      (settings.mergesMaps || addedGroups !== undefined || addedLinks.length > 0));
   const names = withoutFiles.map(({ host }) => host.name);
   const hosts = hasLayers
     ? folders.planHosts(
@@ -167,6 +168,7 @@ function finish(
   const diagnostics = [...refusal, ...inventory.warnings, ...plan.warnings, ...unread];
   if (hosts.size === 0) return { value: resolved, diagnostics };
   const arrange = createArranger(inventory, settings, files);
+  const groupsOf = inventory.listLayersForMembers && rankGroups(inventory.listGroups());
   const { respell, nameInAnsible } = findSpellings(resolved.inventory);
   const isTyped = inventory.format === 'typed';
   // Any host of an ordinary inventory may set any variable itself, so they share one list of names.
@@ -176,7 +178,7 @@ function finish(
     const sources = [
       'unset' as const,
       ...(play?.below ?? []),
-      ...arrange(planned, inventory.merged?.listHostLayers(host)),
+      ...arrange(planned, groupsOf?.(host), inventory.merged?.listHostLayers(host)),
       ...(play?.above ?? []),
     ].map((source) => (typeof source === 'string' ? source : respell(source)));
     const layers = sources.filter((source) => typeof source !== 'string');
@@ -198,7 +200,7 @@ function finish(
     const [planned, play] = [hosts.get(host), playLayers?.(host) ?? withoutPlay];
     const carriers = new Set(inventory.findCarried(host).values());
     const others = inventory.merged?.listHostLayers(host);
-    const key = [number(planned), number(play), number(others), ...carriers].join();
+    const key = [...[planned, play, others, groupsOf?.(host)].map(number), ...carriers].join();
     return planned && memo(described, key, () => describe(host, planned, play));
   });
   return { value, diagnostics };
@@ -223,12 +225,18 @@ const indexByName = oncePerObject(
     new Map([rankOfAll, ...groups].map((group) => [group.name, group])),
 );
 
-/** Returns a function that replaces a plan by its layers, and keeps the stages that depend on the host. */
+/** Replaces a plan by its layers, and keeps the stages that depend on the host. `listed` are its groups before any play. */
+type Arranger = (
+  plan: HostPlan,
+  listed: readonly RankedGroup[] | undefined,
+  others: OtherLayers | undefined,
+) => readonly ValueSource[];
+
 function createArranger(
   inventory: OpenInventory,
   settings: PlaySettings,
   files: ReadonlyMap<VarsPath, VarsFile>,
-): (plan: HostPlan, others?: OtherLayers) => readonly ValueSource[] {
+): Arranger {
   const { mergesMaps } = settings;
   const fileLayers = new Map<VarsPath, FileLayer | undefined>();
   const toLayer = (planned: VarsPath, groups: readonly RankedGroup[]): FileLayer | undefined => {
@@ -250,10 +258,18 @@ function createArranger(
   };
   const reduce = (layers: readonly Layer[]): readonly Layer[] =>
     mergesMaps && layers.length > 1 ? reduceLayers(layers) : layers;
-  const listInline = (groups: readonly RankedGroup[]): readonly Layer[] =>
-    reduce(groups.flatMap((group) => inventory.listGroupLayers(group, settings)));
-  const listGroups = (groups: readonly RankedGroup[]): readonly ValueSource[] => {
-    if (inventory.merged === undefined) return [...listInline(groups), 'groups'];
+  const listInline = (
+    groups: readonly RankedGroup[],
+    listed?: readonly RankedGroup[],
+  ): readonly Layer[] =>
+    reduce(
+      groups.flatMap((group) =>
+        listed !== undefined && indexByName(listed).has(group.name)
+          ? (inventory.listLayersForMembers?.(group, settings) ?? [])
+          : inventory.listGroupLayers(group, settings),
+      ),
+    );
+  const listMerged = (groups: readonly RankedGroup[]): readonly ValueSource[] => {
     // Carrier groups are children of `all` with a high priority, which other sources can outrank.
     const isAbove = ({ name, depth, priority }: RankedGroup): boolean =>
       depth > 1 ||
@@ -263,10 +279,11 @@ function createArranger(
     const below = groups.filter((group) => !isAbove(group));
     return [...listEach(below), 'groups', ...listEach(groups.filter(isAbove))];
   };
-  return ({ groups, stages }, others) => [
+  return ({ groups, stages }, listed, others) => [
     ...stages.flatMap((stage): readonly ValueSource[] => {
-      if (stage === 'all') return listInline([rankOfAll]);
-      if (stage === 'groups') return listGroups(groups);
+      if (stage === 'all') return listInline([rankOfAll], listed);
+      if (stage === 'groups')
+        return inventory.merged ? listMerged(groups) : [...listInline(groups, listed), 'groups'];
       if (stage === 'host') return [...(others?.below ?? []), 'host', ...(others?.above ?? [])];
       const listFolder = (folder: readonly VarsPath[]): readonly Layer[] =>
         reduce(folder.flatMap((file) => memo(fileLayers, file, () => toLayer(file, groups)) ?? []));

@@ -1,5 +1,6 @@
 /** The groups and hosts that the tasks of plays can create, as they are written. */
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { constructedGroup } from '../../inventory/model/safe-name.js';
@@ -34,6 +35,18 @@ export interface Created {
 
 export function canCreate({ patterns }: Created, name: string): boolean {
   return patterns.some((pattern) => fitsPattern(pattern, name));
+}
+
+/** The tasks that may put a host into a group. A host that joins one of its children is in the group too. */
+export function listFillers(
+  project: Project,
+  group: string,
+  listChildren: (group: string) => readonly string[] | undefined,
+): readonly Created[] {
+  const all = listCreated(project).filter(({ kind }) => kind === 'group');
+  if (all.length === 0) return [];
+  const groups = [...reachableFrom([group], listChildren)];
+  return all.filter((created) => created.isOpen || groups.some((name) => canCreate(created, name)));
 }
 
 const createdByPlay = new WeakMap<Play, readonly Created[]>();

@@ -7,7 +7,7 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { layersOf } from '../layers/host-layers.js';
-import type { OpenInventory } from '../layers/open-inventory.js';
+import { listAllGroupLayers, type OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay, viewAsPlayDecrypted, type PlayRequest } from '../layers/play-view.js';
 import type { PlaybookFolder } from '../playbooks/model.js';
 import { variablesOfHost } from '../templates/resolved-variables.js';
@@ -74,6 +74,7 @@ export function openFolderViews(
     isOfGroups: (folder, host, name) =>
       memo(inGroups, folder, () =>
         indexGroupNames(
+          inventory,
           folders.see(folder, host, {
             groups: [...listEffective(folder)].filter(isJoinable),
             links: [],
@@ -151,8 +152,12 @@ function isJoinable(group: string | undefined): boolean {
   return group !== 'all';
 }
 
-function indexGroupNames({ listLayers }: SeenHost): (name: string) => boolean {
-  const layers = listLayers().filter(
+/** The host has joined all groups. Its layers lack what its own groups in a typed inventory carry, which other hosts can get. */
+function indexGroupNames(
+  inventory: OpenInventory,
+  { listLayers }: SeenHost,
+): (name: string) => boolean {
+  const layers = [...listLayers(), ...listAllGroupLayers(inventory)].filter(
     ({ kind, name }) => kind.startsWith('group') && isJoinable(name),
   );
   const names = new Set(layers.flatMap(({ vars }) => vars.entries.map(({ key }) => key)));

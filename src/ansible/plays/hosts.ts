@@ -6,6 +6,7 @@ import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { listInventoryPaths, type OpenInventory } from '../layers/open-inventory.js';
+import { findSpellings } from '../layers/spellings.js';
 import { carrierNames } from '../output/host-carriers.js';
 import { readBack, type ReadInventory } from '../output/read-back.js';
 import type { PlaybookFolder } from '../playbooks/model.js';
@@ -109,7 +110,7 @@ export function openHosts(
 ): Hosts {
   const read = once(() => readBack(inventory.select(everything).value));
   const groupsOf = once(() => rankGroups(inventory.listGroups()));
-  const toLayers = layerMaker(inventory.readSettings(undefined).mergesMaps, takesVisible);
+  const toLayers = layerMaker(inventory, takesVisible);
   const toValue = groupNameLister(inventory, (host) => hosts.listGroups(host));
   const world = inventory.unknownHosts && openWorld(inventory.unknownHosts);
   const views = oncePerObject((_folder: PlaybookFolder) =>
@@ -197,7 +198,7 @@ export const ansibleNamesIn = oncePerObject(({ entries }: MapNode) =>
   entries.map(({ key }) => key).filter((key) => /^ansible_\w+$/.test(key)),
 );
 
-/** The layers of the groups in `joinable`, and those in `contenders`, may beat the value. */
+/** The layers of the groups in `joinable`, and those in `contenders`, may beat the value. Each result keeps the name of its group. */
 type LayerMaker = (
   name: string,
   value: Node | undefined,
@@ -205,7 +206,11 @@ type LayerMaker = (
   contenders?: readonly Layer[],
 ) => readonly PlayLayer[];
 
-function layerMaker(mergesMaps: boolean, takesVisible: boolean): LayerMaker {
+function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker {
+  const { mergesMaps } = inventory.readSettings(undefined);
+  // The layers spell a variable as a typed inventory does.
+  const spell = (name: string): string =>
+    inventory.loaded ? findSpellings(inventory.loaded.inventory).nameInInventory(name) : name;
   const combines = mergesMaps ? 'merge' : 'replace';
   const [lists, numbers] = [new Map<string, Map<unknown, PlayLayer[]>>(), new Map<Node, number>()];
   const identify = (node: Node): unknown =>
@@ -215,23 +220,33 @@ function layerMaker(mergesMaps: boolean, takesVisible: boolean): LayerMaker {
   return (name, value, joinable, contenders = []) => {
     const isMerged = mergesMaps && value?.kind === 'map';
     const rivals = joinable
-      ? [...contenders, ...listJoinable(joinable, isMerged ? undefined : name)]
+      ? [...contenders, ...listJoinable(joinable, isMerged ? undefined : spell(name))]
       : contenders;
     if (!takesVisible && rivals.some(({ isUnread }) => isUnread)) return unknownLayers;
-    const others = rivals.flatMap(({ vars }) => findEntry(vars, name)?.value ?? []);
+    const others = rivals.flatMap(({ name: group, vars }) => {
+      const node = findEntry(vars, spell(name))?.value;
+      return node === undefined ? [] : { group, node };
+    });
     if (value === undefined && others.length === 0) return noLayers;
+    const number = (node: Node): number => memo(numbers, node, () => numbers.size);
     const key =
       value !== undefined && others.length === 0
         ? identify(value)
-        : [value, ...others].map((node) => node && memo(numbers, node, () => numbers.size)).join();
-    const toLayer = (node: Node, condition?: string): PlayLayer => {
+        : [
+            value && number(value),
+            ...others.flatMap(({ group, node }) => [group, number(node)]),
+          ].join();
+    const toLayer = (node: Node, group?: string, condition?: string): PlayLayer => {
       const vars = mapAt(node, [[name, node]]);
-      return { kind: 'host', name: undefined, order: undefined, combines, vars, condition };
+      return { kind: 'host', name: group, order: undefined, combines, vars, condition };
     };
     return memo(
       memo(lists, name, () => new Map()),
       key,
-      () => [...(value ? [toLayer(value)] : []), ...others.map((node) => toLayer(node, ''))],
+      () => [
+        ...(value ? [toLayer(value)] : []),
+        ...others.map(({ group, node }) => toLayer(node, group, '')),
+      ],
     );
   };
 }

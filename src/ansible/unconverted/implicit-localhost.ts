@@ -6,7 +6,7 @@ import { once } from '../../base/data/memo.js';
 import { startOf } from '../../base/source/source.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { listGroupVariables, type OpenInventory } from '../layers/open-inventory.js';
+import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay } from '../layers/play-view.js';
 import { createLoneSelector } from './members.js';
 
@@ -32,7 +32,6 @@ function withImplicitLocalhost(listed: OpenInventory): OpenInventory {
     vars: { ...span, kind: 'map', entries },
   };
   const whole = once(() => listed.select(everything).value);
-  const ofTyped = once(() => listGroupVariables(whole(), 'replace').get('all') ?? []);
   const inventory: OpenInventory = {
     ...listed,
     format: 'ansible',
@@ -43,10 +42,7 @@ function withImplicitLocalhost(listed: OpenInventory): OpenInventory {
       const names = [...new Set([...whole().names, 'ansible_connection'])];
       return viewAsPlay(inventory, createLoneSelector(name, names)(everything).value);
     },
-    listGroupLayers: (group, settings) =>
-      group.name === 'all' && listed.loaded?.inventory.ansible.groupVariables
-        ? ofTyped()
-        : listed.listGroupLayers(group, settings),
+    listLayersForMembers: undefined,
     listHostLayers: (host, files) =>
       host.host.name === name ? { host: [own] } : listed.listHostLayers(host, files),
   };

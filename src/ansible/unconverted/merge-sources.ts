@@ -11,7 +11,7 @@ import { checkSelection, everything, type Selection } from '../../inventory/reso
 import { spelledKeys } from '../layers/fold.js';
 import { layersOf } from '../layers/host-layers.js';
 import {
-  listGroupVariables,
+  listAllGroupLayers,
   type OpenInventory,
   type OtherLayers,
 } from '../layers/open-inventory.js';
@@ -26,12 +26,9 @@ export function mergeSources(
 ): OpenInventory {
   const merged = { typed: typed.select(everything).value, whole: other.select(everything).value };
   const [typedHosts, allHosts] = [byName(merged.typed), byName(merged.whole)];
-  const { inventoryFolders, mergesMaps, coreVersion } = other.readSettings(undefined);
+  const { inventoryFolders, coreVersion } = other.readSettings(undefined);
   const { ansible } = merged.typed.inventory;
-  const ofGroups = ansible.groupVariables
-    ? listGroupVariables(merged.typed, mergesMaps ? 'merge' : 'replace')
-    : new Map<string, readonly Layer[]>();
-  const groupNames = new Set(spelledKeys([...ofGroups.values()].flat(), []));
+  const groupNames = new Set(spelledKeys(listAllGroupLayers(typed), []));
   const split = (layers: readonly Layer[]): Omit<OtherLayers, 'last'> => ({
     below: layers.filter(({ vars }) => earlier.has(vars.source.path)),
     above: layers.filter(({ vars }) => !earlier.has(vars.source.path)),
@@ -69,8 +66,9 @@ export function mergeSources(
     readSettings: (folder) => ({ ...typed.readSettings(folder), inventoryFolders, coreVersion }),
     listGroupLayers(group, settings) {
       const { below, above } = split(other.listGroupLayers(group, settings));
-      return [...below, ...(ofGroups.get(group.name) ?? []), ...above];
+      return [...below, ...typed.listGroupLayers(group, settings), ...above];
     },
+    listLayersForMembers: undefined,
     listHostLayers: (host, files) =>
       typedHosts.has(host.host.name) ? typed.listHostLayers(host, files) : {},
   };

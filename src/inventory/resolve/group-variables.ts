@@ -12,6 +12,7 @@ import { tagGroup, variableName } from '../model/safe-name.js';
 import { settle } from './overlay.js';
 import type { ResolvedInventory } from './resolve.js';
 import { unify } from './unify.js';
+import { withWholeLists } from './whole-lists.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 
 /** On a group, it would change the order in which Ansible reads `group_vars`. */
@@ -39,7 +40,9 @@ export function findGroupVariables(
     ['all', collect(vars)] as const,
     ...[...tags.values()]
       .filter((tag) => !mixed.has(tag))
-      .map((tag) => [tagGroup(tag.name, ansible), collect([tag.vars])] as const),
+      .map(
+        (tag) => [tagGroup(tag.name, ansible), collect([withWholeLists(inventory, tag)])] as const,
+      ),
   ];
   return new Map(groups.filter(([, values]) => values.size > 0));
 }

@@ -31,6 +31,7 @@ import type { Audience, Depth } from './comparison.js';
 import type { Change, Diff } from './model.js';
 import { findChangedOwners } from './plays/changed-folders.js';
 import { findDirectUse, listLoadedPaths } from '../../ansible/analysis/loaded-places.js';
+import { listEditedTags } from './plays/inline-variables.js';
 import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
 import { targetsLocalhost, type PlaySide } from './plays/play-side.js';
 import type { Extent } from './tasks/edits.js';
@@ -137,7 +138,8 @@ async function compareWithPlays(
   const hasServices = [sides.old, sides.new].some(
     ({ inventory }) => listServices(inventory).length > 0,
   );
-  const comparesValues = isWhole || hasServices || owners.length > 0;
+  const comparesValues =
+    isWhole || hasServices || owners.length > 0 || listEditedTags(sides).length > 0;
   const movesHosts = listed.changes.some(changesGroups);
   const isNeeded = comparesValues || movesHosts || files.length > 0;
   if (!isNeeded && listRemovedNames(sides, listed, []).length === 0)

@@ -105,9 +105,6 @@ function listChanges(
       const [before, after, provenBefore, provenAfter] = [oldSeen, nowSeen, ...proven].map(
         (values) => values(host).get(name),
       );
-      // A host that has no value of its own gets that of the group, through `group_variables`.
-      if (group !== undefined && after === undefined && is.inventory.ansible.groupVariables)
-        return [];
       const span = before ?? provenBefore ?? after;
       const isKept =
         isSame(before, after) || (isSame(before, provenBefore) && isSame(after, provenAfter));

@@ -9,7 +9,7 @@ import type { Span } from '../../base/source/source.js';
 import type { MapNode, Entry } from '../../formats/yaml/node.js';
 import { pathText } from '../../base/text/path-text.js';
 import { plain, removable, type Finding } from './finding.js';
-import { inventoryOf, type Linted } from './linted.js';
+import { inventoryOf, mayBeJoined, type Linted } from './linted.js';
 import { leavesOf } from './needed-values.js';
 import { removerFrom } from './remove-values.js';
 import { sequencesNamed, traceValues, type ValueUse } from './trace-values.js';
@@ -189,9 +189,11 @@ interface NamedLayer {
 }
 
 function* layersOf(linted: Linted): Generator<NamedLayer> {
-  const { vars, tags, hosts } = inventoryOf(linted);
+  const { vars, tags, hosts, ansible } = inventoryOf(linted);
   for (const layer of vars) yield { vars: layer, owner: 'the inventory' };
   for (const tag of [...tags.values()].flatMap(listTagEntries)) {
+    // A host that joins the group of the tag may lack the values that override those of the tag.
+    if (ansible.groupVariables && mayBeJoined(linted, tag)) continue;
     const owner = `${tag.amendment ? 'the amendment of ' : ''}tag \`${tag.name}\` (order ${tag.order})`;
     if (tag.vars !== undefined) yield { vars: tag.vars, owner };
   }

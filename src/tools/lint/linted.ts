@@ -5,6 +5,7 @@
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { dirname, join } from 'node:path';
 import type { FileDefinitions, Inventory, Service, Tag } from '../../inventory/model/inventory.js';
+import { tagGroup } from '../../inventory/model/safe-name.js';
 import type { Resolution } from '../../inventory/pipeline.js';
 import { memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
@@ -39,6 +40,8 @@ export interface ProjectRules {
   readonly levels: LintSettings;
   /** Where a play targets a group, or a task fills or reads it. Also searches the files of the inventory. */
   readonly findTarget: (group: string, resolution: Resolution) => GroupTarget | undefined;
+  /** Whether `group_by` or `add_host` may put a host into a group, or into one of its children. */
+  readonly mayFill: (group: string, resolution: Resolution) => boolean;
   /** Decrypts the variables files of the inventory's hosts, for later calls of `openInputs`. */
   readonly decrypt: (resolution: Resolution, keyring: Decrypter) => Promise<void>;
   /** `merged` is the inventory together with the other sources of `ansible.cfg`. */
@@ -152,6 +155,12 @@ export function findGroupTarget(
   group: string,
 ): GroupTarget | undefined {
   return project?.findTarget(group, resolution);
+}
+
+/** Whether `group_by` or `add_host` may put a host into the group of a tag. */
+export function mayBeJoined({ project, resolution }: Linted, tag: Tag): boolean {
+  const group = tagGroup(tag.name, resolution.loaded.inventory.ansible);
+  return project?.mayFill(group, resolution) === true;
 }
 
 export function filesOf({ resolution }: Linted): readonly FileDefinitions[] {

@@ -7,12 +7,20 @@ import type { Tag, TagService } from '../../inventory/model/inventory.js';
 import { readWrittenTerms } from '../../inventory/hosts/patterns/written-terms.js';
 import type { Resolution } from '../../inventory/pipeline.js';
 import { tagGroup, serviceGroup } from '../../inventory/model/safe-name.js';
+import { listWithIncluded } from '../../inventory/resolve/whole-lists.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import { memo } from '../../base/data/memo.js';
 import { type Span, spanOf } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import { plain, removable, type Finding, type RuleFinding } from './finding.js';
-import { findGroupTarget, hasHosts, inventoryOf, type GroupTarget, type Linted } from './linted.js';
+import {
+  findGroupTarget,
+  hasHosts,
+  inventoryOf,
+  mayBeJoined,
+  type GroupTarget,
+  type Linted,
+} from './linted.js';
 import { holdsAnchor } from './removal-edits.js';
 import { isReachedByData } from './data-reach.js';
 
@@ -29,7 +37,8 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
     (tag) =>
       isUnused(linted, tag) &&
       !inPatterns.has(linted.locationKey(tag)) &&
-      !groups.has(tagGroup(tag.name, ansible)),
+      !groups.has(tagGroup(tag.name, ansible)) &&
+      !isUsedByJoins(linted, tag),
   );
   const amendedTags = listAmendedTags(linted);
   const includersOf = includersByName(unused);
@@ -41,6 +50,8 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
         ? ''
         : `, and it is only included by unused tags: ${includers.map(({ name }) => `\`${name}\``).join(', ')}`;
     const target = findGroupTarget(linted, tagGroup(tag.name, ansible));
+    if (target?.isCertain === true && tag.vars !== undefined && mayBeJoined(linted, tag))
+      return plain(reportJoinedInVain(tag, target));
     if (target !== undefined) return foldByTarget(plain(reportTargeted(tag, target)), tag, target);
     const message = `tag \`${tag.name}\` is unused: no host has it${suffix}`;
     const report = (help: string): Diagnostic =>
@@ -77,6 +88,23 @@ function listAmendedTags({ resolution, neighbours, locationKey }: Linted): Reado
     ...loaded.inventory.tags.values(),
   ]);
   return new Set(tags.filter(({ amended }) => amended).map(locationKey));
+}
+
+/** Under `group_variables`, a host that a task puts into the group of a tag gets its values, and those of its files. */
+function isUsedByJoins(linted: Linted, tag: Tag): boolean {
+  const inventory = inventoryOf(linted);
+  if (inventory.ansible.groupVariables === undefined || !mayBeJoined(linted, tag)) return false;
+  return (
+    listWithIncluded(inventory, tag).some(({ vars }) => vars !== undefined) ||
+    findGroupTarget(linted, tagGroup(tag.name, inventory.ansible)) !== undefined
+  );
+}
+
+function reportJoinedInVain(tag: Tag, { span }: GroupTarget): Diagnostic {
+  return diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
+    related: [{ span: spanOf(span), message: 'its group is used here' }],
+    help: 'set `ansible: {group_variables: true}`, so that the hosts which a play puts into its group get its values',
+  });
 }
 
 /** A converted project may have many empty groups, which one computed name may read, or which have only a file. */

@@ -9,10 +9,10 @@ import { runTool } from '../../support/tool.js';
 const inventory = `#!/usr/bin/env inventory-script
 plugin: inventory-script
 ansible: {group_variables: true, child_order: written}
-vars: {region: north, weight: 1, proxy: p, tls: {old: 1}}
+vars: {region: north, weight: 1, proxy: p, tls: {old: 1}, ports: [22]}
 tags:
-  db: {vars: {role: db}}
-  primary: {order: 1, includes: [db], vars: {tls: !replace {new: 1}}}
+  db: {vars: {role: db, ports: !append [5432]}}
+  primary: {order: 1, includes: [db], vars: {tls: !replace {new: 1}, ports: !append [8008]}}
   fallback: {order: 1, includes: [db]}
   draining: {vars: {weight: 0, drains: true}}
 hosts: [{name: db2, tags: [fallback]}, {name: db1, tags: [primary], vars: {proxy: !unset }}]
@@ -24,7 +24,8 @@ const playbook = `- hosts: localhost
   tasks:
 ${say("localhost {{ region }} {{ groups.db | join(',') }}")}
     - add_host: {name: new1, groups: primary}
-${say('added {{ hostvars.new1.region }} {{ hostvars.new1.role }}')}
+${say('added {{ hostvars.new1.region }} {{ hostvars.new1.role }} {{ hostvars.new1.ports }}')}
+${say('listed {{ hostvars.db1.ports }} {{ hostvars.db2.ports }}')}
 ${say('other {{ hostvars.other.region }}')}
 - hosts: db1
   gather_facts: false
@@ -57,7 +58,8 @@ describe('group_variables and child_order hold in a play', () => {
         const seen = [...stdout.matchAll(/"SAW (.*)"/g)].map(([, line]) => line);
         expect(seen, stdout + stderr).to.deep.equal([
           'localhost north db1,db2',
-          'added north db',
+          'added north db [22, 8008, 5432]',
+          'listed [22, 8008, 5432] [22, 5432]',
           'other north',
           `db1 1 True False ${tls}`,
         ]);

@@ -6,6 +6,7 @@ import { exposureRows } from './exposures.js';
 import { firstFoundRows } from './first-found.js';
 import { groupRows } from './groups.js';
 import { includeRows } from './includes.js';
+import { joinedTagRows } from './joined-tags.js';
 import { layerRows } from './layers.js';
 import { leftoverRows } from './leftovers.js';
 import { limitRows } from './limits.js';
@@ -44,6 +45,7 @@ export const typedRows = [
   ...groupRows,
   ...sharedParentRows,
   ...addedHostRows,
+  ...joinedTagRows,
   ...patternRows,
   ...limitRows,
   ...leftoverRows,

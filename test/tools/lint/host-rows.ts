@@ -81,6 +81,16 @@ const ports = (all: string, web: string, more = onGroups): Files => ({
   'inventory.yaml': `vars: {ports: ${all}}\ntags: {web: {vars: {ports: ${web}}}}\nhosts: [{name: web1, tags: [web]}]\n${more}`,
 });
 const appended = ports('[22]', '!append [443]');
+const merged = ports('{a: 1}', '{b: 2}');
+/** `web` includes two tags that append to one list. */
+const appendedTwice: Files = {
+  'inventory.yaml': `tags:
+  web: {includes: [http, https]}
+  http: {order: 1, vars: {ports: !append [80]}}
+  https: {order: 2, priority: 0, vars: {ports: !append [443]}}
+hosts: [{name: web1, tags: [web]}]
+${onGroups}`,
+};
 const add = (name = 'web2', group = 'web'): string =>
   play(`tasks: [add_host: {name: "${name}", groups: ${group}}]`, 'web1');
 const onWeb = play(`tasks: [${show('ports')}]`, 'web');
@@ -109,16 +119,13 @@ export const unlistedHosts: readonly LintRow[] = [
   ],
   ['a value in `group_vars`', { ...region(), ...all('region: eu2') }, []],
   ['`-e`', { ...region(), 'run.sh': 'play -e region=eu2\n' }, []],
-  ['an added host with a merged list', { ...appended, ...site(add(), onWeb) }, [getsOther]],
-  [
-    'an added host with a merged map',
-    { ...ports('{a: 1}', '{b: 2}'), ...site(add(), onWeb) },
-    [getsOther],
-  ],
+  ['an added host with a merged list', { ...appended, ...site(add(), onWeb) }, []],
+  ['a list from two included tags', { ...appendedTwice, ...site(add(), onWeb) }, [getsOther]],
+  ['an added host with a merged map', { ...merged, ...site(add(), onWeb) }, [getsOther]],
   [
     'the same if Ansible merges maps',
     {
-      ...ports('{a: 1}', '{b: 2}'),
+      ...merged,
       ...site(add(), onWeb),
       'ansible.cfg': '[defaults]\nhash_behaviour = merge\n',
     },
@@ -127,7 +134,7 @@ export const unlistedHosts: readonly LintRow[] = [
   [
     'a merged list if Ansible merges maps',
     { ...appended, ...site(add(), onWeb), 'ansible.cfg': '[defaults]\nhash_behaviour = merge\n' },
-    [getsOther],
+    [],
   ],
   [
     'an added host without `group_variables`',
@@ -135,16 +142,16 @@ export const unlistedHosts: readonly LintRow[] = [
     [unlisted('site.yml:2', '`add_host` puts into `web` does not get `ports`')],
   ],
   ['an added host with the same value', { ...ports('[22]', '[443]'), ...site(add(), onWeb) }, []],
-  ['a listed host that is added', { ...appended, ...site(add('web1'), onWeb) }, []],
+  ['a listed host that is added', { ...merged, ...site(add('web1'), onWeb) }, []],
   [
     'a host of the play that is added',
-    { ...appended, ...site(add('{{ inventory_hostname }}-b'), onWeb) },
+    { ...merged, ...site(add('{{ inventory_hostname }}-b'), onWeb) },
     [],
   ],
-  ['a host that is added later', { ...appended, ...site(onWeb, add()) }, []],
+  ['a host that is added later', { ...merged, ...site(onWeb, add()) }, []],
   [
     'a play for another group',
-    { ...appended, ...site(add(), play(`tasks: [${show('ports')}]`, 'web1')) },
+    { ...merged, ...site(add(), play(`tasks: [${show('ports')}]`, 'web1')) },
     [],
   ],
   [
@@ -157,7 +164,7 @@ export const unlistedHosts: readonly LintRow[] = [
   ],
   [
     '`group_by`',
-    { ...appended, ...site(play('tasks: [group_by: {key: web}], name: no add_host'), onWeb) },
+    { ...merged, ...site(play('tasks: [group_by: {key: web}], name: no add_host'), onWeb) },
     [],
   ],
   ['a value that the tag removes', { ...ports('[22]', '!unset ', ''), ...site(add(), onWeb) }, []],
@@ -168,10 +175,10 @@ export const unlistedHosts: readonly LintRow[] = [
   ],
   [
     'a group with the name of a listed host',
-    { ...appended, ...site(add('web2', '[web, web1]'), onWeb) },
+    { ...merged, ...site(add('web2', '[web, web1]'), onWeb) },
     [getsOther],
   ],
-  ['a new host with the name of a tag', { ...appended, ...site(add('web', 'new'), onWeb) }, []],
+  ['a new host with the name of a tag', { ...merged, ...site(add('web', 'new'), onWeb) }, []],
 ];
 
 const admin = { 'host_vars/db1.yml': 'ansible_become_user: admin\n' };

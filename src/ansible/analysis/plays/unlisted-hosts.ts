@@ -1,8 +1,7 @@
 /**
  * The hosts of plays that a typed inventory does not list: the implicit `localhost`, and those from `add_host`.
- * Such a host gets only what `group_variables` puts on its groups, and Ansible does not merge that.
+ * Such a host gets only what `group_variables` puts on its groups, and Ansible combines that by its own rules.
  */
-import { oncePerObject } from '../../../base/data/memo.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -11,8 +10,8 @@ import { tagGroup, variableName } from '../../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { foldValue } from '../../layers/fold.js';
 import { listSharedLayers } from '../../layers/host-layers.js';
-import type { OpenInventory } from '../../layers/open-inventory.js';
-import { findGroupVariables } from '../../../inventory/resolve/group-variables.js';
+import { listLayersOfAddedHost, type OpenInventory } from '../../layers/open-inventory.js';
+import { listWithIncluded } from '../../../inventory/resolve/whole-lists.js';
 import { itemsOf, stringsIn } from '../../playbooks/fields.js';
 import type { Play, Project } from '../../playbooks/model.js';
 import { keyOfValue } from '../../playbooks/nodes.js';
@@ -42,8 +41,6 @@ export function listUnlisted(
   return all.filter(({ plays }) => plays.length > 0);
 }
 
-const findOnGroups = oncePerObject(findGroupVariables);
-
 /** Compares a listed host that has only this tag with an unlisted one in its group. */
 export function listDifferences(
   inventory: OpenInventory,
@@ -51,8 +48,11 @@ export function listDifferences(
   tag: Tag | undefined,
 ): readonly Difference[] {
   const { ansible } = resolved.inventory;
-  const layers = listSharedLayers(resolved.inventory, tag ? [tag] : []);
-  const groups = [...(tag ? [tagGroup(tag.name, ansible)] : []), 'all'];
+  const layers = listSharedLayers(
+    resolved.inventory,
+    tag ? listWithIncluded(resolved.inventory, tag) : [],
+  );
+  const ofGroups = listLayersOfAddedHost(inventory, tag ? [tagGroup(tag.name, ansible)] : []);
   const { mergesMaps } = inventory.readSettings(undefined);
   return layers
     .flatMap(({ vars }) => vars.entries)
@@ -61,10 +61,10 @@ export function listDifferences(
       const [name, listed] = [variableName(entry.key, ansible), foldValue(layers, entry.key)];
       if (listed === undefined) return [];
       if (!ansible.groupVariables) return { name, entry, hasOther: false };
-      const own = groups.map((group) => findOnGroups(resolved).get(group)?.get(name)).find(Boolean);
+      const unlisted = foldValue(ofGroups, name);
       // `ansible/not-on-group` reports what `group_variables` leaves out.
-      if (own === undefined || (own.kind === 'map' && mergesMaps)) return [];
-      return keyOfValue(own) === keyOfValue(listed) ? [] : { name, entry, hasOther: true };
+      if (unlisted === undefined || (unlisted.kind === 'map' && mergesMaps)) return [];
+      return keyOfValue(unlisted) === keyOfValue(listed) ? [] : { name, entry, hasOther: true };
     });
 }
 

@@ -2,7 +2,8 @@
 
 lint/unused-tag:
   cause: >-
-    No host has this tag, so nothing in it has any effect.
+    No host has this tag, so nothing in it has any effect. With `group_variables`, a tag counts as used if `group_by` or
+    `add_host` may put a host into its group.
   example: |
     tags:
       web: {}
@@ -879,8 +880,8 @@ lint/unlisted-host:
       - hosts: localhost
         tasks: [{debug: {var: region}}]
   fix: >-
-    Set `group_variables: true`, or list the host. Ansible does not merge the values of groups, so pass a merged value to
-    `add_host`.
+    Set `group_variables: true`, or list the host. Ansible does not merge the maps of groups, or the lists of two groups, so pass
+    such a value to `add_host`.
   corrected:
     inventory.yaml: |
       ansible: {group_variables: true}

@@ -15,8 +15,9 @@ export function listSourcesOfFilledGroups(
   const isEmpty = (group: string): boolean =>
     [sides.old, sides.new].map(readInventory).every((read) => read.membersOf(group).length === 0);
   const sources = new Map<string, UncomparedFile>();
-  for (const { group, path, listFillers } of unknownHosts ? [] : listEditedGroups(sides)) {
-    if (group === 'all' || sources.has(path) || !isEmpty(group)) continue;
+  for (const { group, path, isTyped, listFillers } of unknownHosts ? [] : listEditedGroups(sides)) {
+    // The comparison of the inventories shows the values on the groups of tags.
+    if (isTyped || group === 'all' || sources.has(path) || !isEmpty(group)) continue;
     const filler = listFillers().find(({ how }) => how === 'add_host' || depth === 'values');
     if (filler === undefined) continue;
     const file = displayName(files.system, path);

@@ -1,12 +1,17 @@
 /** Compares the variables of files directly, where no host's layers show them. */
 import { isWithin } from '../../../base/source/relative-path.js';
 import { basename } from 'node:path';
+import { foldValue } from '../../../ansible/layers/fold.js';
+import { listLayersOfAddedHost } from '../../../ansible/layers/open-inventory.js';
+import { viewAsPlay } from '../../../ansible/layers/play-view.js';
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
+import { variablesOfHost } from '../../../ansible/templates/resolved-variables.js';
+import { once } from '../../../base/data/memo.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { spanOf, startOf } from '../../../base/source/source.js';
 import type { MapNode, Node } from '../../../formats/yaml/node.js';
-import { findGroupVariables } from '../../../inventory/resolve/group-variables.js';
+import { identical } from '../../../inventory/resolve/unify.js';
 import { nodeValue, secretValue } from '../inventory/compared-values.js';
 import { actionOf, type Cause, type Change } from '../model.js';
 import { compareValues } from '../inventory/key-order.js';
@@ -25,8 +30,11 @@ export interface ReachedFiles {
   readonly cause: Cause;
   /** True if the layers of tasks show for every host whether it loads them. */
   readonly isDecided?: boolean;
-  /** True if they are the `group_vars` of `all` for the implicit `localhost`. Where they lack a value, it gets that of the inventory. */
-  readonly isAboveInventory?: boolean;
+  /**
+   * Set for `group_vars` that reach hosts which the inventory does not list in their group: the name of that group.
+   * Where the files lack a value, such a host gets the one that the inventory sets on the group.
+   */
+  readonly joined?: string | undefined;
 }
 
 export interface FileChanges {
@@ -37,7 +45,7 @@ export interface FileChanges {
 /** A file whose variables cannot be read is only named. */
 export function compareFiles(
   sides: Both<PlaySide>,
-  { paths, hosts, cause, isAboveInventory }: ReachedFiles,
+  { paths, hosts, cause, joined }: ReachedFiles,
 ): FileChanges {
   const parsed = mapBoth(sides, (side, key) =>
     paths[key].map((path) => ({ path, ...parseShown(side, path) })),
@@ -59,9 +67,11 @@ export function compareFiles(
         maps.flatMap(({ entries }) => entries.map(({ key, value }) => [key, value] as const)),
       ),
   );
-  const below = mapBoth(sides, (side) => (isAboveInventory ? listValuesOfAll(side) : undefined));
+  const below = mapBoth(sides, (side) =>
+    joined === undefined ? undefined : openGroupValues(side, joined, hosts),
+  );
   const all = [...new Set([...values.new.keys(), ...values.old.keys()])].flatMap((name) => {
-    const seen = mapBoth(values, (inFiles, key) => inFiles.get(name) ?? below[key]?.get(name));
+    const seen = mapBoth(values, (inFiles, key) => inFiles.get(name) ?? below[key]?.(name));
     return compareValues(seen.old, seen.new, [name]);
   });
   const changes = all.map((difference): Change => {
@@ -85,9 +95,34 @@ export function compareFiles(
   return { changes, differences: all.filter(({ reorders }) => reorders === undefined) };
 }
 
-/** What a typed inventory puts on the group `all`. */
-function listValuesOfAll({ side: { resolved } }: PlaySide): ReadonlyMap<string, Node> | undefined {
-  return resolved.inventory.ansible.groupVariables && findGroupVariables(resolved).get('all');
+/** Returns a function that gives the value of a variable on a group, unless another value overrides it for one of the joining hosts. */
+function openGroupValues(
+  { inventory, side: { resolved } }: PlaySide,
+  group: string,
+  hosts: readonly string[],
+): (name: string) => Node | undefined {
+  const layers = once(() =>
+    listLayersOfAddedHost(inventory, [group]).filter(({ name }) => name === group),
+  );
+  const joining = once(() => {
+    const names = new Set(hosts);
+    const selected = resolved.hosts.filter(({ host }) => names.has(host.name));
+    const view = viewAsPlay(
+      inventory,
+      { ...resolved, hosts: selected },
+      { addedGroups: () => [group] },
+    ).value;
+    return view.hosts.map((host) => variablesOfHost(view, host));
+  });
+  return (name) => {
+    const value = foldValue(layers(), name);
+    if (value === undefined) return undefined;
+    const isSeen = joining().every((variables) => {
+      const seen = variables.get(name);
+      return seen !== undefined && identical(seen, value);
+    });
+    return isSeen ? value : undefined;
+  };
 }
 
 function nameUnread(

@@ -20,6 +20,7 @@ import {
   type SeenChange,
   type ViewChanges,
 } from './compare-views.js';
+import { compareJoinedHosts } from './joined-hosts.js';
 import { pairRuns, type RunPair } from './pair-runs.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
@@ -88,9 +89,9 @@ export function comparePlays(
     ...(isWhole ? findLoaded(sides, listUncompared, addedHosts) : []),
     ...(!isWhole && owners.length > 0 ? findLoaded(sides, listInVarsFolders) : []),
   ];
-  const inFiles = reached
-    .filter(({ isDecided }) => isDecided !== true)
-    .map((own) => compareFiles(sides, own));
+  const undecided = reached.filter(({ isDecided }) => isDecided !== true);
+  const inFiles = undecided.map((own) => compareFiles(sides, own));
+  inFiles.push(compareJoinedHosts(comparison, isWhole));
   const listPaths = (key: SideKey): readonly string[] =>
     [...owners, ...reached].flatMap(({ paths }) => paths[key]);
   const withVars = mapBoth(sides, ({ side }, key) => ({

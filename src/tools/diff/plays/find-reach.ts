@@ -62,15 +62,13 @@ export function findReach(
             ...(followsTasks && kind === 'group_vars' ? listCertain(side, readers) : []),
           ]),
         );
-  if (created !== undefined) return reach(created.hosts, created.where);
+  const joined = kind === 'group_vars' ? owner : undefined;
+  if (created !== undefined) return { ...reach(created.hosts, created.where), joined };
   const isLocal =
     !read.hosts.has('localhost') && owner === (kind === 'group_vars' ? 'all' : 'localhost');
   const local = isLocal ? readers.find(targetsLocalhost) : undefined;
   if (local !== undefined)
-    return {
-      ...reach([], `for localhost in ${describePlay(local)}`),
-      isAboveInventory: kind === 'group_vars',
-    };
+    return { ...reach([], `for localhost in ${describePlay(local)}`), joined };
   const unread = project.gaps.find(
     (gap) =>
       gap.kind === 'invalid' && !hasWrongShape(gap) && isBeside(dirname(gap.span.source.path)),
@@ -91,7 +89,7 @@ function describeReach(
 }
 
 /** The hosts whose groups are known in all these plays, so that their layers show every change. */
-function listCertain(side: PlaySide, readers: readonly Play[]): readonly string[] {
+export function listCertain(side: PlaySide, readers: readonly Play[]): readonly string[] {
   const plays = side.plays();
   if (listCreated(plays.project).length === 0) return [];
   return [...readInventory(side).hosts].filter((host) =>
@@ -104,9 +102,9 @@ function listCertain(side: PlaySide, readers: readonly Play[]): readonly string[
 }
 
 /** A host that joins a group also joins its parents. */
-function findCreator(
+export function findCreator(
   side: PlaySide,
-  { kind, owner }: OwnerFiles,
+  { kind, owner }: Pick<OwnerFiles, 'kind' | 'owner'>,
   readers: readonly Play[],
   members: ReadonlySet<string>,
 ): { readonly hosts: readonly string[]; readonly where: string } | undefined {

@@ -2,7 +2,11 @@
 import { itemAt } from '../../../base/data/arrays.js';
 import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import { findMembership } from '../../../ansible/analysis/plays/values.js';
-import { viewAsPlay, type PlayLayers } from '../../../ansible/layers/play-view.js';
+import {
+  viewAsPlay,
+  type PlayLayers,
+  type PlayRequest,
+} from '../../../ansible/layers/play-view.js';
 import type { Play, TaskScope } from '../../../ansible/playbooks/model.js';
 import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
 import { listParentFolders } from '../../../ansible/vars-files/play-settings.js';
@@ -134,19 +138,26 @@ export interface CaseViews extends Both<Side> {
 
 /** The sides with only the hosts of a case, as it sees them. */
 export function viewCase(sides: Both<PlaySide>, { contexts, hosts }: Case): CaseViews {
-  const listed = [...hosts.keys()];
-  const views = mapBoth(sides, ({ side, inventory }, key) => {
+  return viewHosts(sides, [...hosts.keys()], (key) => {
     const { playbookDir, effective, links, layers } = contexts[key];
-    const selected = { ...side.resolved, hosts: listed.map((pair) => pair[key]) };
     return {
-      ...side,
-      resolved: viewAsPlay(inventory, selected, {
-        playbookDir,
-        addedGroups: () => effective,
-        addedLinks: links,
-        playLayers: () => layers,
-      }).value,
+      playbookDir,
+      addedGroups: () => effective,
+      addedLinks: links,
+      playLayers: () => layers,
     };
+  });
+}
+
+/** The sides with only these hosts, each as its request shows them. */
+export function viewHosts(
+  sides: Both<PlaySide>,
+  listed: readonly HostPair[],
+  requestOf: (key: SideKey) => PlayRequest,
+): CaseViews {
+  const views = mapBoth(sides, ({ side, inventory }, key) => {
+    const selected = { ...side.resolved, hosts: listed.map((pair) => pair[key]) };
+    return { ...side, resolved: viewAsPlay(inventory, selected, requestOf(key)).value };
   });
   const pairs = listed.map((pair, index) =>
     mapBoth(views, ({ resolved }, key) => resolved.hosts[index] ?? pair[key]),

@@ -43,9 +43,11 @@ export function listPossiblyChanged(
 
 /** Whether `add_host` may create a host that gets a changed variable. It gets none that is set on a host of the inventory. */
 export function mayReachCreatedHosts(side: PlaySide, changes: readonly Change[]): boolean {
-  const isShared = ({ subject, cause, hosts }: Change): boolean =>
-    subject === 'variable' &&
-    (hosts?.length === 0 || (cause?.kind !== 'host' && cause?.kind !== 'host_vars'));
+  const isShared = ({ subject, keys, cause, hosts }: Change): boolean => {
+    if (subject === 'group') return keys[0] === 'vars';
+    const isOfHost = cause?.kind === 'host' || cause?.kind === 'host_vars';
+    return subject === 'variable' && (hosts?.length === 0 || !isOfHost);
+  };
   return (
     changes.some(isShared) && listCreated(side.plays().project).some(({ kind }) => kind === 'host')
   );

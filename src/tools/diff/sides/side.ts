@@ -209,14 +209,18 @@ async function readSide(
   return { value: { side, inventory }, diagnostics };
 }
 
-/** The layers of a host that would be in these groups, without variables files. */
+/** The layers of a host that the inventory would list in these groups, without variables files. */
 function listInlineLayers(
   inventory: OpenInventory,
   settings: PlaySettings,
   groups: readonly string[],
 ): readonly Layer[] {
   const ranked = rankGroups(inventory.listGroups(), () => groups)('');
-  return [rankOfAll, ...ranked].flatMap((group) => inventory.listGroupLayers(group, settings));
+  return [rankOfAll, ...ranked].flatMap(
+    (group) =>
+      inventory.listLayersForMembers?.(group, settings) ??
+      inventory.listGroupLayers(group, settings),
+  );
 }
 
 interface AppliedExports {

@@ -20,7 +20,7 @@ import type { ProjectRules } from '../linted.js';
 import { readConfiguredLevels } from '../settings.js';
 import { openInputs, type LintedProject } from '../open-inputs.js';
 import { withDisabledHosts } from '../with-disabled.js';
-import { findPossibleTargets } from './targeted-groups.js';
+import { findFilledGroups, findPossibleTargets } from './targeted-groups.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { listServices } from '../../../ansible/playbooks/service-plays.js';
 import { memo } from '../../../base/data/memo.js';
@@ -69,6 +69,7 @@ export function openProjectRules(
   return {
     levels: readConfiguredLevels(system),
     findTarget: findPossibleTargets(project.use),
+    mayFill: findFilledGroups(project.use),
     openInputs: open,
     async decrypt(resolution, keyring) {
       const layers = resolution.valid ? open(withDisabledHosts(resolution)).files.listLayers() : [];

@@ -1,11 +1,12 @@
 /** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { compileGlob } from '../../../inventory/hosts/patterns/glob.js';
+import { buildGroups } from '../../../ansible/output/groups.js';
 import { listGroupReads } from '../../../ansible/playbooks/computed-groups.js';
 import { fitsPattern } from '../../../ansible/playbooks/name-pattern.js';
 import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import { canCreate, listCreated } from '../../../ansible/playbooks/run-time.js';
+import { canCreate, listCreated, listFillers } from '../../../ansible/playbooks/run-time.js';
 import { fileStart } from '../../../ansible/ask/log-diagnostics.js';
 import { readPlaySettings } from '../../../ansible/vars-files/play-settings.js';
 import { openPlayFolders } from '../../../ansible/vars-files/precedence.js';
@@ -67,6 +68,16 @@ export function findPossibleTargets(use: FileUse): ProjectRules['findTarget'] {
       ? undefined
       : { span: fileStart(use.project.files.system, path), isCertain: false, isFile: true };
   };
+}
+
+/** Returns a function that says whether a task may put a host into a group. */
+export function findFilledGroups(use: FileUse): ProjectRules['mayFill'] {
+  const indexChildren = oncePerObject(
+    ({ resolved }: Resolution) =>
+      new Map(buildGroups(resolved).map(({ name, children }) => [name, children])),
+  );
+  return (group, resolution) =>
+    listFillers(use.project, group, (name) => indexChildren(resolution).get(name)).length > 0;
 }
 
 function compilePart(part: string): (group: string) => boolean {

@@ -1,11 +1,12 @@
 /** Which unread source could refute a finding about a value. One that cannot touch its groups, hosts or variable does not. */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import type { GroupRelations } from '../../../ansible/file-use/other-uses.js';
-import { findParents, rankAllGroups } from '../../../ansible/vars-files/precedence.js';
+import { listAllGroupLayers } from '../../../ansible/layers/open-inventory.js';
+import { findParents } from '../../../ansible/vars-files/precedence.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { reachableFrom } from '../../../base/data/reachable.js';
-import type { Layer, RankedGroup, VarsKind } from '../../../inventory/resolve/layer.js';
+import type { VarsKind } from '../../../inventory/resolve/layer.js';
 import type { LintedFiles, LintedHosts, UnreadSource } from '../inputs.js';
 import type { Override } from './overrides.js';
 
@@ -33,11 +34,9 @@ export function openDoubts(files: LintedFiles, { inventory, gaps }: LintedHosts)
   const above = new Map<string, readonly string[]>();
   const listAbove = (group: string): readonly string[] =>
     memo(above, group, () => [...reachableFrom([group], (name) => parents().get(name))]);
-  const listInline = (group: RankedGroup): readonly Layer[] =>
-    inventory.listGroupLayers(group, inventory.readSettings(undefined));
   const setters = once(() =>
     groupedBy(
-      [...files.listLayers(), ...rankAllGroups(inventory.listGroups()).flatMap(listInline)]
+      [...files.listLayers(), ...listAllGroupLayers(inventory)]
         .filter(({ name }) => name !== undefined && name !== 'all')
         .flatMap(({ name = '', vars }) => vars.entries.map(({ key }) => ({ key, name }))),
       ({ key }) => key,

@@ -1,0 +1,64 @@
+/** The values that `group_variables` puts on the groups of a typed inventory, as layers that Ansible combines. */
+import { memo, once } from '../../base/data/memo.js';
+import { nowhere, spanOf } from '../../base/source/source.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { constructedGroup } from '../../inventory/model/safe-name.js';
+import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
+import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { PlaySettings } from '../vars-files/play-settings.js';
+
+type ListLayers = (group: RankedGroup, settings: PlaySettings) => readonly Layer[];
+
+export interface GroupLayers {
+  /** All that a group carries. A host gets this if a play or another source puts it there. */
+  readonly listAll: ListLayers;
+  /**
+   * The part that can change a host which the inventory itself puts into the group. Such a host has
+   * each variable as its own, which overrides that of the group unless Ansible merges maps.
+   */
+  readonly listForMembers: ListLayers;
+}
+
+/** `resolveAll` is called when the first layer is needed. Equal calls return the same layers. */
+export function openGroupLayers(resolveAll: () => ResolvedInventory): GroupLayers {
+  const byGroup = once(() => indexByGroup(resolveAll()));
+  const mapNames = once(() => {
+    const entries = [...byGroup().values()].flatMap((vars) => vars.entries);
+    return new Set(entries.flatMap(({ key, value }) => (value.kind === 'map' ? key : [])));
+  });
+  const ranked = new Map<string, readonly Layer[]>();
+  const listAll: ListLayers = (group, { mergesMaps }) => {
+    const { name, depth, priority } = group;
+    const vars = byGroup().get(name);
+    if (vars === undefined) return [];
+    const combines = mergesMaps ? 'merge' : 'replace';
+    return memo(ranked, `${name} ${depth} ${priority} ${combines}`, () => [
+      { kind: 'group', name, order: undefined, vars, combines, rank: { group } },
+    ]);
+  };
+  const mapsByGroup = new Map<string, readonly Layer[]>();
+  const listForMembers: ListLayers = ({ name }, { mergesMaps }) => {
+    const vars = mergesMaps ? byGroup().get(name) : undefined;
+    if (vars === undefined) return [];
+    return memo(mapsByGroup, name, () => {
+      const maps = { ...vars, entries: vars.entries.filter(({ key }) => mapNames().has(key)) };
+      return [{ kind: 'group', name, order: undefined, vars: maps, combines: 'merge' }];
+    });
+  };
+  return { listAll, listForMembers };
+}
+
+function indexByGroup(resolved: ResolvedInventory): ReadonlyMap<string, MapNode> {
+  return new Map(
+    [...findGroupVariables(resolved)].map(([name, values]) => [
+      resolved.hasRenamedGroups === true ? constructedGroup(name) : name,
+      toMap(values),
+    ]),
+  );
+}
+
+function toMap(values: ReadonlyMap<string, Node>): MapNode {
+  const entries = [...values].map(([key, value]) => ({ ...spanOf(value), key, value }));
+  return { ...spanOf(entries[0] ?? nowhere), kind: 'map', entries };
+}
