@@ -9,9 +9,8 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
 import { hasOwnSection, isInventoryName, isList } from '../../inventory/load/recognize.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { findKind, findKindOfSource, hasIniForm, type FileKind } from '../files/file-kind.js';
-import { listSourceFiles, readIgnoredNames } from './source-folders.js';
+import { listConfiguredFiles } from './configured-files.js';
 
 /** `typed` if any file is in our format, or else `unconverted` if any is in one of Ansible's. */
 export type SourceFormat = 'typed' | 'unconverted' | 'unknown';
@@ -97,7 +96,7 @@ const notOwnSource =
 /** Whether Ansible finds an inventory with an ending of its owner's choice in a folder, such as `hosts.prod`. */
 function holdsOtherSources(system: System, folder: string): boolean {
   if (system.kindOf(folder) !== 'folder') return false;
-  return listSourceFiles(system, [folder], readIgnoredNames(readAnsibleConfig(system))).some(
+  return listConfiguredFiles(system, folder).some(
     (path) =>
       !sourceName.test(basename(path)) &&
       !notOwnSource.test(relativePath(folder, path)) &&

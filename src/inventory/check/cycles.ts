@@ -39,24 +39,6 @@ export function inDependencyOrder(names: Iterable<string>, edges: Edges): readon
   return [...done];
 }
 
-/** The references on a shortest way from one name to another. Empty if both are the same, or if there is no way. */
-export function findPath<Edge extends Name>(
-  start: string,
-  end: string,
-  edges: (name: string) => readonly Edge[],
-): readonly Edge[] {
-  const arrivals = new Map<string, { readonly from: string; readonly edge: Edge } | undefined>([
-    [start, undefined],
-  ]);
-  for (const from of arrivals.keys())
-    for (const edge of edges(from))
-      if (!arrivals.has(edge.name)) arrivals.set(edge.name, { from, edge });
-  const path: Edge[] = [];
-  for (let step = arrivals.get(end); step !== undefined; step = arrivals.get(step.from))
-    path.push(step.edge);
-  return path.reverse();
-}
-
 /** Adds each name to `done` once all its references have been followed. */
 function walk(start: string, edges: Edges, done: Set<string>, cycles: Cycle[] | undefined): void {
   const path: SearchFrame[] = [];

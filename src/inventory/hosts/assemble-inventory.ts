@@ -13,7 +13,8 @@ import { amendHosts } from './amend-hosts.js';
 import { amendTags } from './amend-tags.js';
 import { completeTransports } from './complete-transports.js';
 import { addHostDefaults } from './host-defaults.js';
-import { addListingTags, type ListOptions } from './tag-lists.js';
+import type { ListOptions } from './members.js';
+import { addListingTags } from './tag-lists.js';
 
 /** The result still has the disabled hosts. `sourced` is undefined without host sources. */
 export function assembleInventory(

@@ -8,38 +8,13 @@ import { counted } from '../../base/text/counted.js';
 import { anyOf, nearestName } from '../../formats/yaml/advice.js';
 import { asWritten } from '../model/host-owner.js';
 import { countRange, hasRange, maxHostsOfRanges } from '../model/host-range.js';
-import type {
-  Host,
-  HostDefinition,
-  Inventory,
-  Name,
-  NameList,
-  Tag,
-  TagPattern,
-} from '../model/inventory.js';
+import type { Host, HostDefinition, Inventory, Name, NameList, Tag } from '../model/inventory.js';
 import { findListItem } from '../model/list-items.js';
 import { isPattern } from '../resolve/pattern-help.js';
 import { hasPatterns } from '../model/tag-patterns.js';
+import type { Choice, ListOptions, Member } from './members.js';
 import { adviseOnLostHost, expandName } from './named-hosts.js';
 import { matchTags, type Match } from './patterns/match-tags.js';
-
-export interface ListOptions {
-  /** False if a missing file or an unread source may have more hosts. Unknown names are then not reported. */
-  readonly hasAllHosts: boolean;
-  readonly hasSources: boolean;
-}
-
-/** A tag that chooses a host: with this pattern, or otherwise in its list. */
-interface Choice {
-  readonly tag: Tag;
-  readonly pattern?: TagPattern;
-}
-
-/** A host with the tags that choose it, each once. */
-export interface Member {
-  readonly host: Host;
-  readonly choices: Choice[];
-}
 
 interface Matching extends ListOptions {
   readonly members: ReadonlyMap<string, Member>;

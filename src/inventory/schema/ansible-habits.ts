@@ -32,6 +32,8 @@ export function habitValueHelp(
   if (fitsPointer('/ansible/groups/*', pointer) && (node.kind === 'map' || node.kind === 'list'))
     return `\`ansible.groups\` takes only conditions; ${describeAsTag(name, node)}`;
   if (fitsPointer('/tags/*', pointer) && node.kind === 'list') return listedHostsHelp;
+  if (node.kind === 'null' && /^\/tags\/[^/]+\/match(?:\/\d+)?$/.test(pointer))
+    return 'put a pattern in quotes if it starts with `!`, `&` or `*`, as in `"!canary"`';
   if (node.kind === 'map' && fitsPointer('/tags/*/hosts/*', pointer)) return onlyNamesHelp;
   if (
     fitsPointer('/tags/*/hosts', pointer) &&

@@ -7,7 +7,7 @@ import { memo } from '../../../base/data/memo.js';
 import type { Diagnostic, Outcome } from '../../../base/diagnostics/diagnostic.js';
 import { inDependencyOrder } from '../../check/cycles.js';
 import type { Inventory, Tag, TagPattern } from '../../model/inventory.js';
-import type { ListOptions, Member } from '../tag-lists.js';
+import type { ListOptions, Member } from '../members.js';
 import { compileWildcard, isWildcard, readMatch } from './read-match.js';
 import { findMatchCycles, indexDependencies, type DependenciesOf } from './tag-dependencies.js';
 import { combineTerms, type Term } from './terms.js';

@@ -9,7 +9,7 @@ import { memo } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../../base/source/source.js';
 import { nameChain } from '../../../base/text/name-chain.js';
-import { findPath, groupsOfCycles } from '../../check/cycles.js';
+import { groupsOfCycles } from '../../check/cycles.js';
 import type { Inventory, Name } from '../../model/inventory.js';
 import type { Term } from './terms.js';
 
@@ -59,6 +59,22 @@ export function findMatchCycles(
     reported.add(group);
     return reportCycle(first, findPath(first.name, tag, withinGroup));
   });
+}
+
+/** The steps of a shortest way from one tag to another. Empty if both are the same. */
+function findPath(
+  start: string,
+  end: string,
+  dependenciesOf: DependenciesOf,
+): readonly Dependency[] {
+  const arrivals = new Map<string, Dependency | undefined>([[start, undefined]]);
+  for (const tag of arrivals.keys())
+    for (const step of dependenciesOf(tag))
+      if (!arrivals.has(step.name)) arrivals.set(step.name, step);
+  const path: Dependency[] = [];
+  for (let step = arrivals.get(end); step !== undefined; step = arrivals.get(step.dependent))
+    path.push(step);
+  return path.reverse();
 }
 
 function reportCycle(first: Dependency, rest: readonly Dependency[]): Diagnostic {
