@@ -1,10 +1,10 @@
-/** Decides whether one layer of a transport replaces another whole. The *kind* of a transport is its `type`, and for a plugin also its `connection`. */
+/** Decides whether one layer of a transport replaces another whole, as one of another kind does. */
 import type { Tag } from '../model/inventory.js';
 import { listTagTransports } from '../model/tag-entries.js';
 import type { Transport, TransportLayer } from '../model/transport.js';
 import { identical } from './unify.js';
 
-/** Whether both have a kind, and it is not the same. */
+/** Whether both have a kind, and it is not the same. The kind is the `type`, and for a plugin also its `connection`. */
 export function replacesKind(lower: Transport, higher: Transport): boolean {
   if (lower.type === 'untyped' || higher.type === 'untyped') return false;
   if (lower.type !== 'plugin' || higher.type !== 'plugin') return lower.type !== higher.type;
