@@ -228,7 +228,7 @@ function offerValue(
     }
     case 'members': {
       const { hosts, tags, services } = namesFor(context);
-      return offerWords([...new Set([...tags, ...services, ...hosts])], current, prefix);
+      return offerWords([...tags, ...services, ...hosts], current, prefix);
     }
     case 'hosts-or-codes':
       return offerWords(
@@ -251,7 +251,7 @@ function offerWords(words: readonly string[], current: string, prefix: string): 
   return {
     fallback: 'nothing',
     candidates: matchPrefix(
-      words.map((word) => ({ word: prefix + word })),
+      [...new Set(words)].map((word) => ({ word: prefix + word })),
       prefix + current,
     ),
   };
