@@ -58,8 +58,8 @@ describe('group_variables and child_order hold in a play', () => {
         const seen = [...stdout.matchAll(/"SAW (.*)"/g)].map(([, line]) => line);
         expect(seen, stdout + stderr).to.deep.equal([
           'localhost north db1,db2',
-          'added north db [22, 8008, 5432]',
-          'listed [22, 8008, 5432] [22, 5432]',
+          'added north db [22, 5432, 8008]',
+          'listed [22, 5432, 8008] [22, 5432]',
           'other north',
           `db1 1 True False ${tls}`,
         ]);
