@@ -26,12 +26,13 @@ describe('the pictures of the README (renew them with `npm run pictures`)', () =
     const explain = 'explain -i production db.north.example.org postgres.max_connections';
     const explanation = await outputOf(folder, explain);
     const file = join(folder, 'production/inventory.yaml');
-    // The mistake: `production` gets the order of `web`, and contradicts it in one variable.
+    // The mistake: `south` gets the order of `web`, and contradicts it in one variable.
     writeFileSync(
       file,
-      readFileSync(file, 'utf8')
-        .replace('order: 50', 'order: 10')
-        .replace(/.*max_connections: 400.*\n/, ''),
+      readFileSync(file, 'utf8').replace(
+        /order: 20\n.*site: south.*/,
+        'order: 10\n    vars: {site: south, nginx: {workers: 4}}',
+      ),
     );
     const { diagnostics } = validatePath(systemIn(folder), file);
     const error = renderText(diagnostics, {

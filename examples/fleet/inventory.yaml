@@ -35,6 +35,8 @@ tags:
       options: {ansible_user: netops, ansible_network_os: arista.eos.eos}
       proxy_jump: null
   web: {order: 30, includes: [linux], vars: {channel: stable}}
+  # No host names this tag. It chooses its hosts by a pattern, also among those of the CMDB.
+  eu_linux: {order: 25, match: "eu:&linux:!gate-*", vars: {mirror: ftp.example.eu}}
 
 hosts:
   - {name: gate-eu, tags: [eu, linux], transport: {host: 192.0.2.2}}

@@ -26,11 +26,11 @@ const plays = new Map<string, readonly [string, string]>([
   ],
   [
     'environments/staging/inventory.yaml',
-    ['environments/summary.yml', 'staging: base, db, debugging; chrony, postgres'],
+    ['environments/summary.yml', 'staging: base, db; chrony, postgres'],
   ],
   [
     'environments/production/inventory.yaml',
-    ['environments/summary.yml', 'production: base, web, south, production; chrony, nginx'],
+    ['environments/summary.yml', 'production: base, web, south; chrony, nginx'],
   ],
   ...companyPlays(),
 ]);

@@ -27,13 +27,15 @@ const linux = (address: string, gate?: string) => ({
 });
 const [gateEu, gateUs] = ['192.0.2.2', '198.51.100.2'];
 
+const matched = { mirror: 'ftp.example.eu' };
+
 const expectedHosts = {
   'gate-eu': linux(gateEu),
   'gate-us': linux(gateUs),
-  web01: { ...linux('10.0.0.11', gateEu), channel: 'stable' },
-  web02: { ...linux('10.0.0.12', gateEu), channel: 'canary' },
-  web04: { ...linux('10.0.0.14', gateEu), channel: 'stable' },
-  'db-eu': linux('10.0.0.21', gateEu),
+  web01: { ...linux('10.0.0.11', gateEu), ...matched, channel: 'stable' },
+  web02: { ...linux('10.0.0.12', gateEu), ...matched, channel: 'canary' },
+  web04: { ...linux('10.0.0.14', gateEu), ...matched, channel: 'stable' },
+  'db-eu': { ...linux('10.0.0.21', gateEu), ...matched },
   'db-us': linux('10.0.0.21', gateUs),
   dc1: {
     ansible_connection: 'winrm',
@@ -54,6 +56,7 @@ const expectedGroups = {
   us: ['gate-us', 'db-us', 'sw1'],
   linux: ['gate-eu', 'gate-us', 'db-eu', 'db-us'],
   web: ['web01', 'web02', 'web04'],
+  eu_linux: ['web01', 'web02', 'web04', 'db-eu'],
   windows: ['dc1'],
   switch: ['sw1'],
 };

@@ -1,4 +1,4 @@
-# Tags of both environments. An inventory that includes this file can add tags, but not redefine these.
+# Tags of both environments. An inventory that includes this file can add tags, and amend these.
 tags:
   base:
     order: 0

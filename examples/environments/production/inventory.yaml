@@ -6,17 +6,13 @@ include: [../common/*.yaml]
 vars:
   stage: production
 
-# Defaults for every host. `production` has a higher order than the shared tags, so it overrides their values.
 host_defaults:
-  tags: [production]
   transport: {user: deploy}
 
 tags:
-  production:
-    order: 50
-    vars:
-      nginx: {workers: 8}
-      postgres: {max_connections: 400}
+  # An amendment changes single values of a shared tag.
+  web: {amends: true, vars: {nginx: {workers: 8}}}
+  db: {amends: true, vars: {postgres: {max_connections: 400}}}
   north:
     order: 20
     vars: {site: north, dns: !append [198.51.100.53]}

@@ -7,15 +7,11 @@ vars:
   stage: staging
 
 host_defaults:
-  tags: [debugging]
   transport: {user: deploy}
 
 tags:
-  debugging:
-    order: 20
-    vars:
-      nginx: {workers: 1}
-      postgres: {max_connections: 20}
+  web: {amends: true, vars: {nginx: {workers: 1}}}
+  db: {amends: true, vars: {postgres: {max_connections: 20}}}
 
 hosts:
   - name: web.staging.example.org
