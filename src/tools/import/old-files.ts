@@ -5,6 +5,7 @@ import { allVarsFiles } from '../../ansible/ask/source-files.js';
 import { openFileUse } from '../../ansible/file-use/file-use.js';
 import { relateGroups } from '../../ansible/file-use/other-uses.js';
 import { openFiles } from '../../ansible/files/files.js';
+import { listFillers } from '../../ansible/playbooks/run-time.js';
 import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -19,7 +20,7 @@ import type { ImportedFile } from './read-sources.js';
  * - `kept`: it stays in place, and its values were not imported.
  * - `overridden`: the inventory overrides it on every listed host.
  * - `localhost`: the same, and only the implicit `localhost` still gets its values.
- * - `overriding`: it is in `host_vars`, and wins over the copy in the inventory.
+ * - `overriding`: it wins over the copy in the inventory, because it is in `host_vars`, or a task may put hosts into its group.
  * - `unloaded`: Ansible does not look for variables in its folder any more.
  */
 export type FileStatus = 'kept' | 'overridden' | 'localhost' | 'overriding' | 'unloaded';
@@ -55,9 +56,12 @@ export function listOldFiles(proof: Proof, target: string): readonly OldFile[] {
     use().findInOthers(path.slice(0, path.lastIndexOf('/group_vars/')) + '/group_vars', 'all') ===
       undefined &&
     !relateGroups([...groups.values()], use()).mayGrow('all');
+  const mayBeJoined = (group: string): boolean =>
+    group !== 'all' &&
+    listFillers(use().project, group, (name) => groups.get(name)?.children).length > 0;
   const statusOf = ({ path, content: owner }: ImportedFile): FileStatus => {
     if (!loaded.has(system.realPath(path))) return 'unloaded';
-    if (owner.kind === 'host') return 'overriding';
+    if (owner.kind === 'host' || mayBeJoined(owner.name)) return 'overriding';
     return owner.name === 'all' && isForLocalhost(path) ? 'localhost' : 'overridden';
   };
   const statuses = new Map<string, FileStatus>([

@@ -32,6 +32,7 @@ describe('an imported project with group_by', () => {
     const system = server.realSystemIn(repository.root);
     const imported = await importIn(system, '-i', 'hosts.ini', '-o', 'inventory.yaml');
     expect(imported.stdout, imported.stderr).to.include('verified');
+    expect(imported.stdout).to.match(/until they are removed.*heat_wood\.yml/);
     repository.git('rm', '--quiet', ...Object.keys(sources));
     repository.commit(naming('inventory.yaml'));
 
