@@ -52,7 +52,8 @@ function writeProject(folder) {
   for (let host = 0; host < hostCount; host++)
     for (const group of [host % 33, 33 + (Math.floor(host / 33) % 33), 66 + ((7 * host) % 34)])
       members[group].push(`host${host}.example.org`);
-  mkdirSync(join(folder, 'group_vars'), { recursive: true });
+  // Without `.git`, the import would take this repository for the project.
+  for (const name of ['group_vars', '.git']) mkdirSync(join(folder, name), { recursive: true });
   const sections = members.map((hosts, group) => `[group${group}]\n${hosts.join('\n')}\n`);
   writeFileSync(join(folder, 'hosts'), sections.join(''));
   for (const group of members.keys()) {
