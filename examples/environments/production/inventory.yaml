@@ -21,7 +21,7 @@ tags:
     vars: {site: south, dns: !append [203.0.113.53]}
 
 hosts:
-  - name: web[01:03].north.example.org
+  - name: web[01:02].north.example.org
     tags: [web, north]
     transport: {proxy_jump: jump.north.example.org}
   - name: web[01:02].south.example.org
@@ -32,3 +32,6 @@ hosts:
     transport: {proxy_jump: jump.north.example.org}
     vars:
       postgres: {max_connections: 800}     # variables of a host override all tags
+  - name: replica.north.example.org
+    tags: [db, north]
+    transport: {proxy_jump: jump.north.example.org}
