@@ -6,7 +6,6 @@ import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Project } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
 import { wordSearcher } from '../playbooks/word-search.js';
-import { findExtraValue } from '../vars-files/extra-vars.js';
 import { indexNames } from './name-index.js';
 
 function readAll({ files }: Project, paths: readonly string[]): readonly Source[] {
@@ -48,20 +47,5 @@ export function listMentions(project: Project, name: string): readonly Span[] {
       start: index,
       end: index + name.length,
     })),
-  );
-}
-
-/** From the flag to the name, in one line or in lines that end with a backslash. */
-const afterFlag = /(?:(?<![\w-])-e|extra[-_]vars)(?:.|\\\r?\n)*$/;
-const isAssigned = new RegExp(`^(?:${assigns})`);
-const maxCommandLength = 300;
-
-/** Whether the command has the variable in `-e`, or the project passes it somewhere, as in `-e "stage=test release=$1"`. */
-export function isPassed(project: Project, name: string): boolean {
-  if (findExtraValue(project.files.all, name) !== undefined) return true;
-  return listMentions(project, name).some(
-    ({ source: { text }, start, end }) =>
-      isAssigned.test(text.slice(end, end + 3)) &&
-      afterFlag.test(text.slice(Math.max(0, start - maxCommandLength), start)),
   );
 }

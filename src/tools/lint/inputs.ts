@@ -1,4 +1,5 @@
 /** What a lint rule can need. A run has those that its caller has: the editor, for example, only `typed`. */
+import type { UnreadSource } from '../../ansible/analysis/names/unseen-setters.js';
 import type { FileUse } from '../../ansible/file-use/file-use.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../ansible/playbooks/model.js';
@@ -48,17 +49,4 @@ export interface LintedHosts {
   readonly gaps: readonly UnreadSource[];
   /** The part of that which may provide this group or host. */
   readonly findUnread: (kind: VarsFolder['kind'], name: string) => string | undefined;
-}
-
-export interface UnreadSource {
-  /** Such as "`aws_ec2.yml`". */
-  readonly label: string;
-  /** Whether it may provide this host or group, or add hosts to the group. */
-  mayProvide(kind: VarsFolder['kind'], name: string): boolean;
-  /** Whether it may set this variable itself. */
-  mayName(variable: string): boolean;
-  /** False if it puts no group into another. */
-  readonly mayNest: boolean;
-  /** False if it only adds hosts. */
-  readonly mayChangeKnownHosts: boolean;
 }

@@ -16,7 +16,8 @@ import type { Source } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import { constructedGroup } from '../../inventory/model/safe-name.js';
 import type { LoadedInventory } from '../../inventory/pipeline.js';
-import type { LintedHosts, UnreadSource } from './inputs.js';
+import type { UnreadSource } from '../../ansible/analysis/names/unseen-setters.js';
+import type { LintedHosts } from './inputs.js';
 
 export function describeUnread({
   format,

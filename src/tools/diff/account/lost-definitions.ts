@@ -1,6 +1,7 @@
 /** Finds the variables that a play reads, and whose last definition a change removes. */
-import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 import { isPlay } from '../../../ansible/analysis/file-users.js';
+import { listSetters } from '../../../ansible/analysis/names/setters.js';
+import { listGapsInUse } from '../../../ansible/analysis/names/unseen-setters.js';
 import { findComputedSetting } from '../../../ansible/analysis/plays/computed-setters.js';
 import { findUses, isCertain } from '../../../ansible/analysis/uses.js';
 import { textOf } from '../../../ansible/playbooks/fields.js';
@@ -10,7 +11,7 @@ import { mapBoth, type Both } from '../both.js';
 import type { Change, Diff } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
-import { findUse, isReached, listReachedHosts, sortHosts } from '../plays/side-users.js';
+import { findUse, listReachedHosts, sortHosts, toNameScope } from '../plays/side-users.js';
 
 /** The names that no host has any longer, and those that a changed file has lost. It may find too many. */
 export function listRemovedNames(
@@ -58,8 +59,8 @@ export function findLostDefinitions(
   const { project, inventory } = plays;
   const before = new Set(sides.old.side.resolved.names);
   return names.flatMap((name): Change | [] => {
-    const remaining = listInUse(sides.new, name);
-    if (remaining.definitions.some(({ isComputed }) => isComputed !== true)) return [];
+    const remaining = listSetters(toNameScope(plays), name);
+    if (remaining.some(({ isComputed }) => isComputed !== true)) return [];
     const reads = findUses(project, name, inventory.sourceFiles)
       .uses.filter(isCertain)
       .flatMap(({ span }) => {
@@ -69,7 +70,7 @@ export function findLostDefinitions(
     const users = [...new Set(reads.flatMap((read) => read.users))];
     const hosts = new Set(users.flatMap((user) => listReachedHosts(sides.new, plays, user)));
     if (hosts.size === 0) return [];
-    const last = listInUse(sides.old, name).definitions.find(
+    const last = listSetters(toNameScope(sides.old.plays()), name).find(
       ({ isComputed }) => isComputed !== true,
     );
     if (last === undefined && !before.has(name)) return [];
@@ -87,21 +88,9 @@ export function findLostDefinitions(
       consumers: reads.slice(0, maxReads).map(({ span }) => ({ reference: name, span })),
       isUncertain:
         sides.new.inventory.unknownHosts !== undefined ||
-        remaining.hasGaps() ||
-        remaining.definitions.length > 0 ||
+        listGapsInUse(toNameScope(plays), name).length > 0 ||
+        remaining.length > 0 ||
         isComputed === 'may',
     };
   });
-}
-
-/** The definitions of a name, without those of other inventories and of roles that no play uses. */
-export function listInUse(
-  side: PlaySide,
-  name: string,
-): { readonly definitions: readonly Definition[]; readonly hasGaps: () => boolean } {
-  const plays = side.plays();
-  const { definitions, gaps } = findDefinitions(plays.project, name, side.inventory.sourceFiles);
-  const isInUse = ({ span }: Pick<Definition, 'span'>): boolean =>
-    isReached(plays, span.source.path);
-  return { definitions: definitions.filter(isInUse), hasGaps: () => gaps.some(isInUse) };
 }

@@ -1,11 +1,6 @@
 /** Who uses a file on one side of `diff`, and which hosts that means. */
-import {
-  isPlay,
-  openFileUses,
-  type FileUse,
-  type FileUser,
-} from '../../../ansible/analysis/file-users.js';
-import { findDirectUse } from '../../../ansible/analysis/loaded-places.js';
+import { isPlay, type FileUse, type FileUser } from '../../../ansible/analysis/file-users.js';
+import { findFileUse, isInUse, type NameScope } from '../../../ansible/analysis/names/scope.js';
 import type { Plays } from '../../../ansible/analysis/plays/open-plays.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Both } from '../both.js';
@@ -14,24 +9,18 @@ import type { ChangedFile } from './changed-files.js';
 import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
 import type { Play } from '../../../ansible/playbooks/model.js';
 
-const usesOf = oncePerObject(({ project, inventory }: Plays) =>
-  openFileUses(
-    project,
-    inventory.sourceFiles.map(({ path }) => path),
-  ),
-);
+/** The files in which the names of a side are looked for. */
+export function toNameScope({ project, inventory }: Plays): NameScope {
+  return { project, sources: inventory.sourceFiles };
+}
 
 export function findUse(plays: Plays, path: string): FileUse | undefined {
-  return usesOf(plays)(plays.project.files.system.realPath(path));
+  return findFileUse(toNameScope(plays), path);
 }
 
 /** Quicker than `findUse` for a file that Ansible loads. */
 export function isReached(plays: Plays, path: string): boolean {
-  const { project } = plays;
-  return (
-    (findDirectUse(project, project.files.system.realPath(path)) ?? findUse(plays, path)) !==
-    undefined
-  );
+  return isInUse(toNameScope(plays), path);
 }
 
 const hostsOfPlays = oncePerObject((plays: Plays) =>

@@ -3,6 +3,7 @@
  * find too many. A name gets a new read if an edited file or a newly reached one reads it. It loses a
  * definition if an edited file no longer sets it, or if a playbook no longer reaches the file that does.
  */
+import { isEvaluated, isTemplate } from '../../../ansible/analysis/names/scope.js';
 import { isTemplateFile } from '../../../ansible/files/path-kind.js';
 import { definitionsIn } from '../../../ansible/playbooks/file-definitions.js';
 import { readsIn, readsInTemplate } from '../../../ansible/playbooks/file-reads.js';
@@ -15,8 +16,7 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { findUse } from '../plays/side-users.js';
-import { isEvaluated, isTemplate } from './unset-reads.js';
+import { findUse, toNameScope } from '../plays/side-users.js';
 
 export function listAffectedNames(
   sides: Both<PlaySide>,
@@ -50,7 +50,7 @@ function isCode(side: PlaySide, path: string): boolean {
 function listReadNames(side: PlaySide, path: string): readonly string[] {
   const { project } = side.plays();
   const source = project.files.readIf(path, () => true);
-  if (source === undefined || !isEvaluated(side, path)) return [];
+  if (source === undefined || !isEvaluated(toNameScope(side.plays()), path)) return [];
   const root = isTemplateFile(project, path) ? undefined : project.files.parseIf(path).root;
   const reads = root === undefined ? readsInTemplate(source) : readsIn(root);
   return [...reads.words()].filter((word) => reads.find(word).some(({ how }) => how === 'name'));
@@ -63,7 +63,8 @@ function listSetNames(
 ): { readonly defined: readonly string[]; readonly keys: readonly string[] } {
   const { project } = side.plays();
   const source = isTemplate(project, path) ? undefined : project.files.readIf(path, () => true);
-  if (source === undefined || !isEvaluated(side, path)) return { defined: [], keys: [] };
+  if (source === undefined || !isEvaluated(toNameScope(side.plays()), path))
+    return { defined: [], keys: [] };
   const root = isTemplateFile(project, path) ? undefined : project.files.parseIf(path).root;
   return {
     defined: root === undefined ? [] : definitionsIn(root)().map(({ name }) => name),

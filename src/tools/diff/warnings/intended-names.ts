@@ -1,7 +1,9 @@
 /** Decides whether a project means a name to have no visible definition, so that reading it is no mistake. */
 import { basename } from 'node:path';
 import { hasDefault, isTested, textAfter, textBefore } from '../../../ansible/analysis/guards.js';
-import { isPassed, listMentions } from '../../../ansible/analysis/mentions.js';
+import { listMentions } from '../../../ansible/analysis/mentions.js';
+import { isEvaluated, isTemplate } from '../../../ansible/analysis/names/scope.js';
+import { isPassed } from '../../../ansible/analysis/names/unseen-setters.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { oncePerObject } from '../../../base/data/memo.js';
@@ -11,7 +13,7 @@ import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { isEvaluated, isTemplate } from './unset-reads.js';
+import { toNameScope } from '../plays/side-users.js';
 
 /** `formerHomes` are the files that defined the name on the old side, as `identify` gives them. */
 export function isIntended(
@@ -77,7 +79,8 @@ function isAssignedElsewhere(side: PlaySide, mention: Span, wasDefined: boolean)
   if (basename(path).startsWith('argument_specs.')) return true;
   if (isTemplate(project, path) || kind === 'files') return false;
   if (/(?:^|\n)[ \t]*#[# \t-]*$/.test(textBefore(mention))) return true;
-  if (isEvaluated(side, path) || /^(?:tasks|handlers|meta)$/.test(kind)) return false;
+  if (isEvaluated(toNameScope(side.plays()), path) || /^(?:tasks|handlers|meta)$/.test(kind))
+    return false;
   if (kind === 'group_vars' || kind === 'host_vars')
     return !wasDefined || /sample|example|dist/.test(basename(path));
   return role === undefined;

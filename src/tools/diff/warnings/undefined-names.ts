@@ -11,32 +11,29 @@ import { isPlay } from '../../../ansible/analysis/file-users.js';
 import { isGiven, isModuleFact } from '../../../ansible/analysis/given-names.js';
 import { textAfter, textBefore } from '../../../ansible/analysis/guards.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
+import { isMistyped, openNearNames, passesOn } from '../../../ansible/analysis/names/near-names.js';
+import { isEvaluated, listUsers } from '../../../ansible/analysis/names/scope.js';
+import { listSetters, listUnsetReads } from '../../../ansible/analysis/names/setters.js';
+import {
+  listUnseenSetters,
+  type UnseenSetter,
+} from '../../../ansible/analysis/names/unseen-setters.js';
 import { findComputedSetting } from '../../../ansible/analysis/plays/computed-setters.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
 import { findWrittenUses } from '../../../ansible/analysis/uses.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
 import { isEncrypted } from '../../../ansible/playbooks/project-files.js';
-import { hasWord } from '../../../ansible/playbooks/word-search.js';
 import { magicVariables } from '../../../ansible/templates/magic-variables.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { classifyName } from '../../../base/secrecy/secret-names.js';
-import { textAt, type Span } from '../../../base/source/source.js';
-import { differInLetters, findTwins } from '../../../base/text/twins.js';
-import { listInUse } from '../account/lost-definitions.js';
+import type { Span } from '../../../base/source/source.js';
 import type { Both } from '../both.js';
 import type { GateWarning } from '../gate-warning.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
 import { listAffectedNames } from './affected-names.js';
+import { mayHideNames } from './hidden-moves.js';
 import { isIntended } from './intended-names.js';
-import {
-  belongsToMissingRole,
-  changesUnseenSetters,
-  describeUnseenSetters,
-  loadsAbsentVariables,
-  showsInventoryVariables,
-} from './unseen-setters.js';
-import { isEvaluated, listUnsetReads, listUsers } from './unset-reads.js';
 
 interface UnsetName {
   readonly name: string;
@@ -49,7 +46,7 @@ export function listUndefinedNames(
   sides: Both<PlaySide>,
   edited: readonly ChangedFile[],
 ): readonly GateWarning[] {
-  if (changesUnseenSetters(sides, edited)) return [];
+  if (mayHideNames(sides, edited)) return [];
   const side = sides.new;
   const editedPaths = new Set(edited.map((file) => file.new));
   const unset = [...listAffectedNames(sides, edited)].flatMap(
@@ -62,8 +59,11 @@ export function listUndefinedNames(
   );
   return unset.flatMap(({ name, read, isLost }): GateWarning | [] => {
     const suggestion = findMeant(name);
-    if (!isLost && suggestion === undefined && mayBeSetUnseen(side, name, read)) return [];
-    const remark = describeUnseenSetters(side, name);
+    const isInventoryRead =
+      side.inventory.unknownHosts === undefined && side.inventory.unreadSources.length === 0;
+    const unseen = listUnseenSetters(toNameScope(side.plays()), { name, read, isInventoryRead });
+    if (!isLost && suggestion === undefined && unseen.some(({ isLikely }) => isLikely)) return [];
+    const remark = describeUnseenSetters(unseen);
     return { code: 'lint/left-undefined', span: read, subject: name, suggestion, remark };
   });
 }
@@ -76,18 +76,19 @@ function findNewlyUnset(
 ): UnsetName | undefined {
   if (isGiven(name) || isModuleFact(name)) return undefined;
   const side = sides.new;
-  const reads = listUnsetReads(side, name);
-  if (reads.length === 0 || listUnsetReads(sides.old, name).length > 0) return undefined;
-  const former = listInUse(sides.old, name).definitions;
+  const scope = toNameScope(side.plays());
+  const reads = listUnsetReads(scope, name);
+  if (reads.length === 0 || listUnsetReads(toNameScope(sides.old.plays()), name).length > 0)
+    return undefined;
+  const former = listSetters(toNameScope(sides.old.plays()), name);
   const formerHomes = new Set(former.map(({ span }) => sides.old.identify(span.source.path)));
   if (isIntended(side, name, formerHomes) || isSetByInventory(side, name)) return undefined;
   const isInEdited = ({ source }: Span): boolean => editedPaths.has(source.path);
   const read = [...reads.filter(isInEdited), ...reads].find((span) => isReportable(side, span));
   if (read === undefined) return undefined;
-  const plays = listUsers(side, read).filter(isPlay);
+  const plays = listUsers(scope, read).filter(isPlay);
   if (findComputedSetting(side.plays(), plays, name) !== 'no') return undefined;
-  const isLost =
-    former.length > listInUse(side, name).definitions.length || wasRead(sides, name, read);
+  const isLost = former.length > listSetters(scope, name).length || wasRead(sides, name, read);
   return { name, read, isLost };
 }
 
@@ -96,7 +97,9 @@ function wasRead({ old, new: current }: Both<PlaySide>, name: string, read: Span
   const file = current.identify(read.source.path);
   return findWrittenUses(old.plays().project, name, old.inventory.sourceFiles).some(
     ({ how, span: { source } }) =>
-      how === 'name' && old.identify(source.path) === file && isEvaluated(old, source.path),
+      how === 'name' &&
+      old.identify(source.path) === file &&
+      isEvaluated(toNameScope(old.plays()), source.path),
   );
 }
 
@@ -127,33 +130,34 @@ function isInsideSecret(read: Span): boolean {
   return classifyName(key) !== undefined && !isWholeValue;
 }
 
-function mayBeSetUnseen(side: PlaySide, name: string, read: Span): boolean {
-  return (
-    classifyName(name) !== undefined ||
-    name.includes('vault') ||
-    belongsToMissingRole(side, name) ||
-    loadsAbsentVariables(side, read) ||
-    !showsInventoryVariables(side)
-  );
-}
+const setterWords: Readonly<Record<UnseenSetter['kind'], string | undefined>> = {
+  vault: 'a vault',
+  'missing role': 'a missing role',
+  'missing file': 'a file that was not found',
+  'unknown inventory': 'the unknown inventory',
+  'secret store': undefined,
+};
 
-/** Shorter names are one edit apart by chance. */
-const minLength = 5;
+/** Such as "A vault or `-e` may still set it." */
+function describeUnseenSetters(unseen: readonly UnseenSetter[]): string {
+  const setters = unseen.flatMap(({ kind }) => setterWords[kind] ?? []).join(', ');
+  if (setters === '') return 'Only `-e` may still set it.';
+  return `${setters.charAt(0).toUpperCase()}${setters.slice(1)} or \`-e\` may still set it.`;
+}
 
 /** Returns a function that gives the known name which differs from one of `names` by one edit, or by case. */
 function openSlips(side: PlaySide, names: readonly string[]): (name: string) => string | undefined {
-  const words = [...indexNames(side.plays().project).listWords(), ...magicVariables.keys()];
-  const twins = findTwins(names, words);
-  const byCase = groupedBy(words, (word) => word.toLowerCase());
+  const scope = toNameScope(side.plays());
+  const words = new Set([...indexNames(scope.project).listWords(), ...magicVariables.keys()]);
+  const listNear = openNearNames(names, words);
   return (name) => {
     const isKnown = (other: string): boolean => {
-      const { definitions } = listInUse(side, other);
-      // `email: "{{ mail }}"` passes on a value that comes from elsewhere.
-      const passesOn = definitions.some(({ span }) => hasWord(textAt(span), name));
-      return magicVariables.has(other) || (definitions.length > 0 && !passesOn);
+      const setters = listSetters(scope, other);
+      return (
+        magicVariables.has(other) ||
+        (setters.length > 0 && !setters.some((setter) => passesOn(setter, name)))
+      );
     };
-    const similar = [...(twins.get(name) ?? []), ...(byCase.get(name.toLowerCase()) ?? [])];
-    if (name.length < minLength) return undefined;
-    return similar.find((other) => differInLetters(name, other) && isKnown(other));
+    return listNear(name).find((near) => isMistyped(name, near) && isKnown(near.name))?.name;
   };
 }

@@ -4,7 +4,7 @@
  */
 import { isGiven } from '../../../ansible/analysis/given-names.js';
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
-import { isPassed } from '../../../ansible/analysis/mentions.js';
+import { isPassed } from '../../../ansible/analysis/names/unseen-setters.js';
 import { listHostless } from '../../../ansible/analysis/plays/hostless-values.js';
 import { readsIn } from '../../../ansible/playbooks/file-reads.js';
 import { memo, once } from '../../../base/data/memo.js';

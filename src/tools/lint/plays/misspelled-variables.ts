@@ -3,6 +3,7 @@
  * It is a hint if the same file sets both, or if a host with the variable runs a role that is missing.
  * A missing role makes no difference if an installed one reads the twin, and nothing sets that.
  */
+import { compareWithMissingRoles } from '../../../ansible/analysis/names/unseen-setters.js';
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
 import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
@@ -22,7 +23,7 @@ import { identifyEntry, isOfInventory, type Variable } from './inventory-variabl
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 import type { UnreadFinding } from './name-pairs.js';
 import { isThirdParty } from './third-party.js';
-import { missingRoleTester, unreadTester, missingReaderTester } from './unread-tests.js';
+import { unreadTester, missingReaderTester } from './unread-tests.js';
 import { openUnsetReads } from './unset-reads.js';
 
 /** Shorter names, such as `ip` and `id`, are twins by chance. */
@@ -45,7 +46,8 @@ export function findMisspelled(
   const isUnread = unreadTester(files);
   const reachesMissing = missingReaderTester(project, hosts);
   const hasKnownWords = wordTester(project);
-  const isOfMissingRole = missingRoleTester(project);
+  const isOfMissingRole = (name: string): boolean =>
+    compareWithMissingRoles(project, name) !== undefined;
   const check = (variable: Variable, twin: string): UnreadFinding | [] => {
     const { name, layer, entry } = variable;
     const isPrivate = twin === `_${name}` || name === `_${twin}`;

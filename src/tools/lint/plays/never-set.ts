@@ -7,16 +7,17 @@
 import { basename } from 'node:path';
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
 import { hasDefault, isTested, textBefore } from '../../../ansible/analysis/guards.js';
-import { isPassed, listMentions } from '../../../ansible/analysis/mentions.js';
+import { listMentions } from '../../../ansible/analysis/mentions.js';
+import { passesOn } from '../../../ansible/analysis/names/near-names.js';
+import { isPassed } from '../../../ansible/analysis/names/unseen-setters.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
 import { findWrittenUses } from '../../../ansible/analysis/uses.js';
 import type { Play, Project } from '../../../ansible/playbooks/model.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import { hasWord } from '../../../ansible/playbooks/word-search.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import { textAt, type Source, type Span } from '../../../base/source/source.js';
+import { type Source, type Span } from '../../../base/source/source.js';
 import { areTwins } from '../../../base/text/twins.js';
 import { asWord, suggestName } from '../../../formats/yaml/advice.js';
 import type { LintedFiles } from '../inputs.js';
@@ -49,11 +50,10 @@ function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldab
     findDefinitions(project, own, files.sources).definitions.filter((definition) =>
       isResult ? definition.kind === 'register' : isNear(project, definition, reads, files.sources),
     );
-  // `email_aliases: "{{ mail_aliases }}"` passes on a value that comes from elsewhere.
-  const passesOn = ({ span }: Definition): boolean => hasWord(textAt(span), name);
   const meant = reads.length === 0 ? undefined : similar.find((own) => listSet(own).length > 0);
   const set = meant === undefined ? [] : listSet(meant);
-  if (!isResult && (meant === undefined || set.some(passesOn))) return undefined;
+  if (!isResult && (meant === undefined || set.some((definition) => passesOn(definition, name))))
+    return undefined;
   const read = reads.find(({ source }) => listCheckedPlays(project, source).length > 0);
   if (read === undefined) return undefined;
   const places = set.map(({ key, span }) => key ?? span);

@@ -4,13 +4,12 @@
  */
 import { isGiven, isModuleFact } from '../../../ansible/analysis/given-names.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
+import { isMistyped, openNearNames } from '../../../ansible/analysis/names/near-names.js';
 import { stringsIn } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { listFilesOfPlays } from '../../../ansible/playbooks/reads.js';
 import { listRegistered } from '../../../ansible/playbooks/tasks.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { classifyName } from '../../../base/secrecy/secret-names.js';
-import { differInLetters, findTwins } from '../../../base/text/twins.js';
 import { listConditions } from '../conditions/written-conditions.js';
 import type { LintedFiles } from '../inputs.js';
 import { listWrittenTasks } from './written-tasks.js';
@@ -23,9 +22,6 @@ export interface Suspect {
   /** Keys and results that differ by one edit or by case, and then the only one that has one more word. */
   readonly similar: readonly string[];
 }
-
-/** Shorter names are twins by chance, and longer ones are not compared word by word. */
-const [minLength, maxWords] = [5, 12];
 
 const read =
   /(?<![\w.'"|-]|\| |\bis |\bis not )([A-Za-z_]\w*)\b(?![(=])(\.(?:changed|failed|skipped|rc|stat|std(?:out|err)(?:_lines)?)\b| is (?:not )?(?:changed|failed|skipped|succeeded)\b)?/g;
@@ -41,30 +37,19 @@ export function listSuspects({ use: { project }, sources }: LintedFiles): readon
     if (!set.has(name))
       isResultByName.set(name, isResultByName.get(name) === true || asResult !== undefined);
   const names = [...isResultByName.keys()].filter((name) => !isGiven(name) && !isModuleFact(name));
-  const twins = findTwins(
-    names.filter(({ length }) => length >= minLength),
-    set,
-  );
-  const byCase = groupedBy(set, (name) => name.toLowerCase());
-  const byRest = groupedBy([...set].flatMap(listRests), ({ rest }) => rest);
+  const listNear = openNearNames(names, set);
   return names.flatMap((name) => {
     const isResult = isResultByName.get(name) === true;
     const mayLackWord = isResult || (name.includes('_') && classifyName(name) === undefined);
-    const longer = mayLackWord ? (byRest.get(name) ?? []) : [];
+    const longer = listNear(name).filter(
+      ({ difference }) => difference === 'last word' || difference === 'added word',
+    );
     const similar = [
-      ...[...(twins.get(name) ?? [])].filter((twin) => differInLetters(name, twin)),
-      ...(name.length < minLength ? [] : (byCase.get(name.toLowerCase()) ?? [])),
-      ...(longer.length === 1 ? longer.map(({ whole }) => whole) : []),
-    ];
+      ...listNear(name).filter((near) => isMistyped(name, near)),
+      ...(mayLackWord && longer.length === 1 ? longer : []),
+    ].map((near) => near.name);
     return isResult || similar.length > 0 ? { name, isResult, similar } : [];
   });
-}
-
-function listRests(whole: string): readonly { whole: string; rest: string }[] {
-  const words = whole.split('_');
-  return words.length > maxWords
-    ? []
-    : words.map((_word, at) => ({ whole, rest: words.toSpliced(at, 1).join('_') }));
 }
 
 function readTexts({ files }: Project, paths: readonly string[]): readonly string[] {

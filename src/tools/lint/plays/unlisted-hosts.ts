@@ -1,6 +1,6 @@
 /** Finds the variables of a typed inventory that a play reads on a host which the inventory does not list. */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
-import { isPassed } from '../../../ansible/analysis/mentions.js';
+import { isPassed } from '../../../ansible/analysis/names/unseen-setters.js';
 import {
   listDifferences,
   listUnlisted,

@@ -1,18 +1,15 @@
 /** Whether anything may read a variable of the inventory: a file of the project, or a role that is not installed. */
+import { meetsMissingCode } from '../../../ansible/analysis/names/unseen-setters.js';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import { isUsed } from '../../../ansible/analysis/uses.js';
-import { listRoles } from '../../../ansible/playbooks/all-files.js';
 import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { openPlays } from '../../../ansible/analysis/plays/open-plays.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { type Variable, isOfInventory } from './inventory-variables.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
-
-const minRelatedLength = 4;
 
 type VariableTest = (variable: Pick<Variable, 'name' | 'entry'>) => boolean;
 
@@ -35,57 +32,24 @@ export const unreadTester = oncePerObject((files: LintedFiles): VariableTest => 
     !lookedUp().has(project.files.system.realPath(entry.source.path));
 });
 
-/** Returns a function that says whether a play of a host has a role or task file that could not be read. */
-export function missingCodeTester(
-  project: Project,
-  { inventory, resolved }: LintedHosts,
-): (host: string) => boolean {
-  const listPlays = once(() => {
-    const missing = new Set(listMissing(project));
-    return project.plays.filter((play) =>
-      contentsOf(project, play).gaps.some((gap) => missing.has(gap)),
-    );
-  });
-  return (host) =>
-    listPlays().some(
-      (play) => openPlays(project, inventory, resolved).appliesTo(play, host) !== 'no',
-    );
-}
-
 /** Returns a function that says whether a host with a variable may run a role or task file that could not be read. */
 export function missingReaderTester(
   project: Project,
   hosts: LintedHosts | undefined,
 ): (variable: Pick<Variable, 'layer'>) => boolean {
-  const meetsMissing = hosts && missingCodeTester(project, hosts);
   const reachesMissing = oncePerObject((vars: MapNode) =>
     hosts === undefined || hosts.findUnread('host_vars', 'any host') !== undefined
       ? listMissing(project).length > 0
       : hosts.views.all
           .flatMap((view) => view.listHosts())
           .some(
-            ({ name, layers }) => layers.some((own) => own.vars === vars) && meetsMissing?.(name),
+            ({ name, layers }) =>
+              layers.some((own) => own.vars === vars) &&
+              meetsMissingCode(openPlays(project, hosts.inventory, hosts.resolved), name),
           ),
   );
   return ({ layer }) =>
     isOfInventory(layer) ? reachesMissing(layer.vars) : listMissing(project).length > 0;
-}
-
-/** Returns a function that says whether a variable is named after a role that is not installed. */
-export function missingRoleTester(project: Project): (name: string) => boolean {
-  const { missing } = listRoles(project);
-  const words = missing.flatMap((name) => name.toLowerCase().match(/[a-z\d]+/g) ?? []);
-  const answers = new Map<string, boolean>();
-  return (name) =>
-    memo(answers, firstWord(name).toLowerCase(), (prefix) =>
-      words.some((word) => isRelated(word, prefix)),
-    );
-}
-
-/** The role `rabbitmqserver` may use the prefix `rabbitmq`, and the role `tomcat` the prefix `tomcat7`. */
-function isRelated(word: string, prefix: string): boolean {
-  const [short, long] = word.length < prefix.length ? [word, prefix] : [prefix, word];
-  return short === long || (short.length >= minRelatedLength && long.startsWith(short));
 }
 
 export function firstWord(name: string): string {

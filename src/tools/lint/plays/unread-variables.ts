@@ -5,6 +5,7 @@
  * role does not count as having a role's prefix.
  * A missing role may read anything, so on its hosts the finding is a hint, unless `unset-reads.ts` finds the name that was meant.
  */
+import { compareWithMissingRoles } from '../../../ansible/analysis/names/unseen-setters.js';
 import { listRoles, readDefaults } from '../../../ansible/playbooks/all-files.js';
 import type { Project, Role } from '../../../ansible/playbooks/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -18,7 +19,7 @@ import { listVariables, type Variable } from './inventory-variables.js';
 import { asHint } from '../seriousness.js';
 import { findMisspelled, hideSecret } from './misspelled-variables.js';
 import { joinPairs, type UnreadFinding } from './name-pairs.js';
-import { firstWord, missingRoleTester, unreadTester, missingReaderTester } from './unread-tests.js';
+import { firstWord, unreadTester, missingReaderTester } from './unread-tests.js';
 import { openUnsetReads, type UnsetRead } from './unset-reads.js';
 
 interface RoleNames {
@@ -48,7 +49,8 @@ export function findUnreadVariables(
     })),
     ({ defaults }) => findPrefix(defaults),
   );
-  const isOfMissingRole = missingRoleTester(project);
+  const isOfMissingRole = (name: string): boolean =>
+    compareWithMissingRoles(project, name) !== undefined;
   const reachesMissing = missingReaderTester(project, hosts);
   const mayHavePrefix = (name: string): boolean =>
     name.includes('_') && !isOfMissingRole(name) && !startsWithGroup(name, groupNames);

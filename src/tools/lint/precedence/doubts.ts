@@ -7,7 +7,8 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { reachableFrom } from '../../../base/data/reachable.js';
 import type { VarsKind } from '../../../inventory/resolve/layer.js';
-import type { LintedFiles, LintedHosts, UnreadSource } from '../inputs.js';
+import type { UnreadSource } from '../../../ansible/analysis/names/unseen-setters.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { Override } from './overrides.js';
 
 /** Each answer names the source, or is undefined if there is none. */

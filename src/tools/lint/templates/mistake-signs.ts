@@ -5,19 +5,18 @@
  * an encrypted file is likely to have it: the name has the word `vault`, or the file has the same path in this
  * environment.
  */
+import { compareWithMissingRoles } from '../../../ansible/analysis/names/unseen-setters.js';
 import type { Definition } from '../../../ansible/analysis/definitions.js';
+import { openNearNames, type NearName } from '../../../ansible/analysis/names/near-names.js';
 import { listNeeded } from '../../../ansible/templates/needed-variables.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo, once } from '../../../base/data/memo.js';
+import { once } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../../base/source/source.js';
 import { didYouMean } from '../../../base/text/suggest.js';
-import { findTwins } from '../../../base/text/twins.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
 import { listVariables } from '../plays/inventory-variables.js';
-import { missingRoleTester, unreadTester } from '../plays/unread-tests.js';
-import type { OtherSetters } from './other-setters.js';
+import { unreadTester } from '../plays/unread-tests.js';
 import { listTemplated, type TemplatedValue } from './templated-values.js';
 
 export interface Sign {
@@ -36,20 +35,28 @@ interface Missing {
 export function openMistakeSigns(
   files: LintedFiles,
   linted: LintedHosts,
-  { isElsewhere, mayBeHidden }: OtherSetters,
-): (missing: Missing, definitions: readonly Definition[]) => Sign | undefined {
+  mayBeHidden: (host: HostLayers) => boolean,
+): (missing: Missing, ofOtherEnvironments: readonly Definition[]) => Sign | undefined {
   const { values, findWinner } = listTemplated(linted);
   const isUnread = unreadTester(files);
-  const isOfMissingRole = missingRoleTester(files.use.project);
-  const listSimilar = similarFinder(
-    () => listVariables(files, linted).map(({ name }) => name),
-    () => new Set(values.flatMap(({ entry }) => listNeeded(entry.value)).map(({ name }) => name)),
+  const isOfMissingRole = (name: string): boolean =>
+    compareWithMissingRoles(files.use.project, name) !== undefined;
+  const nearNames = once(() =>
+    openNearNames(
+      [...new Set(values.flatMap(({ entry }) => listNeeded(entry.value)).map(({ name }) => name))],
+      new Set(listVariables(files, linted).map(({ name }) => name)),
+    ),
   );
+  const listSimilar = (name: string): readonly NearName[] =>
+    nearNames()(name)
+      .filter((near) => isSimilar(name, near))
+      .slice(0, maxSimilar);
   const findSimilar = ({ name, value, hosts }: Missing): Sign | undefined => {
     for (const other of listSimilar(name))
       for (const host of other.name === value.name ? [] : hosts) {
         const entry = findWinner(host, other.name);
-        if (entry === undefined || (!other.isClose && mayBeHidden(host))) continue;
+        if (entry === undefined || (other.difference === 'other word' && mayBeHidden(host)))
+          continue;
         if (!isUnread({ name: other.name, entry })) break;
         const place = { span: spanOf(entry), message: `nothing reads \`${other.name}\`` };
         return { help: didYouMean(other.name), place };
@@ -57,11 +64,11 @@ export function openMistakeSigns(
     return undefined;
   };
   // Another environment may just override the default of a role that is not installed.
-  return (missing, definitions) =>
+  return (missing, ofOtherEnvironments) =>
     findSimilar(missing) ??
     (missing.worksElsewhere || isOfMissingRole(missing.name)
       ? undefined
-      : findElsewhere(missing, definitions.filter(isElsewhere)));
+      : findElsewhere(missing, ofOtherEnvironments));
 }
 
 function findElsewhere({ name, hosts }: Missing, others: readonly Definition[]): Sign | undefined {
@@ -84,63 +91,17 @@ function wordsOf(name: string): readonly string[] {
   return name.split('_');
 }
 
-interface Similar {
-  readonly name: string;
-  /** False if it has another word in one place, as `db_main_port` has beside `db_main_password`. */
-  readonly isClose: boolean;
-}
-
 /** Shorter names are twins by chance. */
 const minLength = 4;
 
-/** Longer names are not compared word by word, and only so many with each other. */
-const [maxWords, maxSimilar] = [12, 50];
+/** Only names of at least so many words may differ by a word. */
+const minWords = 3;
 
-/** Returns a function that lists the twins of a name, and the names that differ by one word other than `vault`. */
-function similarFinder(
-  listNames: () => readonly string[],
-  listWanted: () => Iterable<string>,
-): (name: string) => readonly Similar[] {
-  const listRests = (
-    name: string,
-  ): readonly (readonly [rest: string, word: string, at: number])[] => {
-    const words = wordsOf(name);
-    return (words.length > maxWords || words.length < 3 ? [] : words)
-      .map((word, at) => [words.toSpliced(at, 1).join('_'), word, at] as const)
-      .filter(([, word]) => word !== 'vault');
-  };
-  const names = once(() => new Set(listNames()));
-  const byRest = once(() =>
-    groupedBy(
-      [...names()].flatMap((name) =>
-        listRests(name).map(([rest, word, at]) => ({ name, rest, word, at })),
-      ),
-      ({ rest }) => rest,
-    ),
-  );
-  const twins = once(() => findTwins(listWanted(), names()));
-  const answers = new Map<string, readonly Similar[]>();
-  return (name) =>
-    memo(answers, name, () => {
-      const close = [
-        ...((name.length < minLength ? undefined : twins().get(name)) ?? []),
-        ...(byRest().get(name) ?? []).map((longer) => longer.name),
-        ...listRests(name).flatMap(([rest]) => (names().has(rest) ? rest : [])),
-      ];
-      const replaced = listRests(name).flatMap(([rest, word, at]) =>
-        (byRest().get(rest) ?? [])
-          .slice(0, maxSimilar)
-          .filter(
-            (other) => other.at === at && other.word !== word && !/\d/.test(word + other.word),
-          )
-          .map((other) => ({
-            name: other.name,
-            isClose: other.word.startsWith(word) || word.startsWith(other.word),
-          })),
-      );
-      return [
-        ...close.slice(0, maxSimilar).map((own) => ({ name: own, isClose: true })),
-        ...replaced,
-      ];
-    });
+const maxSimilar = 50;
+
+/** The word `vault` makes another name on purpose, as in `db_password: "{{ vault_db_password }}"`. */
+function isSimilar(name: string, near: NearName): boolean {
+  if (!('words' in near)) return near.difference !== 'case' && name.length >= minLength;
+  const wordCount = Math.max(wordsOf(name).length, wordsOf(near.name).length);
+  return wordCount >= minWords && !near.words.includes('vault');
 }

@@ -4,7 +4,7 @@
  * A map may read another of its own keys, and a value from `-e` hides the one that is written.
  */
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
-import { isPassed } from '../../../ansible/analysis/mentions.js';
+import { isPassed } from '../../../ansible/analysis/names/unseen-setters.js';
 import type { PlayLayer } from '../../../ansible/analysis/plays/values.js';
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 import { findDecidingLayer } from '../../../ansible/layers/fold.js';

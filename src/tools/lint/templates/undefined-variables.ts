@@ -4,9 +4,14 @@
  * A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is reported
  * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
  */
-import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { isGiven } from '../../../ansible/analysis/given-names.js';
-import { isPassed } from '../../../ansible/analysis/mentions.js';
+import { listDefinitions, sortSetters } from '../../../ansible/analysis/names/setters.js';
+import {
+  findSettingSource,
+  hiddenValueTester,
+  isPassed,
+} from '../../../ansible/analysis/names/unseen-setters.js';
+import { openPlays } from '../../../ansible/analysis/plays/open-plays.js';
 import { findFirstRead } from '../../../ansible/playbooks/reads.js';
 import { listNeeded, type NeededVariable } from '../../../ansible/templates/needed-variables.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -19,7 +24,6 @@ import type { HostLayers } from '../play-views.js';
 import { scopeViewer } from '../plays/scope-views.js';
 import { asHint } from '../seriousness.js';
 import { openMistakeSigns, type Sign } from './mistake-signs.js';
-import { openOtherSetters } from './other-setters.js';
 import { listTemplated, type TemplatedValue } from './templated-values.js';
 
 interface Need extends NeededVariable {
@@ -37,13 +41,17 @@ export function findUndefinedVariables(
   files: LintedFiles,
   linted: LintedHosts,
 ): readonly Foldable[] {
-  const { project } = files.use;
+  const { use, folders, sources } = files;
+  const { project } = use;
   const { values, findWinner, isSetForAll } = listTemplated(linted);
   const needs = values.flatMap((value) =>
     listNeeded(value.entry.value).flatMap((need) => (need.isOptional ? [] : { ...need, value })),
   );
-  const setters = openOtherSetters(files, linted);
-  const findSign = openMistakeSigns(files, linted, setters);
+  const mayBeHidden = hiddenValueTester(use, openPlays(project, linted.inventory, linted.resolved));
+  const findSign = openMistakeSigns(files, linted, mayBeHidden);
+  const homes = once(() =>
+    [...folders, ...sources].map(({ path }) => project.files.system.realPath(path)),
+  );
   const listViews = once(() => [...scopeViewer(project, linted)()]);
   const isRead = ({ value, hosts }: Lack): boolean => {
     const lacking = new Set(hosts);
@@ -60,21 +68,21 @@ export function findUndefinedVariables(
       : [{ ...need, hosts, worksElsewhere: hosts.length < all.length }];
   };
   const check = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
-    const { definitions } = findDefinitions(project, name, files.sources);
+    const setters = sortSetters(listDefinitions({ project, sources }, name), use, homes());
     const isInSource = linted.gaps.some((gap) => gap.mayChangeKnownHosts && gap.mayName(name));
-    if (isInSource || definitions.some(setters.mayApply) || isPassed(project, name)) return [];
+    if (isInSource || setters.ofRun.length > 0 || isPassed(project, name)) return [];
     const findSource = ({ hosts }: Lack): string | undefined =>
-      setters.findSource(hosts, definitions);
+      findSettingSource(linted.gaps, hosts, setters.ofInventory)?.label;
     for (const lack of lacks) {
-      const sign = findSign(lack, definitions);
+      const sign = findSign(lack, setters.ofOtherEnvironments);
       if (sign === undefined) continue;
-      const isHidden = lack.hosts.some(setters.mayBeHidden);
+      const isHidden = lack.hosts.some(mayBeHidden);
       return { diagnostic: weigh(report(lack, lacks, sign), findSource(lack), isHidden) };
     }
     // A default for all hosts may well need a variable that only those have which read it.
     const certain = lacks
       .filter((lack) => findSource(lack) === undefined)
-      .map((lack) => ({ ...lack, hosts: lack.hosts.filter((host) => !setters.mayBeHidden(host)) }))
+      .map((lack) => ({ ...lack, hosts: lack.hosts.filter((host) => !mayBeHidden(host)) }))
       .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isRead(lack)));
     return certain[0] ? toHint(name, report(certain[0], certain, undefined)) : [];
   };
