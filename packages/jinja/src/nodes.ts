@@ -92,6 +92,11 @@ export type Statement =
   | { readonly type: 'set block'; readonly name: string; readonly body: readonly Statement[] }
   | { readonly type: 'of file'; readonly statement: FileStatement };
 
+export interface Parameter {
+  readonly name: string;
+  readonly fallback?: Node;
+}
+
 /** The statements that only a template file may have. */
 export type FileStatement =
   | {
@@ -103,7 +108,15 @@ export type FileStatement =
   | {
       readonly type: 'macro' | 'block';
       readonly name: string;
-      readonly parameters: readonly { readonly name: string; readonly fallback?: Node }[];
+      readonly parameters: readonly Parameter[];
+      readonly body: readonly Statement[];
+    }
+  | {
+      /** These two are parsed, but not rendered. The `parameters` of `with` are the names that it binds. */
+      readonly type: 'with' | 'call';
+      readonly parameters: readonly Parameter[];
+      /** The call of the macro that gets the body as `caller`. */
+      readonly call?: Node;
       readonly body: readonly Statement[];
     }
   | { readonly type: 'include'; readonly file: Node; readonly ignoresMissing: boolean }

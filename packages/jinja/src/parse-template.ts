@@ -96,7 +96,9 @@ export function parseBody(
 /** As in Python, a colon may end the line that opens a block. */
 function withoutColon(tokens: readonly Token[]): readonly Token[] {
   const last = tokens.at(-2);
-  const isOpening = /^(?:if|elif|else|for|macro|block|set|filter)$/.test(tokens[0]?.text ?? '');
+  const isOpening = /^(?:if|elif|else|for|macro|block|set|filter|call|with)$/.test(
+    tokens[0]?.text ?? '',
+  );
   return isOpening && last?.kind === 'operator' && last.text === ':'
     ? tokens.toSpliced(-2, 1)
     : tokens;

@@ -91,12 +91,18 @@ export const readsInPython = oncePerObject((source: Source): Reads =>
 export const readsInInventory = oncePerObject((root: Node): Reads =>
   collect(({ scan, match }) => {
     visitCode(root, scan);
-    for (const section of [root, nodeAt(root, 'ansible')])
-      for (const span of listExpressions(section))
-        if (span?.kind === 'string') scan({ value: span.value, span }, 'expression');
+    for (const span of listInventoryExpressions(root))
+      if (span.kind === 'string') scan({ value: span.value, span }, 'expression');
     match(root.source, /(?<=^|\s)#.*|\b(\w+)\b(?!["']?:|\s*=(?!=))/dgm);
   }),
 );
+
+/** The expressions without braces that `constructed` and similar plugins evaluate. */
+export function listInventoryExpressions(root: Node): readonly Node[] {
+  return [root, nodeAt(root, 'ansible')]
+    .flatMap(listExpressions)
+    .filter((node) => node !== undefined);
+}
 
 function listExpressions(section: Node | undefined): readonly (Node | undefined)[] {
   return [

@@ -176,6 +176,12 @@ export function renderFileStatement(
     case 'include':
       enter(frame, statement.file, withoutBlocks(frame, frame.output), statement.ignoresMissing);
       return;
+    case 'with':
+    case 'call':
+      return failWithSafeMessage(
+        'unsupported',
+        `the statement \`${statement.type}\` is not supported`,
+      );
     case 'extends':
       return fail('unsupported', '`extends` inside another statement is not supported');
     case 'import': {

@@ -3,7 +3,7 @@ import { expect, expectName, is, peek, skip, take, type Cursor } from '../cursor
 import { JinjaError } from '../error.js';
 import type { TemplateText } from '../jinja.js';
 import { checkText, limits } from '../limits.js';
-import type { FileStatement, Statement, Node } from '../nodes.js';
+import type { FileStatement, Statement, Node, Parameter } from '../nodes.js';
 import {
   completeNode,
   expectEnd,
@@ -97,6 +97,9 @@ function parseStatement(source: Source, cursor: Cursor, word: Token): FileStatem
       expectEnd(body.cursor);
       return { type: word.text, name, parameters, body: body.statements };
     }
+    case 'with':
+    case 'call':
+      return parseWithOrCall(source, cursor, word);
     case 'extends':
       return { type: 'extends', file: parseExpressionAt(cursor) };
     case 'include': {
@@ -125,10 +128,36 @@ function parseSetAttribute(cursor: Cursor): FileStatement {
   return { type: 'set attribute', object, name, value: parseTuple(cursor) };
 }
 
-type Parameters = Extract<FileStatement, { parameters: unknown }>['parameters'];
+function parseWithOrCall(source: Source, cursor: Cursor, word: Token): FileStatement {
+  const head =
+    word.text === 'with'
+      ? { type: 'with' as const, parameters: parseAssignments(cursor) }
+      : {
+          type: 'call' as const,
+          parameters: is(cursor, 'operator', '(') ? parseParameters(cursor) : [],
+          call: parseExpressionAt(cursor),
+        };
+  expectEnd(cursor);
+  const body = parseBody(source, [`end${word.text}`], word);
+  expectEnd(body.cursor);
+  return { ...head, body: body.statements };
+}
 
-function parseParameters(cursor: Cursor): Parameters {
-  const parameters: Parameters[number][] = [];
+function parseAssignments(cursor: Cursor): readonly Parameter[] {
+  const parameters: Parameter[] = [];
+  while (peek(cursor).kind !== 'end') {
+    if (parameters.length > 0) expect(cursor, ',');
+    if (is(cursor, 'operator', '(') || is(cursor, 'operator', ',', 1))
+      throw new JinjaError('unsupported', '`with` cannot unpack a value here', peek(cursor));
+    const name = expectName(cursor).text;
+    expect(cursor, '=');
+    parameters.push({ name, fallback: parseExpressionAt(cursor) });
+  }
+  return parameters;
+}
+
+function parseParameters(cursor: Cursor): readonly Parameter[] {
+  const parameters: Parameter[] = [];
   expect(cursor, '(');
   while (!skip(cursor, 'operator', ')')) {
     if (parameters.length > 0) expect(cursor, ',');

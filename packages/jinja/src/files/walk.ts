@@ -31,6 +31,7 @@ export function walkExpressions(
 
 function listOfFile(statement: FileStatement): readonly Node[] {
   if ('file' in statement) return [statement.file];
-  if ('body' in statement) return statement.parameters.flatMap(({ fallback }) => fallback ?? []);
-  return [statement.object, statement.value];
+  if (statement.type === 'set attribute') return [statement.object, statement.value];
+  const fallbacks = statement.parameters.flatMap(({ fallback }) => fallback ?? []);
+  return 'call' in statement ? [...fallbacks, statement.call] : fallbacks;
 }
