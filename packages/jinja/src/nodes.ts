@@ -114,6 +114,7 @@ export type FileStatement =
   | {
       /** These two are parsed, but not rendered. The `parameters` of `with` are the names that it binds. */
       readonly type: 'with' | 'call';
+      readonly word: Span;
       readonly parameters: readonly Parameter[];
       /** The call of the macro that gets the body as `caller`. */
       readonly call?: Node;

@@ -178,9 +178,8 @@ export function renderFileStatement(
       return;
     case 'with':
     case 'call':
-      return failWithSafeMessage(
-        'unsupported',
-        `the statement \`${statement.type}\` is not supported`,
+      return withSpan(statement.word, () =>
+        failWithSafeMessage('unsupported', `the statement \`${statement.type}\` is not supported`),
       );
     case 'extends':
       return fail('unsupported', '`extends` inside another statement is not supported');

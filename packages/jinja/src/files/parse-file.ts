@@ -140,7 +140,7 @@ function parseWithOrCall(source: Source, cursor: Cursor, word: Token): FileState
   expectEnd(cursor);
   const body = parseBody(source, [`end${word.text}`], word);
   expectEnd(body.cursor);
-  return { ...head, body: body.statements };
+  return { ...head, word: { start: word.start, end: word.end }, body: body.statements };
 }
 
 function parseAssignments(cursor: Cursor): readonly Parameter[] {

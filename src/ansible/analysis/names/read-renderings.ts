@@ -6,7 +6,6 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
-import type { Source } from '../../../base/source/source.js';
 import { shortPluginName } from '../../../base/text/ansible-names.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
@@ -26,7 +25,7 @@ import { contentsOf } from '../../playbooks/scopes.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import { findLookup, stringOf } from './read-access.js';
 import { listBoundNames } from './read-statements.js';
-import { parseCode, type JinjaCode } from './read-text.js';
+import { codeOfFile, parseCode, type JinjaCode } from './read-text.js';
 
 export interface Rendering {
   /** The task that leads to the file, perhaps through other templates. */
@@ -61,16 +60,11 @@ export function findRenderings(project: Project, path: string): readonly Renderi
   return undefined;
 }
 
-export function codeOfFile(source: Source, options: TemplateOptions): JinjaCode {
-  const span = { source, start: 0, end: source.text.length };
-  return { value: source.text, span, form: 'file', options };
-}
-
-/** Maps the real path of each role to its scopes. Those of plays have no path. */
+/** Maps the real path of each role to its scopes. Those of plays have the empty path. */
 export const indexScopes = oncePerObject((project: Project) =>
   groupedBy(
     project.plays.flatMap((play) => contentsOf(project, play).scopes),
-    ({ use }) => use && project.files.system.realPath(use.role.path),
+    ({ use }) => (use ? project.files.system.realPath(use.role.path) : ''),
   ),
 );
 

@@ -24,6 +24,11 @@ export interface JinjaCode extends Spanned<string> {
 
 export const noOptions: TemplateOptions = new Map();
 
+export function codeOfFile(source: Source, options: TemplateOptions): JinjaCode {
+  const span = { source, start: 0, end: source.text.length };
+  return { value: source.text, span, form: 'file', options };
+}
+
 const checksOfSource = oncePerObject((_source: Source) => new Map<string, SyntaxCheck>());
 
 /** Parses a text once, for as long as its file is unchanged. */

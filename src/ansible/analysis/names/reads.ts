@@ -22,9 +22,9 @@ import { mayRead } from '../../playbooks/reads.js';
 import { findDirectUse } from '../loaded-places.js';
 import { indexNames } from '../name-index.js';
 import { expectsUnset, optionalBy, type Guard, type NameRead } from './read-model.js';
-import { codeOfFile, findRenderings, type Rendering } from './read-renderings.js';
+import { findRenderings, type Rendering } from './read-renderings.js';
 import { isTestedAround } from './read-surroundings.js';
-import { listReadsOfText, noOptions } from './read-text.js';
+import { codeOfFile, listReadsOfText, noOptions } from './read-text.js';
 import { listReadsOfCondition, listReadsOfValue, readTaskFile } from './read-yaml.js';
 
 export { expectsUnset, listReadsOfCondition, listReadsOfText, listReadsOfValue };

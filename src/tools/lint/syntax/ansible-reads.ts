@@ -7,6 +7,8 @@
  *
  * A key of another value, such as a registered result, is no such place. Neither is a name that the template sets.
  */
+import { stringOf } from '../../../ansible/analysis/names/read-access.js';
+import { listBoundNames } from '../../../ansible/analysis/names/read-statements.js';
 import { looksLikeFact } from '../../../ansible/templates/run-time-names.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Source, Span } from '../../../base/source/source.js';
@@ -17,7 +19,6 @@ import {
 } from '../../../inventory/expr/template-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { retired } from '../retired/retired-table.js';
-import { listLocals } from './local-names.js';
 import { listParsedJinja, spanOfPart } from './parsed-jinja.js';
 
 interface Access {
@@ -77,7 +78,7 @@ const listAccesses = oncePerObject(
       if (access && (looksLikeFact(access.variable) || retired.variables.has(access.variable)))
         accesses.push({ ...access, node });
     });
-    const locals = listLocals(statements);
+    const locals = listBoundNames(statements);
     return accesses.filter(({ variable, isInHostvars }) => isInHostvars || !locals.has(variable));
   },
 );
@@ -122,8 +123,4 @@ function readStep(node: JinjaNode): { object: JinjaNode; key: string | undefined
 
 function isHostvars(node: JinjaNode | undefined): boolean {
   return node?.type === 'name' && node.name === 'hostvars';
-}
-
-function stringOf(node: JinjaNode | undefined): string | undefined {
-  return node?.type === 'constant' && typeof node.value === 'string' ? node.value : undefined;
 }

@@ -1,5 +1,6 @@
 /** A text that Ansible may pass to Jinja, and how to get such texts from a YAML value or a file. */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { codeOfFile, noOptions } from '../../../ansible/analysis/names/read-text.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
@@ -23,8 +24,6 @@ export interface JinjaText extends Spanned<string> {
   /** The keys that lead to a value. They tell whether it is a password. */
   readonly keys?: readonly string[];
 }
-
-export const noOptions: TemplateOptions = new Map();
 
 /** The templates in the value of an entry. Keys, `!unsafe` strings and the values of a vault are none. */
 export function listValueTexts(
@@ -54,7 +53,5 @@ export function readTemplate(
   usage: Usage,
 ): readonly JinjaText[] {
   const source = files.readIf(path, (text) => !isVaultText(text));
-  if (source === undefined) return [];
-  const span = { source, start: 0, end: source.text.length };
-  return [{ value: source.text, span, form: 'file', options, usage }];
+  return source === undefined ? [] : [{ ...codeOfFile(source, options), options, usage }];
 }

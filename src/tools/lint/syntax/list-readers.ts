@@ -1,4 +1,5 @@
 /** The expressions of a template that must give a list: what a `for` loops over, and what a filter for lists gets. */
+import { listBoundNames } from '../../../ansible/analysis/names/read-statements.js';
 import { shortName } from '../../../inventory/expr/expressions.js';
 import {
   walkExpressions,
@@ -6,7 +7,6 @@ import {
   type JinjaNode,
   type JinjaStatement,
 } from '../../../inventory/expr/template-files.js';
-import { listLocals } from './local-names.js';
 
 export interface ListRead {
   readonly operand: JinjaNode;
@@ -29,7 +29,7 @@ const listFilters: ReadonlySet<string> = new Set([
 /** An operand that uses a name which the template itself sets is left out. */
 export function listListReads(statements: readonly JinjaStatement[]): readonly ListRead[] {
   const reads: ListRead[] = [];
-  const locals = listLocals(statements);
+  const locals = listBoundNames(statements);
   walkStatements(statements, (outer) => {
     if (outer.type === 'for') reads.push({ operand: outer.iterable, reader: 'for' });
   });

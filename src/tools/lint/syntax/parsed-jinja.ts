@@ -3,6 +3,7 @@
  * conditions and arguments, and the variables that are loaded. A text that several plays use may be listed several times.
  */
 import { dirname } from 'node:path';
+import { noOptions, parseCode } from '../../../ansible/analysis/names/read-text.js';
 import { locate } from '../../../ansible/playbooks/locate-files.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { hasFixedText, toPattern } from '../../../ansible/playbooks/name-pattern.js';
@@ -13,14 +14,10 @@ import { pathFrom } from '../../../base/source/path-from.js';
 import type { Span } from '../../../base/source/source.js';
 import { wordSpan } from '../../../base/source/word-span.js';
 import type { TextRange } from '../../../inventory/expr/scan-jinja.js';
-import {
-  checkSyntax,
-  type SyntaxCheck,
-  type TemplateOptions,
-} from '../../../inventory/expr/template-files.js';
+import type { SyntaxCheck, TemplateOptions } from '../../../inventory/expr/template-files.js';
 import { serviceFiles } from '../../../inventory/model/service-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
-import { readTemplate, noOptions, type JinjaText, type Usage } from './jinja-texts.js';
+import { readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
 import { listTaskTexts } from './task-texts.js';
 import { listLoadedVariables, listVariableTexts } from './variable-texts.js';
 
@@ -84,7 +81,7 @@ function parseAll(project: Project, texts: JinjaText[]): readonly ParsedJinja[] 
       [form, ...options].join('\n'),
       () => new Map<string, SyntaxCheck>(),
     );
-    const check = memo(ofForm, value, () => checkSyntax(value, form, options));
+    const check = memo(ofForm, value, () => parseCode(text));
     parsed.push({ ...check, text });
     for (const inner of check.named.filter(({ name }) =>
       hasFixedText(toPattern(name.replace(/\.j2$/, ''))),

@@ -1,6 +1,8 @@
 /** The Jinja of plays and tasks: their conditions, keywords and arguments, and the files that `template` renders. */
 import { basename } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { readDelimiters } from '../../../ansible/analysis/names/read-renderings.js';
+import { noOptions } from '../../../ansible/analysis/names/read-text.js';
 import { listRounds, otherHost, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { indexPossibleSteps } from '../../../ansible/analysis/plays/written-scopes.js';
 import { itemsOf, textOf, mapsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
@@ -11,8 +13,6 @@ import { keyOfFiles, listTasks, type PlacedTask } from '../../../ansible/playboo
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { taskSections } from '../../../ansible/playbooks/tasks.js';
 import { nodeOf } from '../../../ansible/playbooks/value.js';
-
-import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { once } from '../../../base/data/memo.js';
@@ -20,14 +20,8 @@ import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { shortPluginName } from '../../../base/text/ansible-names.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node, MapNode } from '../../../formats/yaml/node.js';
-import { checkSyntax, isTemplateOption } from '../../../inventory/expr/template-files.js';
-import {
-  listValueTexts,
-  noOptions,
-  readTemplate,
-  type JinjaText,
-  type Usage,
-} from './jinja-texts.js';
+import { checkSyntax } from '../../../inventory/expr/template-files.js';
+import { listValueTexts, readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
 import type { Variable } from './variable-texts.js';
 
 export interface TaskTexts {
@@ -142,11 +136,7 @@ function listRendered(
       .flatMap((step) => listRounds(step, otherHost))
       .map((round) => textOf(nodeOf(round.evaluate(src)))),
   );
-  const options = new Map(
-    args.entries
-      .filter(({ key }) => isTemplateOption(key) && key.endsWith('_string'))
-      .map(({ key, value }) => [key, containsTemplate(value) ? undefined : textOf(value)]),
-  );
+  const options = readDelimiters(args.entries);
   return listSpellings(written, task).flatMap((spelling) => {
     const pattern = spelling.replaceAll('*', '{{ _ }}');
     return locate(place, 'templates', pattern).paths.flatMap((path) => {
