@@ -5,7 +5,14 @@
 import { shortPluginName } from '../../../base/text/ansible-names.js';
 import { partsOf } from '../../../inventory/expr/expressions.js';
 import type { JinjaNode } from '../../../inventory/expr/template-files.js';
-import { listLookedUp, listPaths, readAccess, stringOf, type Access } from './read-access.js';
+import {
+  findLookup,
+  listLookedUp,
+  listPaths,
+  readAccess,
+  stringOf,
+  type Access,
+} from './read-access.js';
 import {
   findTested,
   holds,
@@ -24,6 +31,8 @@ export interface ReadScope {
   readonly tested: Nested | undefined;
   /** Gets each access, with a guard for each of its constant steps. */
   readonly report: (access: Access, guards: readonly Guard[]) => void;
+  /** Gets each string among the terms of a lookup, since Ansible renders the templates in them. */
+  readonly visitTerm: (term: JinjaNode, scope: ReadScope) => void;
 }
 
 type Call = JinjaNode & { readonly type: 'call' };
@@ -102,7 +111,9 @@ function visitCall(node: Call, scope: ReadScope, guard: Guard): void {
   const lookedUp = listLookedUp(node);
   for (const access of lookedUp) visitAccess(access, scope, guard);
   if (lookedUp.length > 0) return;
-  const { callee } = node;
+  const { callee, args } = node;
+  if (findLookup(node) !== undefined)
+    for (const term of args.positional) if (term.type === 'constant') scope.visitTerm(term, scope);
   if (callee.type !== 'name')
     visitExpression(callee.type === 'attribute' ? callee.object : callee, scope, guard);
   for (const argument of partsOf(node).slice(1)) visitExpression(argument, scope, guard);

@@ -47,15 +47,20 @@ type NamingIndex = Map<string, Naming[]>;
 /** Empty for a file that is only copied, and undefined if no task is known to name it. */
 export function findRenderings(project: Project, path: string): readonly Rendering[] | undefined {
   const { system } = project.files;
-  const { role } = classifyPath(project, path);
+  const { kind, role } = classifyPath(project, path);
+  const realPath = system.realPath(path);
   // The tasks of its own role nearly always name a file, so the rest of the project is seldom parsed.
   const homes = role === undefined ? [undefined] : [system.realPath(role), undefined];
   for (const home of homes) {
     const index = memo(indexesOf(project), home, () => indexNamings(project, home));
-    const namings = pathAndParents(system.realPath(path)).flatMap((at) => index.get(at) ?? []);
-    if (namings.length === 0) continue;
-    const certain = namings.filter(({ isGuess }) => !isGuess);
-    return (certain.length > 0 ? certain : namings).flatMap(({ rendering }) => rendering ?? []);
+    // A copy of `{{ folder }}/{{ name }}` fits most of a project, but means only what lies in `files`.
+    const listAt = (place: string): readonly Naming[] =>
+      (index.get(place) ?? []).filter(
+        ({ rendering, isGuess }) => rendering !== undefined || !isGuess || kind === 'files',
+      );
+    const certain = listAt(realPath).filter(({ isGuess }) => !isGuess);
+    const namings = certain.length > 0 ? certain : pathAndParents(realPath).flatMap(listAt);
+    if (namings.length > 0) return namings.flatMap(({ rendering }) => rendering ?? []);
   }
   return undefined;
 }

@@ -1,4 +1,5 @@
 /** The reads of one text with Jinja in it: a template file, a string in YAML, or a condition. */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Source, Span, Spanned } from '../../../base/source/source.js';
 import { wordSpan } from '../../../base/source/word-span.js';
@@ -9,7 +10,7 @@ import {
   type TemplateOptions,
 } from '../../../inventory/expr/template-files.js';
 import type { AccessStep } from './read-access.js';
-import type { Nested } from './read-conditions.js';
+import { holds, type Nested } from './read-conditions.js';
 import type { ReadScope } from './read-expression.js';
 import { unguarded, type NameRead } from './read-model.js';
 import { visitTemplate } from './read-statements.js';
@@ -59,6 +60,12 @@ export function listReadsOfText(code: JinjaCode, tested?: Nested): readonly Name
     }));
     if (first) reads.push({ name: first.key, span: first.span, guard: first.guard, through, keys });
   };
-  visitTemplate(statements, { bound: undefined, tested, report });
+  const visitTerm: ReadScope['visitTerm'] = ({ start, end }, scope) => {
+    const part = { text: code.value.slice(start + shift, end + shift), offset: start + shift };
+    if (!holdsTemplate(part.text)) return;
+    const inTerm = listReadsOfText({ ...code, form: 'value', part }, scope.tested);
+    for (const read of inTerm) if (!holds(scope.bound, read.name)) reads.push(read);
+  };
+  visitTemplate(statements, { bound: undefined, tested, report, visitTerm });
   return reads;
 }

@@ -84,7 +84,7 @@ function readFile(project: Project, source: Source): readonly NameRead[] {
   const isYaml = !isTemplateFile(project, path);
   if (isYaml && (use === 'playbook' || use === 'tasks' || use === 'variables'))
     return readYaml(project, source);
-  if (kind === 'plugins') return [];
+  if (kind === 'plugins' && path.endsWith('.py')) return [];
   const renderings = findRenderings(project, path);
   if (renderings !== undefined) return readRendered(source, renderings);
   if (path.endsWith('.j2') || kind === 'templates') return readWithUsualDelimiters(source);

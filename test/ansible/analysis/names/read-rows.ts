@@ -17,7 +17,7 @@ export interface ReadRow {
   readonly entry?: string;
   readonly play?: string;
   /** Set if only ansible-core 2.19 and later hand the undefined value on to its guard. */
-  readonly failsOnOldCores?: true;
+  readonly failsOnOldCores?: boolean;
 }
 
 const show = "debug: {msg: '{{ NAME }}'}";
@@ -208,16 +208,17 @@ export const knownNameOf = (index: number): string => `${idOf(index)}_port`;
 
 /** A playbook with one play for each row, and the roles. `keywords` are added to each play. */
 export function projectOf(rows: readonly ReadRow[], keywords = ''): Record<string, string> {
-  const files: Record<string, string> = { 'site.yml': '' };
+  const files: Record<string, string> = {};
+  let site = '';
   for (const [index, row] of rows.entries()) {
     const id = idOf(index);
     const fill = (text: string): string => text.replaceAll('NAME', nameOf(index));
     const roles = `roles: [{role: ${id}, ${row.entry ?? ''}}]`;
     const parts = [`hosts: ${id}`, 'gather_facts: false', roles, row.play, keywords];
-    files['site.yml'] += fill(`- {${parts.filter(Boolean).join(', ')}}\n`);
+    site += fill(`- {${parts.filter(Boolean).join(', ')}}\n`);
     for (const [path, text] of Object.entries(row.files)) files[`roles/${id}/${path}`] = fill(text);
   }
-  return files;
+  return { ...files, 'site.yml': site };
 }
 
 /** The files of a typed inventory, in which the host of each row has the names that `listNames` gives. */

@@ -49,6 +49,8 @@ describe('the reads of a name', () => {
     ['{% if groups is defined %}{% endif %}{{ groups }}', ['groups:test', 'groups:none']],
     ['{% for a in b %}{% set groups = 1 %}{% endfor %}{{ groups }}', ['groups:none']],
     ["{{ a | map('extract', hostvars, ['groups', 'old']) }}", ['groups:none old:none']],
+    ["{{ lookup('file', '/keys/{{ groups.old }}') }}", ['groups:none old:none']],
+    ["{{ '{{ groups.old }}' }}", []],
     ['{{ groups.old }} {{ .Name }}', []],
   ] as const)
     it(`gives the keys and guards of ${text}`, () => {
@@ -68,6 +70,12 @@ describe('the reads of a name', () => {
     const site = `- hosts: all\n  tasks: [{${render}, when: port is defined}, {${render}}]\n`;
     const files = { ...inTemplate('{{ port }}'), 'site.yml': site };
     expect(describeReads(files, 'port')).to.have.members(['port:test', 'port:none']);
+  });
+
+  it('takes no template for copied because of a name that only a run knows', () => {
+    const site = "- hosts: all\n  tasks: [{copy: {src: '{{ a }}/{{ b }}', dest: /a}}]\n";
+    const files = { ...inTemplate('{{ port }}'), 'site.yml': site };
+    expect(describeReads(files, 'port')).to.deep.equal(['port:none']);
   });
 
   it('ends if files include each other', () => {
