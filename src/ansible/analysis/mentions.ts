@@ -49,3 +49,13 @@ export function listMentions(project: Project, name: string): readonly Span[] {
     })),
   );
 }
+
+const maxContext = 200;
+
+export function textBefore({ source, start }: Span): string {
+  return source.text.slice(Math.max(0, start - maxContext), start);
+}
+
+export function textAfter({ source, end }: Span): string {
+  return source.text.slice(end, end + maxContext);
+}

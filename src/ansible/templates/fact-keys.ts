@@ -44,6 +44,11 @@ const otherKeys: ReadonlySet<string> = new Set(
   ),
 );
 
+/** The variables for the facts of `setup`, without those of network interfaces. */
+export function listFactNames(): readonly string[] {
+  return [...mapKeys, ...otherKeys].map(nameOfFact);
+}
+
 /** Host keys, the usual names of network interfaces, and the facts of `getent`, EC2, Facter, Ohai and interpreter discovery. */
 const factFamilies = new RegExp(
   '^(?:ansible_(?:ssh_host_key_\\w+_public\\w*|lo|(?:eth|en[ops]?|em|wlan|bond|br|tun|wg|docker)\\d\\w*|ec2_\\w+)' +

@@ -58,6 +58,7 @@ import type { Bump } from './versions/find-bumps.js';
 import { listLoadFailures } from './failures/load-failures.js';
 import { addFailures } from './failures/add-failures.js';
 import { listConditionalFailures } from './warnings/conditional-failures.js';
+import { listLostValues } from './warnings/lost-values.js';
 import type { GateWarning } from './gate-warning.js';
 import { listUnparsableFiles } from './warnings/unparsable-files.js';
 import { pairChangedWrites } from './tasks/pair-writes.js';
@@ -172,7 +173,11 @@ function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallF
     loadFailures: hasTasks ? listLoadFailures(sides, edits, differences) : [],
     taskNotices: skipped ? [...listTaskNotices(compared), ...skipped.notices] : [],
     warnings: request.findsWarnings
-      ? [...listConditionalFailures(differences), ...listUnparsableFiles(sides, pairs, showPath)]
+      ? [
+          ...listConditionalFailures(differences),
+          ...listLostValues(sides, differences),
+          ...listUnparsableFiles(sides, pairs, showPath),
+        ]
       : [],
     readers: [],
     doubts: listDoubts(sides, change, others, tasks),

@@ -26,6 +26,7 @@ import type { ChangedFiles } from './account/unclaimed-files.js';
 import type { PlaySide } from './plays/play-side.js';
 import type { LintFinding, OpenLinter } from './side-linter.js';
 import type { LoadedSide, SideOrigin } from './sides/side.js';
+import { withoutOfferedSlip } from './warnings/offered-slips.js';
 import { listProjectWarnings } from './warnings/project-warnings.js';
 
 export interface WarningRequest {
@@ -48,7 +49,7 @@ export async function listWarnings(
   { openLinter, machine, origins, loaded }: WarningRequest,
   { comparison, changed, ofCalls }: ComparedChange,
 ): Promise<readonly DescribedWarning[]> {
-  const others = [...listProjectWarnings(sides, { changed }), ...ofCalls];
+  const others = listProjectWarnings(sides, { changed, ofCalls });
   const causes = [changed.reachable, changed.owners, changed.sources, comparison.changes, others];
   if (causes.every(({ length }) => length === 0)) return [];
   const linter = await openLinter({
@@ -71,6 +72,7 @@ export async function listWarnings(
   const hide = createNameHider(origins.new, sides.new);
   return keepDistinct(warnings, comparison)
     .map(hide)
+    .map((warning) => withoutOfferedSlip(sides, warning))
     .map(describe)
     .sort(
       ({ span: left }, { span: right }) =>

@@ -142,11 +142,11 @@ export const nameRows: readonly WarningRow[] = [
     'templates/outer.j2': '{% for depot in [1] %}{% include "inner.j2" %}{% endfor %}',
     'templates/inner.j2': '{{ «1→depot» }}',
   }),
-  ...['depot | default(1)', 'depot is defined', 'depot | mandatory'].map((code) =>
+  ...['depot | default(1)', 'depot is defined', "vars.get('depot')"].map((code) =>
     quiet(`\`${code}\``, { ...losesDepot, 'other.yml': play(says(code)) }),
   ),
-  quiet('an asserted name', {
-    ...losesDepot,
+  quiet('an asserted name that neither side defines', {
+    ...newlyReads('depot'),
     'other.yml': play('{assert: {that: "vars[item] | length"}, loop: [depot]}'),
   }),
   quiet('a name that a script passes', {

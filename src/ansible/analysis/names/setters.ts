@@ -2,12 +2,11 @@
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { isWithin } from '../../../base/source/relative-path.js';
-import type { Span } from '../../../base/source/source.js';
 import type { FileUse } from '../../file-use/file-use.js';
 import type { Playbook, Project } from '../../playbooks/model.js';
 import { findDefinitions, type Definition } from '../definitions.js';
 import { isPlay, type FileUser } from '../file-users.js';
-import { findWrittenUses } from '../uses.js';
+import { findReads, type NameRead } from './reads.js';
 import { isEvaluated, isInUse, listUsers, type NameScope } from './scope.js';
 
 /** All definitions of a name, also those of other environments and of roles that no play uses. */
@@ -27,7 +26,7 @@ export function listSetters(scope: NameScope, name: string): readonly Definition
  * The evaluated reads of a name that no definition reaches on any host. A definition anywhere in a playbook counts for
  * all its plays, and one playbook with it is enough for a file.
  */
-export function listUnsetReads(scope: NameScope, name: string): readonly Span[] {
+export function listUnsetReads(scope: NameScope, name: string): readonly NameRead[] {
   const { project, sources } = scope;
   const setters = listSetters(scope, name).flatMap(({ span }) => listUsers(scope, span));
   if (!setters.every(isPlay)) return [];
@@ -37,10 +36,11 @@ export function listUnsetReads(scope: NameScope, name: string): readonly Span[] 
     isPlay(user) && user.service === undefined
       ? listPlaybooks(project, user).some((playbook) => setting.has(playbook))
       : setters.length > 0;
-  return findWrittenUses(project, name, sources).flatMap(({ how, span }) =>
-    how === 'name' && isEvaluated(scope, span.source.path) && !listUsers(scope, span).some(isSetFor)
-      ? span
-      : [],
+  return findReads(project, name, sources).filter(
+    ({ through, span }) =>
+      through === 'name' &&
+      isEvaluated(scope, span.source.path) &&
+      !listUsers(scope, span).some(isSetFor),
   );
 }
 

@@ -21,6 +21,7 @@ import { listMentions } from '../mentions.js';
 import type { Plays } from '../plays/open-plays.js';
 import { listMissing } from '../project-gaps.js';
 import { isEvaluated, isInUse, isTemplate, listUsers, type NameScope } from './scope.js';
+import { listPlaybooks } from './setters.js';
 
 export interface UnseenSetter {
   /** A `secret store` is any place outside Git, for a name that looks like a secret. */
@@ -88,8 +89,31 @@ function loadsAbsentVariables(scope: NameScope, read: Span): boolean {
   return isLoadedAt(scope, read, listAbsentVariables(scope.project));
 }
 
+/** Whether `include_vars` loads a file that could not be read, in a playbook that reaches a place. It beats most other values. */
+export function includesUnreadFile(scope: NameScope, place: Span): boolean {
+  const { project } = scope;
+  const absent = new Set(listAbsentVariables(project).map(({ span }) => span));
+  const isLocked = (path: string): boolean =>
+    project.files.parseIf(path, isVaultText).gap?.kind === 'encrypted';
+  const includes = listNamedFiles(project)
+    .filter(
+      ({ how, span, paths }) =>
+        how === 'include_vars' && (absent.has(span) || paths.some(isLocked)),
+    )
+    .map(({ plays }) => ({
+      plays: plays
+        .flatMap((play) => listPlaybooks(project, play))
+        .flatMap((playbook) => playbook.plays),
+    }));
+  return isLoadedAt(scope, place, includes);
+}
+
 /** Any play may evaluate a value of the inventory. */
-function isLoadedAt(scope: NameScope, read: Span, files: readonly FileReference[]): boolean {
+function isLoadedAt(
+  scope: NameScope,
+  read: Span,
+  files: readonly Pick<FileReference, 'plays'>[],
+): boolean {
   if (files.length === 0) return false;
   const users = new Set(listUsers(scope, read));
   const isOfInventory = ![...users].every(isPlay);

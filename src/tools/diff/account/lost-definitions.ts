@@ -1,9 +1,9 @@
 /** Finds the variables that a play reads, and whose last definition a change removes. */
 import { isPlay } from '../../../ansible/analysis/file-users.js';
+import { findReads } from '../../../ansible/analysis/names/reads.js';
 import { listSetters } from '../../../ansible/analysis/names/setters.js';
 import { listGapsInUse } from '../../../ansible/analysis/names/unseen-setters.js';
 import { findComputedSetting } from '../../../ansible/analysis/plays/computed-setters.js';
-import { findUses, isCertain } from '../../../ansible/analysis/uses.js';
 import { textOf } from '../../../ansible/playbooks/fields.js';
 import { spanOf } from '../../../base/source/source.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
@@ -61,12 +61,10 @@ export function findLostDefinitions(
   return names.flatMap((name): Change | [] => {
     const remaining = listSetters(toNameScope(plays), name);
     if (remaining.some(({ isComputed }) => isComputed !== true)) return [];
-    const reads = findUses(project, name, inventory.sourceFiles)
-      .uses.filter(isCertain)
-      .flatMap(({ span }) => {
-        const users = findUse(plays, span.source.path)?.users ?? [];
-        return users.length === 0 ? [] : { span, users };
-      });
+    const reads = findReads(project, name, inventory.sourceFiles).flatMap(({ span }) => {
+      const users = findUse(plays, span.source.path)?.users ?? [];
+      return users.length === 0 ? [] : { span, users };
+    });
     const users = [...new Set(reads.flatMap((read) => read.users))];
     const hosts = new Set(users.flatMap((user) => listReachedHosts(sides.new, plays, user)));
     if (hosts.size === 0) return [];

@@ -3,14 +3,15 @@ import { missesFact } from '../../../ansible/analysis/catalog/compared-calls.js'
 import { describeFault } from '../../../ansible/analysis/catalog/faults/describe-fault.js';
 import { endsRun, type Fault } from '../../../ansible/analysis/catalog/faults/model.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { asksFor } from '../../../ansible/analysis/names/expectations.js';
 import { isGuest } from '../../../ansible/analysis/plays/steps.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
 import type { MissingName } from '../task-changes.js';
 import type { Failure } from '../tasks/differences.js';
 import type { FaultyCall } from '../tasks/faulty-calls.js';
-import { asksFor } from './expected-names.js';
 import { findLostName } from './lost-names.js';
 import { failedBefore } from './old-failures.js';
 
@@ -35,7 +36,7 @@ export function judgeCall(
   if (!counts(faulty)) return undefined;
   const names = listMissingNames(call, fault).map((name) => ({
     name,
-    isExpected: asksFor(sides.new, call.step.run, name),
+    isExpected: asksFor(toNameScope(sides.new.plays()), call.step.run, name),
   }));
   const unasked = names.filter(({ isExpected }) => !isExpected);
   const missingName =

@@ -2,11 +2,12 @@
 import { describeFault } from '../../../ansible/analysis/catalog/faults/describe-fault.js';
 import type { Fault } from '../../../ansible/analysis/catalog/faults/model.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { asksFor } from '../../../ansible/analysis/names/expectations.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
 import type { MissingName } from '../task-changes.js';
 import type { FaultyCall } from '../tasks/faulty-calls.js';
-import { asksFor } from './expected-names.js';
 
 /** `names` are those that the call lacks, and that its play does not ask for. */
 export function failedBefore(
@@ -42,7 +43,7 @@ function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
   if (before.missingNames.length === 0) return true;
   return (
     fault.missingNames.length > 0 &&
-    before.missingNames.some((name) => !asksFor(side, old.step.run, name))
+    before.missingNames.some((name) => !asksFor(toNameScope(side.plays()), old.step.run, name))
   );
 }
 

@@ -27,7 +27,7 @@ import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.
 import { withoutIdleRefusals } from './refusals.js';
 import { pairSwitchedCalls } from './switched-calls.js';
 import { countSegments, createWorkCounter } from './work-limit.js';
-import { findFaultyCall } from './faulty-calls.js';
+import { findOldStep, findFaultyCall } from './faulty-calls.js';
 import { allOf, commonOf, noCauses, type Causes } from './causes.js';
 import {
   createComparer,
@@ -260,6 +260,7 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
         : {
             ...difference,
             hiddenBy: findHiddenFile(job, causes),
+            findOldStep: () => findOldStep(job, host, pair),
             ...(both === undefined && {
               ...describeLone(calls),
               editedCondition: job.findEditedCondition(calls, host),

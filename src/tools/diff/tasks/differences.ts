@@ -49,6 +49,8 @@ export interface Difference {
   readonly switches?: readonly string[];
   /** Set if the difference only says that the order between hosts changes. */
   readonly move?: Move;
+  /** Set if the calls differ. Gives the old step whose variables stand for those of the new call. */
+  readonly findOldStep?: () => Step | undefined;
   /** Set by `../failures/` if the new call has a fault that the change may have caused. */
   readonly failure?: Failure | undefined;
 }

@@ -48,10 +48,19 @@ export function findFaultyCall(
     call,
     fault,
     old,
-    findOldStep: () => old?.step ?? findStepBefore(playbook, row, host),
+    findOldStep: () => findOldStep(playbook, host, pair),
     oldStop: playbook.rows[row]?.old,
     oldCalls: openOldCalls(playbook),
   };
+}
+
+/** The same task on the old side, or else the nearest earlier step that the host got to there. */
+export function findOldStep(
+  playbook: ComparedPlaybook,
+  host: string,
+  pair: CallPair,
+): Step | undefined {
+  return pair.old?.call.step ?? (pair.new && findStepBefore(playbook, pair.new.row, host));
 }
 
 /** The old step of a row, or else the old start of its role or play. Other roles and plays have other variables. */

@@ -3,6 +3,7 @@
  * find too many. A name gets a new read if an edited file or a newly reached one reads it. It loses a
  * definition if an edited file no longer sets it, or if a playbook no longer reaches the file that does.
  */
+import { listReadsOfFile } from '../../../ansible/analysis/names/reads.js';
 import { isEvaluated, isTemplate } from '../../../ansible/analysis/names/scope.js';
 import { isTemplateFile } from '../../../ansible/files/path-kind.js';
 import { definitionsIn } from '../../../ansible/playbooks/file-definitions.js';
@@ -26,7 +27,7 @@ export function listAffectedNames(
     const read = mapBoth(sides, (side, key) => listReadNames(side, file[key]));
     const set = mapBoth(sides, (side, key) => listSetNames(side, file[key]));
     return [
-      ...without(read.new, read.old),
+      ...without(read.new, [...read.old, ...listSeemingReads(sides.old, file.old)]),
       ...without(set.old.keys, set.new.keys),
       ...without(set.old.defined, set.new.defined),
     ];
@@ -48,6 +49,15 @@ function isCode(side: PlaySide, path: string): boolean {
 }
 
 function listReadNames(side: PlaySide, path: string): readonly string[] {
+  const scope = toNameScope(side.plays());
+  if (!isEvaluated(scope, path)) return [];
+  return listReadsOfFile(scope.project, path).flatMap(({ name, through }) =>
+    through === 'name' ? name : [],
+  );
+}
+
+/** The words that look like reads, also in Jinja that cannot be parsed. A change that repairs such Jinja adds no read. */
+function listSeemingReads(side: PlaySide, path: string): readonly string[] {
   const { project } = side.plays();
   const source = project.files.readIf(path, () => true);
   if (source === undefined || !isEvaluated(toNameScope(side.plays()), path)) return [];

@@ -6,24 +6,22 @@
  * - it is one slip from a known name, or
  * - nothing suggests such a source: it looks like no secret and like no variable of a missing role, and
  *   the variables of the inventory and of the play are in Git.
+ *
+ * A name that starts with `ansible_` may also be a fact, so it must be a slip, or of a family that the project sets.
  */
-import { isPlay } from '../../../ansible/analysis/file-users.js';
 import { isGiven, isModuleFact } from '../../../ansible/analysis/given-names.js';
-import { textAfter, textBefore } from '../../../ansible/analysis/guards.js';
-import { indexNames } from '../../../ansible/analysis/name-index.js';
-import { isMistyped, openNearNames, passesOn } from '../../../ansible/analysis/names/near-names.js';
-import { isEvaluated, listUsers } from '../../../ansible/analysis/names/scope.js';
-import { listSetters, listUnsetReads } from '../../../ansible/analysis/names/setters.js';
+import { textAfter, textBefore } from '../../../ansible/analysis/mentions.js';
 import {
-  listUnseenSetters,
-  type UnseenSetter,
-} from '../../../ansible/analysis/names/unseen-setters.js';
-import { findComputedSetting } from '../../../ansible/analysis/plays/computed-setters.js';
+  isDoubtfulAnsibleName,
+  isOfProjectFamily,
+} from '../../../ansible/analysis/names/ansible-names.js';
+import { openMeantNames } from '../../../ansible/analysis/names/meant-names.js';
+import { findReads, type NameRead } from '../../../ansible/analysis/names/reads.js';
+import { isEvaluated } from '../../../ansible/analysis/names/scope.js';
+import { listSetters, listUnsetReads } from '../../../ansible/analysis/names/setters.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
-import { findWrittenUses } from '../../../ansible/analysis/uses.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
 import { isEncrypted } from '../../../ansible/playbooks/project-files.js';
-import { magicVariables } from '../../../ansible/templates/magic-variables.js';
 import { classifyName } from '../../../base/secrecy/secret-names.js';
 import type { Span } from '../../../base/source/source.js';
 import type { Both } from '../both.js';
@@ -32,8 +30,7 @@ import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import { listAffectedNames } from './affected-names.js';
-import { mayHideNames } from './hidden-moves.js';
-import { isIntended } from './intended-names.js';
+import { describeUnseenSetters, isIntended, listUnseenOnSide } from './name-warning.js';
 
 interface UnsetName {
   readonly name: string;
@@ -46,25 +43,31 @@ export function listUndefinedNames(
   sides: Both<PlaySide>,
   edited: readonly ChangedFile[],
 ): readonly GateWarning[] {
-  if (mayHideNames(sides, edited)) return [];
-  const side = sides.new;
+  const scope = toNameScope(sides.new.plays());
   const editedPaths = new Set(edited.map((file) => file.new));
   const unset = [...listAffectedNames(sides, edited)].flatMap(
     (name) => findNewlyUnset(sides, name, editedPaths) ?? [],
   );
   if (unset.length === 0) return [];
-  const findMeant = openSlips(
-    side,
+  const findMeant = openMeantNames(
+    scope,
     unset.map(({ name }) => name),
   );
   return unset.flatMap(({ name, read, isLost }): GateWarning | [] => {
-    const suggestion = findMeant(name);
-    const isInventoryRead =
-      side.inventory.unknownHosts === undefined && side.inventory.unreadSources.length === 0;
-    const unseen = listUnseenSetters(toNameScope(side.plays()), { name, read, isInventoryRead });
-    if (!isLost && suggestion === undefined && unseen.some(({ isLikely }) => isLikely)) return [];
-    const remark = describeUnseenSetters(unseen);
-    return { code: 'lint/left-undefined', span: read, subject: name, suggestion, remark };
+    const unseen = listUnseenOnSide(sides.new, name, read);
+    const mayBeHidden = unseen.some(({ kind }) => kind === 'vault' || kind === 'secret store');
+    const meant = findMeant(name);
+    const isSlip =
+      meant !== undefined && (meant.difference !== 'last word' || !(isLost || mayBeHidden));
+    if (!isSlip && isGiven(name) && !isOfProjectFamily(scope, name)) return [];
+    if (!isSlip && !isLost && unseen.some(({ isLikely }) => isLikely)) return [];
+    return {
+      code: 'lint/left-undefined',
+      span: read,
+      subject: name,
+      suggestion: isSlip ? meant.name : undefined,
+      remark: describeUnseenSetters(unseen),
+    };
   });
 }
 
@@ -74,32 +77,31 @@ function findNewlyUnset(
   name: string,
   editedPaths: ReadonlySet<string>,
 ): UnsetName | undefined {
-  if (isGiven(name) || isModuleFact(name)) return undefined;
+  if ((isGiven(name) && !isDoubtfulAnsibleName(name)) || isModuleFact(name)) return undefined;
   const side = sides.new;
   const scope = toNameScope(side.plays());
-  const reads = listUnsetReads(scope, name);
-  if (reads.length === 0 || listUnsetReads(toNameScope(sides.old.plays()), name).length > 0)
-    return undefined;
-  const former = listSetters(toNameScope(sides.old.plays()), name);
-  const formerHomes = new Set(former.map(({ span }) => sides.old.identify(span.source.path)));
-  if (isIntended(side, name, formerHomes) || isSetByInventory(side, name)) return undefined;
-  const isInEdited = ({ source }: Span): boolean => editedPaths.has(source.path);
-  const read = [...reads.filter(isInEdited), ...reads].find((span) => isReportable(side, span));
-  if (read === undefined) return undefined;
-  const plays = listUsers(scope, read).filter(isPlay);
-  if (findComputedSetting(side.plays(), plays, name) !== 'no') return undefined;
-  const isLost = former.length > listSetters(scope, name).length || wasRead(sides, name, read);
+  const oldScope = toNameScope(sides.old.plays());
+  const reads = listUnsetReads(scope, name).filter(({ guard }) => guard.kind !== 'optional');
+  if (reads.length === 0 || isSetByInventory(side, name)) return undefined;
+  if (listUnsetReads(oldScope, name).length > 0) return undefined;
+  const isInEdited = ({ span }: NameRead): boolean => editedPaths.has(span.source.path);
+  const read = [...reads.filter(isInEdited), ...reads].find(({ span }) =>
+    isReportable(side, span),
+  )?.span;
+  if (read === undefined || isIntended(sides, name, read)) return undefined;
+  const isLost =
+    listSetters(oldScope, name).length > listSetters(scope, name).length ||
+    wasRead(sides, name, read);
   return { name, read, isLost };
 }
 
 /** Whether the same file read the name on the old side, where a play reached it. */
 function wasRead({ old, new: current }: Both<PlaySide>, name: string, read: Span): boolean {
   const file = current.identify(read.source.path);
-  return findWrittenUses(old.plays().project, name, old.inventory.sourceFiles).some(
-    ({ how, span: { source } }) =>
-      how === 'name' &&
-      old.identify(source.path) === file &&
-      isEvaluated(toNameScope(old.plays()), source.path),
+  const scope = toNameScope(old.plays());
+  return findReads(scope.project, name, scope.sources).some(
+    ({ through, span: { source } }) =>
+      through === 'name' && old.identify(source.path) === file && isEvaluated(scope, source.path),
   );
 }
 
@@ -111,11 +113,8 @@ function isSetByInventory({ side }: PlaySide, name: string): boolean {
 /** False if the read is probably never evaluated, or if its name may be a part of a secret. */
 function isReportable(side: PlaySide, read: Span): boolean {
   const { project } = side.plays();
-  const { path, text } = read.source;
+  const { path } = read.source;
   if (isEncrypted(project.files, path) || isInsideSecret(read)) return false;
-  const hasOtherDelimiters = /^#jinja2:.*(?:variable|block)_start/.test(text);
-  const isFallback = /\|\s*d(?:efault)?\(\s*$/.test(textBefore(read));
-  if (hasOtherDelimiters || isFallback) return false;
   // A role may have templates that no task names, and files of tasks that nothing includes.
   const { role, kind } = classifyPath(project, path);
   const mayBeUnused = role !== undefined && (kind === 'templates' || kind === 'tasks');
@@ -128,36 +127,4 @@ function isInsideSecret(read: Span): boolean {
     /(\w+)["']? *[:=] *["']?(\S*?)\{[{%].*$/.exec(textBefore(read)) ?? [];
   const isWholeValue = lead === '' && /^.*\}\}["']?(?:\s|$)/.test(textAfter(read));
   return classifyName(key) !== undefined && !isWholeValue;
-}
-
-const setterWords: Readonly<Record<UnseenSetter['kind'], string | undefined>> = {
-  vault: 'a vault',
-  'missing role': 'a missing role',
-  'missing file': 'a file that was not found',
-  'unknown inventory': 'the unknown inventory',
-  'secret store': undefined,
-};
-
-/** Such as "A vault or `-e` may still set it." */
-function describeUnseenSetters(unseen: readonly UnseenSetter[]): string {
-  const setters = unseen.flatMap(({ kind }) => setterWords[kind] ?? []).join(', ');
-  if (setters === '') return 'Only `-e` may still set it.';
-  return `${setters.charAt(0).toUpperCase()}${setters.slice(1)} or \`-e\` may still set it.`;
-}
-
-/** Returns a function that gives the known name which differs from one of `names` by one edit, or by case. */
-function openSlips(side: PlaySide, names: readonly string[]): (name: string) => string | undefined {
-  const scope = toNameScope(side.plays());
-  const words = new Set([...indexNames(scope.project).listWords(), ...magicVariables.keys()]);
-  const listNear = openNearNames(names, words);
-  return (name) => {
-    const isKnown = (other: string): boolean => {
-      const setters = listSetters(scope, other);
-      return (
-        magicVariables.has(other) ||
-        (setters.length > 0 && !setters.some((setter) => passesOn(setter, name)))
-      );
-    };
-    return listNear(name).find((near) => isMistyped(name, near) && isKnown(near.name))?.name;
-  };
 }

@@ -6,7 +6,7 @@
 import { compareWithMissingRoles } from '../../../ansible/analysis/names/unseen-setters.js';
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
-import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
+import { findReads } from '../../../ansible/analysis/names/reads.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { listNeeded } from '../../../ansible/templates/needed-variables.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -114,7 +114,7 @@ export function listOfPlays(project: Project, others: readonly Variable[]): read
 
 /** What only tasks set is not meant to be set by the inventory, and does not count. */
 function findRead({ use: { project }, sources }: LintedFiles, name: string): Span | undefined {
-  const read = findWrittenUses(project, name, sources).find(isCertain);
+  const [read] = findReads(project, name, sources);
   const definitions = read ? findDefinitions(project, name, sources).definitions : [];
   const isOfTasks = definitions.every(({ kind }) => /^(?:register|loop_var|set_fact)$/.test(kind));
   return isOfTasks && definitions.length > 0 ? undefined : read?.span;

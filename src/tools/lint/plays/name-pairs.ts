@@ -3,7 +3,7 @@
  * the two, which is more likely to be the mistake.
  */
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
-import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
+import { findReads } from '../../../ansible/analysis/names/reads.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
@@ -35,9 +35,19 @@ export function joinPairs(
   );
   return [...byPair.values()].flatMap((same) => {
     const { pair } = same[0];
-    if (pair === undefined || same.length === 1) return same;
-    return reportAtRead(files, pair, same) ?? fold(pair, same);
+    if (pair === undefined) return same;
+    const atRead = same.length === 1 ? undefined : reportAtRead(files, pair, same);
+    const atSetters = same.length === 1 ? same : fold(pair, same);
+    return atRead ?? atSetters.map((finding) => yieldToRead(files, pair, finding));
   });
+}
+
+/** A hint must not suggest the name that a warning calls the slip. */
+function yieldToRead(files: LintedFiles, { unread, meant }: Pair, finding: Foldable): Foldable {
+  if (finding.diagnostic.severity !== 'hint') return finding;
+  const atRead = listNeverSet(files).get(meant);
+  const isContrary = atRead?.suggested === unread && atRead.diagnostic.severity !== 'hint';
+  return isContrary ? { ...finding, yieldsTo: [atRead.diagnostic] } : finding;
 }
 
 function fold({ unread, meant }: Pair, same: Findings): readonly Foldable[] {
@@ -60,7 +70,7 @@ function reportAtRead(
     use: { project },
     sources,
   } = files;
-  const reads = findWrittenUses(project, meant, sources).filter(isCertain);
+  const reads = findReads(project, meant, sources);
   const [read] = reads;
   if (read === undefined || reads.length >= same.length) return undefined;
   if (findDefinitions(project, meant, sources).definitions.length > 0) return undefined;

@@ -6,23 +6,30 @@
  */
 import { basename } from 'node:path';
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
-import { hasDefault, isTested, textBefore } from '../../../ansible/analysis/guards.js';
-import { listMentions } from '../../../ansible/analysis/mentions.js';
+import { listMentions, textAfter, textBefore } from '../../../ansible/analysis/mentions.js';
+import { isAssumedByAssertion } from '../../../ansible/analysis/names/expectations.js';
 import { passesOn } from '../../../ansible/analysis/names/near-names.js';
+import { expectsUnset, findReads, type NameRead } from '../../../ansible/analysis/names/reads.js';
+import { isRarerSlip } from '../../../ansible/analysis/names/slips.js';
 import { isPassed } from '../../../ansible/analysis/names/unseen-setters.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
-import { findWrittenUses } from '../../../ansible/analysis/uses.js';
 import type { Play, Project } from '../../../ansible/playbooks/model.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { type Source, type Span } from '../../../base/source/source.js';
 import { areTwins } from '../../../base/text/twins.js';
 import { asWord, suggestName } from '../../../formats/yaml/advice.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { listSuspects, type Suspect } from './suspect-names.js';
+import {
+  listSimilar,
+  listSuspects,
+  resultKeys,
+  resultTest,
+  type Suspect,
+} from './suspect-names.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
 
@@ -30,9 +37,14 @@ export function findNeverSet(files: LintedFiles): readonly Foldable[] {
   return [...listNeverSet(files).values()];
 }
 
+interface NeverSet extends Foldable {
+  /** The name that its help suggests. */
+  readonly suggested: string | undefined;
+}
+
 /** Maps each name to its finding. */
 export const listNeverSet = oncePerObject(
-  (files: LintedFiles): ReadonlyMap<string, Foldable> =>
+  (files: LintedFiles): ReadonlyMap<string, NeverSet> =>
     new Map(
       listSuspects(files).flatMap((suspect) => {
         const finding = check(files, suspect);
@@ -41,37 +53,51 @@ export const listNeverSet = oncePerObject(
     ),
 );
 
-function check(files: LintedFiles, { name, isResult, similar }: Suspect): Foldable | undefined {
+function check(files: LintedFiles, { name, near }: Suspect): NeverSet | undefined {
   const { project } = files.use;
-  const { reads = [], misplaced } = findOnlyReads(files, name) ?? {};
-  const defaults = reads.filter(hasDefault).length;
-  if (defaults > 0 && defaults < reads.length) return undefined;
-  const listSet = (own: string): readonly Definition[] =>
-    findDefinitions(project, own, files.sources).definitions.filter((definition) =>
-      isResult ? definition.kind === 'register' : isNear(project, definition, reads, files.sources),
+  const { reads, misplaced } = findOnlyReads(files, name) ?? { reads: [] };
+  const hasDefaults = reads.some(hasDefault);
+  if (reads.length === 0 || hasDefaults !== reads.every(hasDefault)) return undefined;
+  const isResult = reads.some(readsResult);
+  const spans = reads.map(({ span }) => span);
+  const listSet = (other: string): readonly Definition[] =>
+    findDefinitions(project, other, files.sources).definitions.filter((definition) =>
+      isResult ? definition.kind === 'register' : isNear(project, definition, spans, files.sources),
     );
-  const meant = reads.length === 0 ? undefined : similar.find((own) => listSet(own).length > 0);
+  const meant = listSimilar(name, near, isResult).find((other) => listSet(other).length > 0);
   const set = meant === undefined ? [] : listSet(meant);
   if (!isResult && (meant === undefined || set.some((definition) => passesOn(definition, name))))
     return undefined;
-  const read = reads.find(({ source }) => listCheckedPlays(project, source).length > 0);
+  const read = spans.find(({ source }) => listCheckedPlays(project, source).length > 0);
   if (read === undefined) return undefined;
   const places = set.map(({ key, span }) => key ?? span);
   const message = `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``;
-  const finding = diagnostic(
-    'lint/never-set',
-    read,
-    message,
-    advise(name, meant, places[0], misplaced),
-  );
+  const isSlipInSetter =
+    meant !== undefined && isRarerSlip({ project, sources: files.sources }, meant, name);
+  const advice = advise(name, { meant, set: places[0], misplaced, isSlipInSetter });
+  const finding = diagnostic('lint/never-set', read, message, advice);
   const isWhole = (play: Play): boolean => contentsOf(project, play).gaps.length === 0;
   const isCertain = isResult
     ? (meant ?? misplaced) !== undefined || listCheckedPlays(project, read.source).every(isWhole)
     : areTwins(name, meant ?? '');
-  const explainedBy = places.map((span) => diagnostic('lint/unread-variable', span, ''));
-  return isCertain && defaults === 0
-    ? { diagnostic: finding, explainedBy }
-    : { diagnostic: asHint(finding), yieldsTo: [diagnostic('lint/unread-variable', read, '')] };
+  const asUnread = (span: Span): Diagnostic => diagnostic('lint/unread-variable', span, '');
+  const suggested = isSlipInSetter ? undefined : meant;
+  if (isCertain && !hasDefaults)
+    return { diagnostic: finding, suggested, explainedBy: places.map(asUnread) };
+  // Where several places set the other name, `name-pairs.ts` chooses one of the two findings.
+  const rivals = places.length > reads.length ? [read] : [read, ...places];
+  return { diagnostic: asHint(finding), suggested, yieldsTo: rivals.map(asUnread) };
+}
+
+function hasDefault({ guard }: NameRead): boolean {
+  return guard.kind === 'optional' && guard.by === 'default';
+}
+
+const isResultKey = new RegExp(`^${resultKeys}`);
+const testsResult = new RegExp(`^${resultTest}`);
+
+function readsResult({ keys: [first], span }: NameRead): boolean {
+  return first === undefined ? testsResult.test(textAfter(span)) : isResultKey.test(first.key);
 }
 
 /** The names of other roles and inventories are similar by chance. */
@@ -93,16 +119,17 @@ function isNear(
 function findOnlyReads(
   { use: { project }, sources }: LintedFiles,
   name: string,
-): { readonly reads: readonly Span[]; readonly misplaced: Span | undefined } | undefined {
+): { readonly reads: readonly NameRead[]; readonly misplaced: Span | undefined } | undefined {
   const mentions = listMentions(project, name);
-  if (mentions.some(showsIntent)) return undefined;
-  const reads = findWrittenUses(project, name, sources).flatMap(({ how, span }) =>
-    how === 'name' ? span : [],
-  );
+  if (mentions.some(isInProse)) return undefined;
+  const reads = findReads(project, name, sources).filter(({ through }) => through === 'name');
+  const isExpected = (read: NameRead): boolean =>
+    expectsUnset(read.guard) && !hasDefault(read) && !isAssumedByAssertion(project, read);
+  if (reads.some(isExpected)) return undefined;
   const misplaced = mentions.filter((span) => /\bregister(?:: +|=)["']?$/.test(textBefore(span)));
   const identify = ({ source, start }: Span): string =>
     `${project.files.system.realPath(source.path)}:${start}`;
-  const explained = new Set([...reads, ...misplaced].map(identify));
+  const explained = new Set([...reads.map(({ span }) => span), ...misplaced].map(identify));
   const isMeant =
     mentions.some((span) => !explained.has(identify(span))) ||
     findDefinitions(project, name, sources).definitions.length > 0 ||
@@ -110,11 +137,18 @@ function findOnlyReads(
   return isMeant ? undefined : { reads, misplaced: misplaced[0] };
 }
 
+interface Clues {
+  readonly meant: string | undefined;
+  /** The first place that sets the meant name. */
+  readonly set: Span | undefined;
+  /** The name of a `register` among the arguments of a module. */
+  readonly misplaced: Span | undefined;
+  readonly isSlipInSetter: boolean;
+}
+
 function advise(
   name: string,
-  meant?: string,
-  set?: Span,
-  misplaced?: Span,
+  { meant, set, misplaced, isSlipInSetter }: Clues,
 ): Parameters<typeof diagnostic>[3] {
   if (misplaced !== undefined)
     return {
@@ -123,22 +157,18 @@ function advise(
     };
   if (meant === undefined || set === undefined) return { help: 'register it, or correct the name' };
   return {
-    help: suggestName(name, meant, { style: asWord }),
+    help: isSlipInSetter
+      ? `rename \`${meant}\` to \`${name}\``
+      : suggestName(name, meant, { style: asWord }),
     related: [{ span: set, message: `\`${meant}\` is set here` }],
   };
 }
 
-/** A guard, a document, a comment, or a name that a template binds itself. */
-function showsIntent(mention: Span): boolean {
-  return (
-    isTested(mention) ||
-    mention.source.path.endsWith('.md') ||
-    /(?:(?:^|\n) *#.*|\{%[^%]*\b(?:import|(?:end)?block|filter)\b[^%]*)$/.test(textBefore(mention))
-  );
+/** Whether a mention is in a document or a comment. */
+function isInProse(mention: Span): boolean {
+  return mention.source.path.endsWith('.md') || /(?:^|\n) *#.*$/.test(textBefore(mention));
 }
 
-/** A template may choose other delimiters than `{{ }}`. */
-function listCheckedPlays(project: Project, { path, text }: Source): readonly Play[] {
-  const isChecked = !/^#jinja2:.*variable_start/.test(text) && !isThirdParty(project, path);
-  return isChecked ? listReaching(project, path) : [];
+function listCheckedPlays(project: Project, { path }: Source): readonly Play[] {
+  return isThirdParty(project, path) ? [] : listReaching(project, path);
 }

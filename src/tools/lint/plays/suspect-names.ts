@@ -1,10 +1,14 @@
 /**
- * The names that the plays seem to read by mistake. This looks mostly at text, so that `never-set.ts` has to ask the
- * analysis about only a few names.
+ * A quick filter for `never-set.ts`: the words in the Jinja of the plays that may be read by mistake. It looks only at
+ * text, and so finds too many. The syntax tree then decides which of them are reads.
  */
 import { isGiven, isModuleFact } from '../../../ansible/analysis/given-names.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
-import { isMistyped, openNearNames } from '../../../ansible/analysis/names/near-names.js';
+import {
+  isMistyped,
+  openNearNames,
+  type NearName,
+} from '../../../ansible/analysis/names/near-names.js';
 import { stringsIn } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { listFilesOfPlays } from '../../../ansible/playbooks/reads.js';
@@ -17,14 +21,20 @@ import { findVarsParent } from '../../../ansible/files/path-kind.js';
 
 export interface Suspect {
   readonly name: string;
-  /** True if it is read as the result of a task. */
-  readonly isResult: boolean;
-  /** Keys and results that differ by one edit or by case, and then the only one that has one more word. */
-  readonly similar: readonly string[];
+  /** The keys and results that are near it. */
+  readonly near: readonly NearName[];
 }
 
-const read =
-  /(?<![\w.'"|-]|\| |\bis |\bis not )([A-Za-z_]\w*)\b(?![(=])(\.(?:changed|failed|skipped|rc|stat|std(?:out|err)(?:_lines)?)\b| is (?:not )?(?:changed|failed|skipped|succeeded)\b)?/g;
+/** The keys and tests of the result of a task. */
+export const resultKeys = String.raw`(?:changed|failed|skipped|rc|stat|std(?:out|err)(?:_lines)?)\b`;
+export const resultTest = String.raw`[\s)]+is\s+(?:not\s+)?(?:changed|failed|skipped|succeeded)\b`;
+
+/** A word that is no key, string, filter or test, or that follows `vars`. The second group shows that it may be a result. */
+const candidate = new RegExp(
+  String.raw`(?:(?<![\w.'"|]|\| |\bis |\bis not )|(?<=\bvars(?:\.|\[["']|["'], ?["'])))([A-Za-z_]\w*)\b(?!\(|=[^=])` +
+    String.raw`(["'\])]*(?:\.|\[["'])${resultKeys}|${resultTest})?`,
+  'g',
+);
 
 export function listSuspects({ use: { project }, sources }: LintedFiles): readonly Suspect[] {
   if (project.plays.length === 0) return [];
@@ -33,23 +43,33 @@ export function listSuspects({ use: { project }, sources }: LintedFiles): readon
     sources.map(({ text }) => text),
   );
   const isResultByName = new Map<string, boolean>();
-  for (const [, name = '', asResult] of listCode(project).join('\n').matchAll(read))
+  for (const [, name = '', asResult] of listCode(project).join('\n').matchAll(candidate))
     if (!set.has(name))
       isResultByName.set(name, isResultByName.get(name) === true || asResult !== undefined);
   const names = [...isResultByName.keys()].filter((name) => !isGiven(name) && !isModuleFact(name));
   const listNear = openNearNames(names, set);
   return names.flatMap((name) => {
-    const isResult = isResultByName.get(name) === true;
-    const mayLackWord = isResult || (name.includes('_') && classifyName(name) === undefined);
-    const longer = listNear(name).filter(
-      ({ difference }) => difference === 'last word' || difference === 'added word',
-    );
-    const similar = [
-      ...listNear(name).filter((near) => isMistyped(name, near)),
-      ...(mayLackWord && longer.length === 1 ? longer : []),
-    ].map((near) => near.name);
-    return isResult || similar.length > 0 ? { name, isResult, similar } : [];
+    const near = listNear(name);
+    const isSuspect =
+      isResultByName.get(name) === true || listSimilar(name, near, false).length > 0;
+    return isSuspect ? { name, near } : [];
   });
+}
+
+/** The near names that differ by one edit or by case, and then the only one that has one more word. */
+export function listSimilar(
+  name: string,
+  near: readonly NearName[],
+  isResult: boolean,
+): readonly string[] {
+  const mayLackWord = isResult || (name.includes('_') && classifyName(name) === undefined);
+  const longer = near.filter(
+    ({ difference }) => difference === 'last word' || difference === 'added word',
+  );
+  return [
+    ...near.filter((other) => isMistyped(name, other)),
+    ...(mayLackWord && longer.length === 1 ? longer : []),
+  ].map((other) => other.name);
 }
 
 function readTexts({ files }: Project, paths: readonly string[]): readonly string[] {

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { findDefinitions } from '../../../ansible/analysis/definitions.js';
 import { indexNames } from '../../../ansible/analysis/name-index.js';
-import { findWrittenUses, isCertain } from '../../../ansible/analysis/uses.js';
+import { findReads } from '../../../ansible/analysis/names/reads.js';
 import { listRoles } from '../../../ansible/playbooks/all-files.js';
 import type { Role } from '../../../ansible/playbooks/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -41,7 +41,7 @@ export const openUnsetReads = oncePerObject(
     const search = (name: string): UnsetRead | undefined => {
       if (findDefinitions(project, name, sources).definitions.length > 0) return undefined;
       const { installed } = listRoles(project);
-      for (const { span } of findWrittenUses(project, name, sources).filter(isCertain)) {
+      for (const { span } of findReads(project, name, sources)) {
         const role = installed.find(({ path }) =>
           roleFolders.some((folder) => isWithin(join(path, folder), span.source.path)),
         );

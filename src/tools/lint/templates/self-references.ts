@@ -1,10 +1,10 @@
 /**
  * Finds values that need themselves and win for some host. Ansible evaluates a variable only when it is
  * read, so such a value never sees the one that it replaces. Only `set_fact` does.
- * A map may read another of its own keys, and a value from `-e` hides the one that is written.
+ * A map may read another of its own keys, and a value from `-e` or an unread file of `include_vars` hides the one that is written.
  */
 import { findDefinitions, type Definition } from '../../../ansible/analysis/definitions.js';
-import { isPassed } from '../../../ansible/analysis/names/unseen-setters.js';
+import { includesUnreadFile, isPassed } from '../../../ansible/analysis/names/unseen-setters.js';
 import type { PlayLayer } from '../../../ansible/analysis/plays/values.js';
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 import { findDecidingLayer } from '../../../ansible/layers/fold.js';
@@ -27,16 +27,21 @@ export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): read
   const { project } = files.use;
   const findKind = (name: string, kinds: RegExp): Definition | undefined =>
     findDefinitions(project, name).definitions.find(({ kind }) => kinds.test(kind));
+  const mayBeIncluded = (entry: Entry): boolean =>
+    includesUnreadFile({ project, sources: files.sources }, entry);
   const cycles = listCycles(hosts).filter(
     ([, names]) => !names.some((name) => isPassed(project, name)),
   );
   const inInventory = cycles.map(([entry, names]) => {
     const finding = report(entry, names);
-    const isHidden = names.some((name) => findKind(name, abovePlays) ?? findKind(name, ofPlays));
+    const isHidden =
+      mayBeIncluded(entry) ||
+      names.some((name) => findKind(name, abovePlays) ?? findKind(name, ofPlays));
     return isHidden ? { diagnostic: asHint(finding.diagnostic) } : finding;
   });
   const inPlays = listWinningInPlays(project, hosts)
     .filter(({ key }) => findKind(key, abovePlays) === undefined && !isPassed(project, key))
+    .filter((entry) => !mayBeIncluded(entry))
     .map((entry) => report(entry, [entry.key]));
   return [...inInventory, ...inPlays];
 }

@@ -5,6 +5,7 @@
  * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
  */
 import { isGiven } from '../../../ansible/analysis/given-names.js';
+import { listReadsOfValue } from '../../../ansible/analysis/names/reads.js';
 import { listDefinitions, sortSetters } from '../../../ansible/analysis/names/setters.js';
 import {
   findSettingSource,
@@ -86,9 +87,17 @@ export function findUndefinedVariables(
       .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isRead(lack)));
     return certain[0] ? toHint(name, report(certain[0], certain, undefined)) : [];
   };
-  const open = needs.filter(({ name }) => !isGiven(name) && !isSetForAll(name));
+  const open = needs.filter(
+    (need) => !isGiven(need.name) && !isSetForAll(need.name) && isUnguarded(need),
+  );
   return [...groupedBy(open.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
     check(name, lacks),
+  );
+}
+
+function isUnguarded({ name, value }: Need): boolean {
+  return listReadsOfValue(value.entry.value).some(
+    (read) => read.name === name && read.guard.kind === 'none',
   );
 }
 

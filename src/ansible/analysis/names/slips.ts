@@ -1,0 +1,46 @@
+/** Which of two near names is the slip, so that no suggestion offers it as the cure. */
+import { findReads } from './reads.js';
+import type { NameScope } from './scope.js';
+import { listDefinitions } from './setters.js';
+
+interface Usage {
+  readonly reads: number;
+  readonly definitions: number;
+}
+
+function countUsage(scope: NameScope, name: string): Usage {
+  return {
+    reads: findReads(scope.project, name, scope.sources).length,
+    definitions: listDefinitions(scope, name).length,
+  };
+}
+
+/** A name that is both set and read works, so it is no slip. */
+function works({ reads, definitions }: Usage): boolean {
+  return reads > 0 && definitions > 0;
+}
+
+function countPlaces({ reads, definitions }: Usage): number {
+  return reads + definitions;
+}
+
+/** Whether `name` is a slip for `other`, because fewer places have it. */
+export function isRarerSlip(scope: NameScope, name: string, other: string): boolean {
+  const usage = countUsage(scope, name);
+  return !works(usage) && countPlaces(usage) < countPlaces(countUsage(scope, other));
+}
+
+/** Whether `name` is a slip for `other`, because a change has introduced it, while `other` was there before. */
+export function isIntroducedSlip(
+  scopes: { readonly old: NameScope; readonly new: NameScope },
+  name: string,
+  other: string,
+): boolean {
+  const usage = countUsage(scopes.new, name);
+  return (
+    countPlaces(usage) > 0 &&
+    !works(usage) &&
+    countPlaces(countUsage(scopes.old, name)) === 0 &&
+    countPlaces(countUsage(scopes.old, other)) > 0
+  );
+}

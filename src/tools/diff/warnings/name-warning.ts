@@ -1,0 +1,75 @@
+/** What both kinds of `lint/left-undefined` share: which signs spare a name, and the words on what may still set it. */
+import { isPlay } from '../../../ansible/analysis/file-users.js';
+import {
+  listExpectations,
+  type Expectation,
+} from '../../../ansible/analysis/names/expectations.js';
+import { listUsers } from '../../../ansible/analysis/names/scope.js';
+import { listSetters } from '../../../ansible/analysis/names/setters.js';
+import {
+  isPassed,
+  listUnseenSetters,
+  type UnseenSetter,
+} from '../../../ansible/analysis/names/unseen-setters.js';
+import { findComputedSetting } from '../../../ansible/analysis/plays/computed-setters.js';
+import type { Span } from '../../../base/source/source.js';
+import type { Both } from '../both.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
+
+/** Whether the new side means the name to have no visible definition at this read. */
+export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boolean {
+  const plays = sides.new.plays();
+  const scope = toNameScope(plays);
+  const oldScope = toNameScope(sides.old.plays());
+  const formerHomes = new Set(
+    listSetters(oldScope, name).map(({ span }) => sides.old.identify(span.source.path)),
+  );
+  const spares = ({ kind, span }: Expectation): boolean => {
+    switch (kind) {
+      case 'guarded':
+        return true;
+      // A change that deletes a default and starts to ask for the name does both on purpose.
+      case 'asked':
+        return (
+          formerHomes.size === 0 ||
+          !listExpectations(oldScope, name).some((old) => old.kind === 'asked')
+        );
+      // A definition that became a comment documents nothing.
+      case 'documented':
+        return !formerHomes.has(sides.new.identify(span.source.path));
+      case 'other environment':
+        return formerHomes.size === 0;
+    }
+  };
+  return (
+    listExpectations(scope, name).some(spares) ||
+    isPassed(scope.project, name) ||
+    findComputedSetting(plays, listUsers(scope, read).filter(isPlay), name) !== 'no'
+  );
+}
+
+export function listUnseenOnSide(
+  side: PlaySide,
+  name: string,
+  read: Span,
+): readonly UnseenSetter[] {
+  const { unknownHosts, unreadSources } = side.inventory;
+  const isInventoryRead = unknownHosts === undefined && unreadSources.length === 0;
+  return listUnseenSetters(toNameScope(side.plays()), { name, read, isInventoryRead });
+}
+
+const setterWords: Readonly<Record<UnseenSetter['kind'], string | undefined>> = {
+  vault: 'a vault',
+  'missing role': 'a missing role',
+  'missing file': 'a file that was not found',
+  'unknown inventory': 'the unknown inventory',
+  'secret store': undefined,
+};
+
+/** Such as "A vault or `-e` may still set it." */
+export function describeUnseenSetters(unseen: readonly UnseenSetter[]): string {
+  const setters = unseen.flatMap(({ kind }) => setterWords[kind] ?? []).join(', ');
+  if (setters === '') return 'Only `-e` may still set it.';
+  return `${setters.charAt(0).toUpperCase()}${setters.slice(1)} or \`-e\` may still set it.`;
+}

@@ -1,0 +1,25 @@
+/** Keeps a warning from suggesting the very name that the change has misspelled. */
+import { isIntroducedSlip } from '../../../ansible/analysis/names/slips.js';
+import type { Code } from '../../../base/diagnostics/codes.js';
+import { mapBoth, type Both } from '../both.js';
+import type { GateWarning } from '../gate-warning.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
+
+const aboutVariables: ReadonlySet<Code> = new Set<Code>([
+  'lint/left-undefined',
+  'lint/never-set',
+  'lint/undefined-variable',
+  'lint/unread-variable',
+]);
+
+/** The remark then names the slip, in place of the suggestion. */
+export function withoutOfferedSlip(sides: Both<PlaySide>, warning: GateWarning): GateWarning {
+  const { code, subject, suggestion, remark = '' } = warning;
+  if (!aboutVariables.has(code) || subject === undefined || suggestion === undefined)
+    return warning;
+  const scopes = mapBoth(sides, (side) => toNameScope(side.plays()));
+  if (!isIntroducedSlip(scopes, suggestion, subject)) return warning;
+  const sentence = `The change introduces \`${suggestion}\`, which may be a slip for \`${subject}\`.`;
+  return { ...warning, suggestion: undefined, remark: `${sentence} ${remark}`.trim() };
+}
