@@ -1277,7 +1277,8 @@ lint/left-undefined:
   cause: >-
     A change leaves a variable without a visible definition, although a play reads it. Only `diff --fail-on warning` reports it.
   situation: >-
-    A commit deletes or renames the only definition of a variable, or misspells its name in a task.
+    A commit deletes or renames the only definition of a variable, deletes a default that only some hosts override, or misspells
+    a name in a task.
   fix: >-
     Define the variable, or correct its name. If a vault, a missing role or `-e` sets it, accept the finding with a comment.
 
