@@ -66,6 +66,8 @@ export interface HostView {
   readonly listUnread: () => string;
   /** The names of its variables that start with `ansible_`, with spaces between them. */
   readonly listAnsibleNames: () => string;
+  /** The names of its variables to which any layer gives a template. */
+  readonly listTemplatedNames: () => readonly string[];
 }
 
 const unknown = unknownValue('input', nowhere);
@@ -86,6 +88,7 @@ const unknownView: HostView = {
   hasInHostVars: () => false,
   listUnread: () => '',
   listAnsibleNames: () => '',
+  listTemplatedNames: () => [],
 };
 
 /** For a project without an inventory. Its plays run for the other host alone, which has no variables. */
@@ -142,6 +145,7 @@ export function openHosts(
       hasInHostVars: (name) => hasInHostVars(seen(), name),
       listUnread: once(() => listUnread(seen(), joinable())),
       listAnsibleNames: once(() => listAnsibleNames(seen(), joinable())),
+      listTemplatedNames: () => listTemplatedNames(seen()),
     };
   };
   const hosts: Hosts = {
@@ -196,6 +200,14 @@ function listAnsibleNames({ listLayers }: SeenHost, joinable: JoinableView | und
 
 export const ansibleNamesIn = oncePerObject(({ entries }: MapNode) =>
   entries.map(({ key }) => key).filter((key) => /^ansible_\w+$/.test(key)),
+);
+
+function listTemplatedNames({ listLayers }: SeenHost): readonly string[] {
+  return [...new Set(listLayers().flatMap(({ vars }) => templatedNamesIn(vars)))];
+}
+
+const templatedNamesIn = oncePerObject(({ entries }: MapNode) =>
+  entries.filter(({ value }) => containsTemplate(value)).map(({ key }) => key),
 );
 
 /** The layers of the groups in `joinable`, and those in `contenders`, may beat the value. Each result keeps the name of its group. */

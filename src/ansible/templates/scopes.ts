@@ -253,11 +253,14 @@ export function describeUnset(
     : findRunTimeObstacle(name, isTask ? variables : undefined);
 }
 
+/** Maps each entry of `hostvars` to its host. */
+export const hostsOfEntries = /* @__PURE__ */ new WeakMap<object, string>();
+
 /** `vars`, or the entry of a host in `hostvars`. Its keys include facts, so it cannot be listed. */
 function allVariables(context: Context, scope: TemplateScope): Raw {
   const host = scope.isTask ? undefined : scope.host;
-  return memo((scope.converted ??= new Map<string, Raw>()), '', () =>
-    lazyDict(
+  return memo((scope.converted ??= new Map<string, Raw>()), '', () => {
+    const variables = lazyDict(
       (name) => {
         (context.current().indirect ??= []).push({ name, host });
         return find(context, scope, name, false);
@@ -267,6 +270,8 @@ function allVariables(context: Context, scope: TemplateScope): Raw {
           (context.current().inputs ??= []).push(anything, decisive('', host));
         return stopAtRunTime('the list of all variables of a host includes its facts');
       },
-    ),
-  );
+    );
+    if (host !== undefined) hostsOfEntries.set(variables, host);
+    return variables;
+  });
 }

@@ -22,7 +22,8 @@ import type { Call, Entry, Named, SkipReason } from './model.js';
 import { findRefusedWhen } from './refused-conditions.js';
 import { findSkip, isFirstHost, explainCondition, explainOtherHost } from './skips.js';
 import { unknownAtStep, listLongLoop, listUnrendered } from './unknown.js';
-import { failBeforeSkip } from './faults/before-skip.js';
+import { failBeforeSkip, mayGoOn } from './faults/before-skip.js';
+import { explainByEntry, findEntryInLoop } from './faults/failing-entries.js';
 import { delegatesFirst, findFailingKeyword } from './faults/failing-keywords.js';
 import {
   findFailingCondition,
@@ -95,10 +96,54 @@ export function listCalls(
   const { result: items } = loop;
   if (items.passes.length === 0) return skip(job, { kind: 'empty loop' });
   const notes = [...loop.notes.keys()];
+  const run = (pass: Pass<Raw>): readonly Entry[] =>
+    evaluate(() => runPass(job, { doubts, items, pass, notes }));
   return [
-    ...items.passes.flatMap((pass) => evaluate(() => runPass(job, { doubts, items, pass, notes }))),
+    ...runLoop(job, { doubts, items }, run),
     ...listLongLoop(step, host, steers(step) ? undefined : items.passes),
   ];
+}
+
+/** Runs each pass, unless a whole entry of `hostvars` in an item fails the loop. */
+function runLoop(
+  job: Job,
+  { doubts, items: { passes } }: Pick<PassOfLoop, 'doubts' | 'items'>,
+  run: (pass: Pass<Raw>) => readonly Entry[],
+): readonly Entry[] {
+  const { engine } = job.renderer;
+  const inLoop = findEntryInLoop(job, passes);
+  if (inLoop === undefined) return passes.flatMap(run);
+  if (inLoop.kind === 'item fails')
+    return passes.flatMap((pass) =>
+      pass.index === inLoop.pass.index
+        ? run(inLoop.pass).map((entry) => explainByEntry(entry, inLoop.fault))
+        : run(pass),
+    );
+  const failing = engine.evaluate(() => failLoop(job, doubts, inLoop.fault));
+  if (failing?.kind !== 'call') return failing ? [failing] : passes.flatMap(run);
+  if (!engine.isCompared) return [failing];
+  // A comparison still needs the arguments, since a run may give the missing name.
+  const entries = passes.flatMap(run);
+  const first = entries.find((entry) => entry.kind === 'call');
+  if (first === undefined) return [failing];
+  return entries.map((entry) => (entry === first ? { ...first, fault: failing.fault } : entry));
+}
+
+/** After a loop has failed, Ansible evaluates the conditions without an item. It forgets the failure if one is false. */
+function failLoop(job: Job, doubts: readonly Doubt[], fault: Fault): Entry | undefined {
+  const { renderer, step, host } = job;
+  const withoutItem = listLoopVariables(step.task).map(
+    (name) => [name, { kind: 'undefined', message: 'the loop has no item' }] as const,
+  );
+  const scope = renderer.scopes.open({ step, host }, new Map(withoutItem));
+  const open = decideDoubts(job, scope, doubts);
+  if ('written' in open) return open.when && skipFor(job, scope, open.when.node, true)[0];
+  const conditions = findFailingCondition(job, scope, open) ? [] : open;
+  return madeUpCall(job.named, {
+    isIdle: true,
+    conditions,
+    fault: { ...fault, isConditional: conditions.length > 0, isCaught: mayGoOn(step) },
+  });
 }
 
 /** The calls of a skipped task, as they would be if the conditions held. An empty loop gets one unknown item. */

@@ -11,6 +11,7 @@ import {
 import { readAnsibleVariables } from './ansible-variables.js';
 import { forComparison } from './compared-calls.js';
 import { listFalseAssertions } from './faults/assertions.js';
+import { findFailingEntry } from './faults/failing-entries.js';
 import { findFailingKeyword } from './faults/failing-keywords.js';
 import { keepUndefined } from './faults/failing-conditions.js';
 import { listMissingInFiles } from './faults/failing-files.js';
@@ -78,19 +79,19 @@ interface EvaluatedCall {
 function evaluateCall(job: CallJob, pass: CallPass): EvaluatedCall {
   const { renderer, step, named, isWanted = () => true } = job;
   const { scope, locals, conditions, loopFailure } = pass;
-  const { read, failures } = openArguments(renderer, scope);
+  const { read, failures, wholeEntries } = openArguments(renderer, scope);
   const module = readModule(step, read);
   const ofArguments = renderer.engine.observe(() => readArguments(step, module, read));
   const args = ofArguments.result;
   const [message] = failures;
+  const inEntry = findFailingEntry(job, wholeEntries);
   const ofKeywords = renderer.engine.observe(() => readKeywords(step, read));
   const hasFailingKeyword = message === undefined && failures.length > 0;
   const keywords = new Map([
     ...ofKeywords.result,
     ...readAnsibleVariables(job, read, renderer.engine.isCompared),
   ]);
-  const notify = keywords.get('notify');
-  const notifies = (notify ? listLeaves(notify) : []).map((leaf) => nameOf(leaf)).filter(Boolean);
+  const notifies = listNotified(keywords);
   const files = writesFiles(step)
     ? listWrites({
         ...renderer,
@@ -131,9 +132,14 @@ function evaluateCall(job: CallJob, pass: CallPass): EvaluatedCall {
     },
     inArguments: hasFailingKeyword
       ? findFailingKeyword(job, scope)
-      : toArgumentFault(step, message, missingNames),
+      : (toArgumentFault(step, message, missingNames) ?? inEntry),
     lackedNames: [...missingNames, ...keepUndefined(job, [...ofKeywords.excused])],
   };
+}
+
+function listNotified(keywords: Call['keywords']): readonly string[] {
+  const notify = keywords.get('notify');
+  return (notify ? listLeaves(notify) : []).map((leaf) => nameOf(leaf)).filter(Boolean);
 }
 
 function toArgumentFault(

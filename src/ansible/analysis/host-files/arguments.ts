@@ -7,12 +7,12 @@ import { anything, bareRange } from '../../../inventory/expr/template-files.js';
 import { flagOf } from '../../playbooks/fields.js';
 import { textAt } from '../../playbooks/nodes.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import type { Expression, Raw, Value } from '../../../inventory/expr/expressions.js';
+import type { Raw, Value } from '../../../inventory/expr/expressions.js';
 import { verdictOf, type Verdict } from '../../playbooks/value.js';
 import { openContainer, unknownFor, type Path } from '../../templates/convert-value.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { describeFailure, traceWords, type Renderer } from './contents.js';
-import { givenName, type Engine } from './engine.js';
+import { givenExpression, givenName, type Engine } from './engine.js';
 import { showFailingCode } from './name-culprit.js';
 import {
   toHole,
@@ -22,26 +22,31 @@ import {
   type Inputs,
   type Segment,
 } from './model.js';
+import { isWholeEntry } from './whole-entries.js';
 
 export interface ArgumentReader {
   /** Undefined for `omit`. `path` names the value, and starts with its key. */
   readonly read: (node: Node, path: Path) => Argument | undefined;
   /** Why Ansible fails on what was read so far. What fails is a hole in the result. */
   readonly failures: readonly string[];
+  /** The whole entries of `hostvars` in what was read so far. Each is a hole in the result. */
+  readonly wholeEntries: readonly Value[];
 }
 
 interface Job {
   readonly renderer: Renderer;
   readonly scope: TemplateScope;
   readonly failures: string[];
+  readonly wholeEntries: Value[];
 }
 
 /** A deeper list or map is one leaf. */
 const maxDepth = 12;
 
 export function openArguments(renderer: Renderer, scope: TemplateScope): ArgumentReader {
-  const job: Job = { renderer, scope, failures: [] };
-  return { read: (node, path) => readNode(job, node, path), failures: job.failures };
+  const job: Job = { renderer, scope, failures: [], wholeEntries: [] };
+  const { failures, wholeEntries } = job;
+  return { read: (node, path) => readNode(job, node, path), failures, wholeEntries };
 }
 
 export function textArgument(text: string): Argument {
@@ -110,13 +115,8 @@ function readTemplate(job: Job, text: string): Argument | undefined {
   return { kind: 'leaf', segments };
 }
 
-const given: Expression = {
-  text: givenName,
-  node: { type: 'name', name: givenName, start: 0, end: givenName.length },
-};
-
 function readPart(job: Job, part: Part): Argument | undefined {
-  const outside = job.renderer.engine.capture(job.scope, given, part.raw);
+  const outside = job.renderer.engine.capture(job.scope, givenExpression, part.raw);
   return 'value' in outside
     ? readValue(job, { ...part, raw: outside.value, inputs: [part.inputs, outside.inputs] })
     : renderPart(job, part);
@@ -133,6 +133,7 @@ function readValue(job: Job, part: Part & { readonly raw: Value }): Argument | u
   if (typeof value === 'object' && value.kind === 'omit') return undefined;
   if (typeof value === 'object' && value.kind === 'range' && !job.renderer.engine.isOldCore)
     job.failures.push(`in \`${showFailingCode(written)}\`, ${bareRange}`);
+  if (isWholeEntry(value)) job.wholeEntries.push(value);
   const container = depth < maxDepth ? openContainer(value) : undefined;
   // The keys and the length of a secret are secret too.
   if (container === undefined || (holdsSecret(inputs) && !job.renderer.access.reveals))

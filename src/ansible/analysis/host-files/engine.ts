@@ -95,6 +95,12 @@ export interface Observed {
 /** Under this name, a template reads the value that `render` is given. */
 export const givenName = '_given';
 
+/** The expression with which `capture` evaluates the value that it is given. */
+export const givenExpression: Expression = {
+  text: givenName,
+  node: { type: 'name', name: givenName, start: 0, end: givenName.length },
+};
+
 export interface EngineOptions extends SecretOptions {
   readonly controller: Controller;
   readonly isCompared?: boolean | undefined;

@@ -5,6 +5,7 @@
 import { findEntryDoubts, hasFlag } from '../../../plays/conditions.js';
 import { describeDoubts } from '../../../plays/open-conditions.js';
 import { listTags } from '../../../plays/tags.js';
+import type { TaskStep } from '../../../plays/trace.js';
 import type { TemplateScope } from '../../../templates/scopes.js';
 import { readItems } from '../../host-files/read-items.js';
 import { listSections } from '../keywords.js';
@@ -45,7 +46,6 @@ export function failBeforeSkip(
     ...around.map((doubt) => ({ ...doubt, inputs: [] })),
     ...(early ? [] : (refusal?.open ?? [])),
   ];
-  const mayGoOn = hasFlag(step, 'ignore_errors') || listSections(step).includes('rescued');
   const fault = early ?? toRefusalFault(step, refusal);
   return {
     isIdle: true,
@@ -54,7 +54,12 @@ export function failBeforeSkip(
     fault: fault && {
       ...fault,
       isConditional: conditions.length > 0,
-      isCaught: mayGoOn && unknownModule === undefined,
+      isCaught: mayGoOn(step) && unknownModule === undefined,
     },
   };
+}
+
+/** Whether `ignore_errors` or a `rescue` may let the host go on after a task fails before its keywords are evaluated. */
+export function mayGoOn(step: TaskStep): boolean {
+  return hasFlag(step, 'ignore_errors') || listSections(step).includes('rescued');
 }
