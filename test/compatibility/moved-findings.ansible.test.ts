@@ -22,6 +22,7 @@ const newChecks: readonly Code[] = [
   'lint/vault-order',
   'ansible/unfixed-order',
   'ansible/leaked-variable',
+  'lint/missing-group',
   'lint/missing-handler',
   'lint/never-set',
   'lint/overwritten-result',

@@ -258,6 +258,7 @@ export const codes = {
   'lint/overridden-by-play': warning,
   'lint/unread-variable': warning,
   'lint/unmatched-name': warning,
+  'lint/missing-group': warning,
   'lint/self-reference': warning,
   'lint/undefined-variable': warning,
   'lint/duplicate-key': warning,

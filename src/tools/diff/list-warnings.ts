@@ -99,6 +99,7 @@ const aboutAbsence: ReadonlySet<Code> = new Set<Code>([
   'lint/undefined-variable',
   'lint/unread-variable',
   'lint/unmatched-name',
+  'lint/missing-group',
   'lint/missing-handler',
 ]);
 

@@ -29,6 +29,7 @@ const pointingAtName: ReadonlySet<Code> = new Set<Code>([
   'lint/duplicate-host',
   'lint/ineffective-priority',
   'lint/missing-file',
+  'lint/missing-group',
   'lint/missing-handler',
   'lint/missing-prefix',
   'lint/missing-template',

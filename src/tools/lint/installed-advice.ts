@@ -37,6 +37,7 @@ const ownRemedies: Readonly<Partial<Record<Code, string>>> = {
 const ofInventory: ReadonlySet<Code> = new Set<Code>([
   'lint/unlisted-host',
   'lint/misdirected-task',
+  'lint/missing-group',
 ]);
 
 /** Undefined if the finding lies in the project's own files, or is about something that is not installed. */

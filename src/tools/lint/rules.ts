@@ -27,6 +27,7 @@ import { findRemoteLocalTasks } from './plays/local-tasks.js';
 import { findLostKeywords } from './plays/lost-keywords.js';
 import { findMisdirectedTasks } from './plays/misdirected-tasks.js';
 import { findMissingFiles } from './plays/missing-files.js';
+import { findMissingGroups } from './plays/missing-groups.js';
 import { findMissingHandlers } from './plays/missing-handlers.js';
 import { findMissingVarsFiles } from './plays/missing-vars-files.js';
 import { findMisspelledKeys } from './plays/misspelled-keys.js';
@@ -119,6 +120,7 @@ export const lintRules: readonly LintRule[] = [
   ].map((find) => rule(['typed'], find)),
   rule(['typed', 'files'], findNotExecutable),
   rule(['files', 'hosts'], findUnmatchedNames),
+  rule(['files', 'hosts'], findMissingGroups),
   rule(['files', 'hosts'], findUnloadedVars),
   rule(['files', 'hosts'], findIgnoredPorts),
   rule(['files'], findMisplacedPriorities),

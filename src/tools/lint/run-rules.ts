@@ -113,6 +113,7 @@ const needingPlaybooks: readonly (Code | undefined)[] = [
   'lint/overridden-by-play',
   'lint/unread-variable',
   'lint/unmatched-name',
+  'lint/missing-group',
   'lint/self-reference',
   'lint/undefined-variable',
   'lint/read-without-host',

@@ -55,6 +55,7 @@ const seriousCodes: readonly Code[] = [
   'lint/alias-wins',
   'lint/ignored-by-jump',
   'lint/unmatched-name',
+  'lint/missing-group',
   'lint/self-reference',
   'lint/undefined-variable',
   'lint/never-set',

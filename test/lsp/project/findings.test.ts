@@ -32,6 +32,12 @@ describe('findings in a project', () => {
     await editor.finding(misspelled, false);
   });
 
+  it('include a group that does not exist', async () => {
+    const editor = await start(shop);
+    await editor.type('tasks/report.yml', shop['tasks/report.yml'].replace("'web'", "'cache'"));
+    await editor.finding('tasks/report.yml:1 lint/missing-group');
+  });
+
   it('go when the setting `lint` is switched off', async () => {
     const editor = await start({ ...shop, 'site.yml': typo });
     await editor.type(template);

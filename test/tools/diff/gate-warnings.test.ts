@@ -47,6 +47,15 @@ const rows: readonly (readonly [title: string, old: Files, edit: Files, warnings
     ['lint/missing-handler reload more.yml:1'],
   ],
   [
+    'a renamed group that a task still reads',
+    {
+      'inventory.yaml': inventory('tags: {cache: {}}\nhosts: [{name: web1, tags: [cache]}]'),
+      'site.yml': site('{debug: {msg: "{{ groups.cache }}"}, when: ansible_os_family == "Debian"}'),
+    },
+    { 'inventory.yaml': inventory('tags: {redis: {}}\nhosts: [{name: web1, tags: [redis]}]') },
+    ['lint/missing-group cache site.yml:5'],
+  ],
+  [
     'an old finding in another line',
     { 'site.yml': site(slip) },
     { 'site.yml': site(fine, slip) },

@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { expectFindings, listFindings, systemWith } from '../../support/lint-findings.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { missingFiles } from './file-rows.js';
+import { missingGroups } from './group-rows.js';
 import * as ofHosts from './host-rows.js';
 import { brokenJinja, literalJinja } from './jinja-rows.js';
 import * as ofNames from './name-rows.js';
@@ -16,6 +17,7 @@ const rowsByCode = {
   'lint/missing-handler': ofTasks.missingHandlers,
   'lint/overwritten-result': ofTasks.overwrittenResults,
   'lint/missing-file': missingFiles,
+  'lint/missing-group': missingGroups,
   'lint/never-set': ofNames.neverSet,
   'lint/misspelled-key': ofNames.misspelledKeys,
   'lint/read-without-host': ofHosts.hostlessReads,

@@ -143,7 +143,7 @@ function toUnknown(host: FileHost, error: unknown): Unknown | undefined {
       kind: 'unknown',
       reason: 'it fails from ansible-core 2.19 on, but may work on the installed version',
     };
-  const name = subject ?? /has no attribute '(\w+)'$/.exec(message)?.[1];
+  const name = subject ?? /has no attribute '([\w.-]+)'$/.exec(message)?.[1];
   return kind === 'undefined' && name !== undefined ? host.excuse(name) : undefined;
 }
 

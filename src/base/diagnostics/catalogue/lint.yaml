@@ -391,6 +391,25 @@ lint/unmatched-name:
       tags: {database: {}}
       hosts: [{name: db1, tags: [database]}]
 
+lint/missing-group:
+  cause: >-
+    A play reads a group that does not exist, as in `groups['web']`, and fails. It is reported only if all sources were read,
+    no other inventory of the project may have the group, and no `add_host` or `group_by` may create it. A read is
+    optional before `default`, and behind `'web' in groups` or `'web' in group_names`.
+  example:
+    inventory.yaml: |
+      tags: {frontend: {}}
+      hosts: [{name: web1, tags: [frontend]}]
+    site.yml: |
+      - hosts: all
+        tasks: [{debug: {msg: "{{ groups['web'] }}"}}]
+  fix: >-
+    Correct the name. If the group is optional, declare it without hosts, or add `| default([])`.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks: [{debug: {msg: "{{ groups['frontend'] }}"}}]
+
 lint/self-reference:
   cause: >-
     A value reads its own variable, directly or through others. Ansible evaluates it only when a task reads it, so it never

@@ -32,16 +32,43 @@ const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
   host_vars: new Set(inventory.listHosts()),
 }));
 
+const searchOf = oncePerObject((files: LintedFiles) =>
+  oncePerObject((hosts: LintedHosts) => {
+    const unmatched = listUnmatched(files, hosts);
+    const use: FileUse = {
+      ...files.use,
+      findExpectation: (name) =>
+        unmatched.has(name) ? files.use.findProvisioner(name) : files.use.findExpectation(name),
+      findCreator: (kind, name) =>
+        files.use.findCreator(kind, name, listPlays(unmatched.get(name))),
+    };
+    return { unmatched, use, misspelled: findMisspelled({ ...files, use }, hosts, unmatched) };
+  }),
+);
+
+/** Whether this rule warns of a name, so that no other needs to. */
+export function isReportedAsSlip(files: LintedFiles, hosts: LintedHosts, name: string): boolean {
+  return searchOf(files)(hosts).misspelled.get(name)?.severity === 'warning';
+}
+
+/** Whether the inventory lacks a group, and no task, unread source or other inventory may provide it. */
+export function isMissingEverywhere(
+  files: LintedFiles,
+  hosts: LintedHosts,
+  group: string,
+): boolean {
+  if (isGroup(hosts, group)) return false;
+  const { unread, doubt } = findSupply(files.use, hosts, group, ['group_vars']);
+  return unread === undefined && doubt === undefined;
+}
+
+function isGroup(hosts: LintedHosts, name: string): boolean {
+  return name === 'ungrouped' || listOwners(hosts).group_vars.has(name);
+}
+
 /** A name that has a variables file is reported with that file. */
 export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
-  const unmatched = listUnmatched(files, hosts);
-  const use: FileUse = {
-    ...files.use,
-    findExpectation: (name) =>
-      unmatched.has(name) ? files.use.findProvisioner(name) : files.use.findExpectation(name),
-    findCreator: (kind, name) => files.use.findCreator(kind, name, listPlays(unmatched.get(name))),
-  };
-  const misspelled = findMisspelled({ ...files, use }, hosts, unmatched);
+  const { unmatched, use, misspelled } = searchOf(files)(hosts);
   const isTyped = hosts.inventory.format === 'typed';
   const owners = { ...listOwners(hosts), findUnread: hosts.findUnread, isTyped };
   const unused = findUnusedVarsFiles(use, files.folders, owners);
@@ -85,7 +112,7 @@ function listUnmatched(
   hosts: LintedHosts,
 ): ReadonlyMap<string, readonly [NamedTarget, ...NamedTarget[]]> {
   const owners = listOwners(hosts);
-  const isNoGroup = (name: string): boolean => !owners.group_vars.has(name) && name !== 'ungrouped';
+  const isNoGroup = (name: string): boolean => !isGroup(hosts, name);
   const written = new Set([...sources, ...listLayers().map(({ vars }) => vars.source)]);
   const targets = listNamedTargets(use.project, [...written], isNoGroup).filter(
     ({ name, how }) =>
