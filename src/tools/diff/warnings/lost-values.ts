@@ -12,7 +12,7 @@ import { listSetters } from '../../../ansible/analysis/names/setters.js';
 import { findGivenValue } from '../../../ansible/analysis/plays/given-value.js';
 import { isGuest } from '../../../ansible/analysis/plays/steps.js';
 import { liesIn } from '../../../ansible/files/path-kind.js';
-import { oncePerObject } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
 import type { Both } from '../both.js';
 import { hasNeverTag } from '../call-parts.js';
@@ -27,12 +27,20 @@ export function listLostValues(
   differences: readonly Difference[],
 ): readonly GateWarning[] {
   const callsByName = new Map<string, Call>();
+  const verdicts = new Map<string, boolean>();
+  // A name that has lost all its definitions is left to `undefined-names.ts`.
+  const hasSetter = (name: string): boolean =>
+    listSetters(toNameScope(sides.new.plays()), name).length > 0;
   for (const difference of differences) {
     const call = difference.calls.new;
     if (call === undefined || difference.failure || difference.standIn || difference.switches)
       continue;
     for (const name of listNeededNames(call))
-      if (!callsByName.has(name) && isLostOnHost(difference, call, name))
+      if (
+        !callsByName.has(name) &&
+        memo(verdicts, name, hasSetter) &&
+        isLostOnHost(difference, call, name)
+      )
         callsByName.set(name, call);
   }
   return [...callsByName].flatMap(([name, call]) => toWarning(sides, name, call) ?? []);
@@ -63,10 +71,9 @@ function isLostOnHost({ host, findOldStep }: Difference, { step }: Call, name: s
   );
 }
 
-/** A name that has lost all its definitions is left to `undefined-names.ts`. */
 function toWarning(sides: Both<PlaySide>, name: string, { span }: Call): GateWarning | undefined {
   const scope = toNameScope(sides.new.plays());
-  if (listSetters(scope, name).length === 0 || isIntended(sides, name, span)) return undefined;
+  if (isIntended(sides, name, span)) return undefined;
   const unseen = listUnseenOnSide(sides.new, name, span);
   if (unseen.some(({ isLikely }) => isLikely)) return undefined;
   const read = findReads(scope.project, name, scope.sources).find(
