@@ -74,16 +74,14 @@ const writtenSecretTest = oncePerObject((source: Source) =>
 );
 
 /** `isSecret` tells the places that the caller knows to be secret. */
-export function nameFinding(
-  { diagnostic, fold, pair }: RuleFinding,
-  isSecret: (span: Span) => boolean,
-): FindingNames {
-  const { code, span, suggestions: [suggested] = [] } = diagnostic;
+export function nameFinding(finding: RuleFinding, isSecret: (span: Span) => boolean): FindingNames {
+  const { diagnostic, fold } = finding;
+  const { code, span } = diagnostic;
   const ofFold = foldedByName.has(code) ? fold?.name : undefined;
   const text = ofFold ?? unquote(textAt(span)).replaceAll(/\s+/g, ' ');
   const shape = code === 'lint/missing-handler' ? handlerShape : nameShape;
   const isName = (ofFold !== undefined || pointsAtName(code, span)) && shape.test(text);
-  const meant = suggested ? unquote(suggested.replacement) : pair?.meant;
+  const meant = findMeant(finding);
   const hasSuggestion = (isName || suggestingWords.has(code)) && shape.test(meant ?? '');
   const hidden = { text, isName, subject: undefined, suggestion: undefined };
   if (!(isName || hasSuggestion) || isSecret(span)) return hidden;
@@ -93,6 +91,11 @@ export function nameFinding(
     ...(isName && { subject: text }),
     ...(hasSuggestion && { suggestion: meant }),
   };
+}
+
+function findMeant({ diagnostic, pair, meant }: RuleFinding): string | undefined {
+  const [suggested] = diagnostic.suggestions ?? [];
+  return suggested ? unquote(suggested.replacement) : (pair?.meant ?? meant);
 }
 
 function liesInSecret(finding: Diagnostic): boolean {

@@ -25,6 +25,8 @@ export interface RuleFinding extends Foldable, Partial<Omit<Finding, keyof Expla
   readonly needsNewCore?: boolean;
   /** For a variable that nothing reads: the similar one that was probably meant. */
   readonly pair?: { readonly meant: string } | undefined;
+  /** The name that may be meant, also if the help suggests none. */
+  readonly meant?: string | undefined;
 }
 
 /** The codes of findings about unused or redundant configuration. */

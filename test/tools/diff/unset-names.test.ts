@@ -211,13 +211,24 @@ describe('a suggestion', () => {
     ],
   ]);
 
+  it('of lint is left out if as many places have each name', async () => {
+    const { stderr } = await runCommandLine(
+      systemWith(sideOf(project('max_client', ['max_clients']), 'new')),
+      ['lint'],
+    );
+    expect(stderr).to.contain('correct one of the two names').and.not.contain('did you mean');
+  });
+
   it('gives way to a remark that names the slip', async () => {
     const { warnings } = await review(project(slip, ['max_clients']));
     expect(warnings[0]?.remark).to.contain('introduces `max_client`');
   });
 
   for (const [title, files] of [
-    ['the read', project('max_clients', ['max_client'])],
+    [
+      'the read',
+      { ...project('max_clients', ['max_client']), 'group_vars/web.yml': 'max_clients: 2' },
+    ],
     [
       'the definition, which fewer places have',
       project('max_client', ['max_clients', 'max_clients']),

@@ -210,7 +210,7 @@ const variables: readonly Row[] = [
   ]),
   [
     'a plural beside a missing role',
-    { ...sets('shop_ports: 1'), ...besideRole('web', 'shop_port') },
+    { ...sets('shop_ports: 1'), ...besideRole('web', 'shop_port + shop_port') },
     [unread('hint', 'unless a role')],
   ],
   ['a twin that is only set', sets('shop_prot: 1\nshop_port: 1'), []],
@@ -245,12 +245,12 @@ const variables: readonly Row[] = [
   ],
   [
     'a word of its own beside a missing role',
-    { ...sets('shop_prot: 1'), ...besideRole('web', 'shop_port') },
+    { ...sets('shop_prot: 1'), ...besideRole('web', 'shop_port + shop_port') },
     [unread('hint', '`shop_prot`, unless a role')],
   ],
   [
     'a known word beside a missing role',
-    { ...sets('shop_ports: 1'), ...besideRole('web', 'shop_port + open_ports') },
+    { ...sets('shop_ports: 1'), ...besideRole('web', 'shop_port + shop_port + open_ports') },
     [unread('hint', 'unless a role')],
   ],
   [

@@ -24,10 +24,16 @@ function countPlaces({ reads, definitions }: Usage): number {
   return reads + definitions;
 }
 
-/** Whether `name` is a slip for `other`, because fewer places have it. */
-export function isRarerSlip(scope: NameScope, name: string, other: string): boolean {
-  const usage = countUsage(scope, name);
-  return !works(usage) && countPlaces(usage) < countPlaces(countUsage(scope, other));
+/** Which of a name that is read and a near name that is set is the slip, because fewer places have it. */
+export function findRarerSlip(
+  scope: NameScope,
+  read: string,
+  set: string,
+): 'read' | 'set' | 'either' {
+  const usage = countUsage(scope, set);
+  const surplus = countPlaces(usage) - countPlaces(countUsage(scope, read));
+  if (works(usage) || surplus > 0) return 'read';
+  return surplus < 0 ? 'set' : 'either';
 }
 
 /** Whether `name` is a slip for `other`, because a change has introduced it, while `other` was there before. */

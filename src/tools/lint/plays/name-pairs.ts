@@ -42,11 +42,11 @@ export function joinPairs(
   });
 }
 
-/** A hint must not suggest the name that a warning calls the slip. */
+/** A hint must not suggest a name that may be the slip, if a warning reports that name. */
 function yieldToRead(files: LintedFiles, { unread, meant }: Pair, finding: Foldable): Foldable {
   if (finding.diagnostic.severity !== 'hint') return finding;
   const atRead = listNeverSet(files).get(meant);
-  const isContrary = atRead?.suggested === unread && atRead.diagnostic.severity !== 'hint';
+  const isContrary = atRead?.meant === unread && atRead.diagnostic.severity !== 'hint';
   return isContrary ? { ...finding, yieldsTo: [atRead.diagnostic] } : finding;
 }
 

@@ -10,7 +10,7 @@ import { listMentions, textAfter, textBefore } from '../../../ansible/analysis/m
 import { isAssumedByAssertion } from '../../../ansible/analysis/names/expectations.js';
 import { passesOn } from '../../../ansible/analysis/names/near-names.js';
 import { expectsUnset, findReads, type NameRead } from '../../../ansible/analysis/names/reads.js';
-import { isRarerSlip } from '../../../ansible/analysis/names/slips.js';
+import { findRarerSlip } from '../../../ansible/analysis/names/slips.js';
 import { isPassed } from '../../../ansible/analysis/names/unseen-setters.js';
 import { listReaching } from '../../../ansible/analysis/plays/reached-files.js';
 import type { Play, Project } from '../../../ansible/playbooks/model.js';
@@ -38,8 +38,8 @@ export function findNeverSet(files: LintedFiles): readonly Foldable[] {
 }
 
 interface NeverSet extends Foldable {
-  /** The name that its help suggests. */
-  readonly suggested: string | undefined;
+  /** The near name that is set, unless that is the slip. */
+  readonly meant: string | undefined;
 }
 
 /** Maps each name to its finding. */
@@ -72,21 +72,23 @@ function check(files: LintedFiles, { name, near }: Suspect): NeverSet | undefine
   if (read === undefined) return undefined;
   const places = set.map(({ key, span }) => key ?? span);
   const message = `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``;
-  const isSlipInSetter =
-    meant !== undefined && isRarerSlip({ project, sources: files.sources }, meant, name);
-  const advice = advise(name, { meant, set: places[0], misplaced, isSlipInSetter });
+  const slip =
+    meant === undefined || isResult
+      ? 'read'
+      : findRarerSlip({ project, sources: files.sources }, name, meant);
+  const advice = advise(name, { meant, set: places[0], misplaced, slip });
   const finding = diagnostic('lint/never-set', read, message, advice);
   const isWhole = (play: Play): boolean => contentsOf(project, play).gaps.length === 0;
   const isCertain = isResult
     ? (meant ?? misplaced) !== undefined || listCheckedPlays(project, read.source).every(isWhole)
     : areTwins(name, meant ?? '');
   const asUnread = (span: Span): Diagnostic => diagnostic('lint/unread-variable', span, '');
-  const suggested = isSlipInSetter ? undefined : meant;
+  const cure = slip === 'set' ? undefined : meant;
   if (isCertain && !hasDefaults)
-    return { diagnostic: finding, suggested, explainedBy: places.map(asUnread) };
+    return { diagnostic: finding, meant: cure, explainedBy: places.map(asUnread) };
   // Where several places set the other name, `name-pairs.ts` chooses one of the two findings.
   const rivals = places.length > reads.length ? [read] : [read, ...places];
-  return { diagnostic: asHint(finding), suggested, yieldsTo: rivals.map(asUnread) };
+  return { diagnostic: asHint(finding), meant: cure, yieldsTo: rivals.map(asUnread) };
 }
 
 function hasDefault({ guard }: NameRead): boolean {
@@ -143,12 +145,12 @@ interface Clues {
   readonly set: Span | undefined;
   /** The name of a `register` among the arguments of a module. */
   readonly misplaced: Span | undefined;
-  readonly isSlipInSetter: boolean;
+  readonly slip: ReturnType<typeof findRarerSlip>;
 }
 
 function advise(
   name: string,
-  { meant, set, misplaced, isSlipInSetter }: Clues,
+  { meant, set, misplaced, slip }: Clues,
 ): Parameters<typeof diagnostic>[3] {
   if (misplaced !== undefined)
     return {
@@ -156,10 +158,13 @@ function advise(
       related: [{ span: misplaced, message: 'this is an argument of the module' }],
     };
   if (meant === undefined || set === undefined) return { help: 'register it, or correct the name' };
+  const helps = {
+    read: suggestName(name, meant, { style: asWord }),
+    set: `rename \`${meant}\` to \`${name}\``,
+    either: 'correct one of the two names',
+  };
   return {
-    help: isSlipInSetter
-      ? `rename \`${meant}\` to \`${name}\``
-      : suggestName(name, meant, { style: asWord }),
+    help: helps[slip],
     related: [{ span: set, message: `\`${meant}\` is set here` }],
   };
 }
