@@ -112,12 +112,17 @@ export type FileStatement =
       readonly body: readonly Statement[];
     }
   | {
-      /** These two are parsed, but not rendered. The `parameters` of `with` are the names that it binds. */
-      readonly type: 'with' | 'call';
-      readonly word: Span;
+      readonly type: 'with';
+      /** The names that it binds, each with its value as `fallback`. */
+      readonly parameters: readonly Required<Parameter>[];
+      readonly body: readonly Statement[];
+    }
+  | {
+      /** It is parsed, but not rendered. */
+      readonly type: 'call';
       readonly parameters: readonly Parameter[];
       /** The call of the macro that gets the body as `caller`. */
-      readonly call?: Node;
+      readonly call: Node;
       readonly body: readonly Statement[];
     }
   | { readonly type: 'include'; readonly file: Node; readonly ignoresMissing: boolean }

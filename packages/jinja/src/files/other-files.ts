@@ -12,6 +12,7 @@ import {
   isDict,
   isObject,
   isSequence,
+  tuple,
   undefinedValue,
   type Callable,
   type Raw,
@@ -49,6 +50,8 @@ export function renderMacro(macro: Macro, args: MacroArguments, output: Frame['o
   const isKnown = (key: string): boolean => parameters.some((one) => one.name === key);
   if (args.positional.length > parameters.length || ![...args.named.keys()].every(isKnown))
     fail('unsupported', `the macro \`${name}\` gets more arguments than it names`);
+  // A macro without further arguments still has the names for them.
+  if (type === 'macro') frame.locals.set('varargs', tuple([])).set('kwargs', dictOf([]));
   for (const [index, { name: key, fallback }] of parameters.entries()) {
     const given = index < args.positional.length ? args.positional[index] : args.named.get(key);
     const otherwise = (): Raw =>
@@ -162,7 +165,7 @@ function enter(frame: Frame, node: Node, target: Frame, mayBeMissing = false): U
 
 export function renderFileStatement(
   frame: Frame,
-  statement: Exclude<FileStatement, { type: 'set attribute' }>,
+  statement: Exclude<FileStatement, { type: 'set attribute' | 'with' }>,
 ): void {
   switch (statement.type) {
     case 'macro':
@@ -176,10 +179,9 @@ export function renderFileStatement(
     case 'include':
       enter(frame, statement.file, withoutBlocks(frame, frame.output), statement.ignoresMissing);
       return;
-    case 'with':
     case 'call':
-      return withSpan(statement.word, () =>
-        failWithSafeMessage('unsupported', `the statement \`${statement.type}\` is not supported`),
+      return withSpan(statement.call, () =>
+        failWithSafeMessage('unsupported', 'the statement `call` is not supported'),
       );
     case 'extends':
       return fail('unsupported', '`extends` inside another statement is not supported');

@@ -140,11 +140,11 @@ function parseWithOrCall(source: Source, cursor: Cursor, word: Token): FileState
   expectEnd(cursor);
   const body = parseBody(source, [`end${word.text}`], word);
   expectEnd(body.cursor);
-  return { ...head, word: { start: word.start, end: word.end }, body: body.statements };
+  return { ...head, body: body.statements };
 }
 
-function parseAssignments(cursor: Cursor): readonly Parameter[] {
-  const parameters: Parameter[] = [];
+function parseAssignments(cursor: Cursor): readonly Required<Parameter>[] {
+  const parameters: Required<Parameter>[] = [];
   while (peek(cursor).kind !== 'end') {
     if (parameters.length > 0) expect(cursor, ',');
     if (is(cursor, 'operator', '(') || is(cursor, 'operator', ',', 1))

@@ -63,9 +63,17 @@ export function renderBody(frame: Frame, statements: readonly Statement[]): void
       }
       case 'of file':
         if (statement.statement.type === 'set attribute') setAttribute(frame, statement.statement);
+        else if (statement.statement.type === 'with') renderWith(frame, statement.statement);
         else renderFileStatement(frame, statement.statement);
     }
   }
+}
+
+function renderWith(frame: Frame, statement: Extract<FileStatement, { type: 'with' }>): void {
+  const inner = innerFrame(frame);
+  for (const { name, fallback } of statement.parameters)
+    inner.locals.set(name, readAssigned(frame, fallback));
+  renderBody(inner, statement.body);
 }
 
 function renderIf(frame: Frame, branches: readonly Branch[]): void {

@@ -8,6 +8,9 @@
  */
 export type Verdict = 'unguarded' | 'asked' | 'optional' | 'no read';
 
+/** `lint`, and `--fail-on failure` for a commit that adds the read or deletes the definition. */
+export type Judge = 'lint' | 'added read' | 'lost name';
+
 export interface ReadRow {
   readonly title: string;
   readonly verdict: Verdict;
@@ -16,8 +19,12 @@ export interface ReadRow {
   /** More keywords for the entry of the role, and for its play. */
   readonly entry?: string;
   readonly play?: string;
-  /** Set if only ansible-core 2.19 and later hand the undefined value on to its guard. */
+  /** Set if the oldest core fails before the undefined value gets to its guard. */
   readonly failsOnOldCores?: boolean;
+  /** Those who leave the mistake to `--fail-on warning`, which misses none. */
+  readonly missedBy?: readonly Judge[];
+  /** Set if `lint` reports the name despite its guard, because it is a slip and the author relies on it. */
+  readonly isReliedOn?: boolean;
 }
 
 const show = "debug: {msg: '{{ NAME }}'}";
@@ -41,6 +48,14 @@ function templates(verdict: Verdict, texts: readonly string[]): readonly ReadRow
   return texts.map((text) => task(verdict, render(), { 'templates/a.j2': `${text}\n` }));
 }
 
+function missedBy(judges: readonly Judge[], rows: readonly ReadRow[]): readonly ReadRow[] {
+  return rows.map((row) => ({ ...row, missedBy: judges }));
+}
+
+function reliedOn(rows: readonly ReadRow[]): readonly ReadRow[] {
+  return rows.map((row) => ({ ...row, isReliedOn: true }));
+}
+
 const ofExpressions: readonly ReadRow[] = [
   ...expressions('unguarded', [
     'NAME',
@@ -49,22 +64,25 @@ const ofExpressions: readonly ReadRow[] = [
     "NAME.get('key', 1)",
     "vars['NAME']",
     "lookup('vars', 'NAME')",
-    "query('ansible.builtin.vars', 'out', 'NAME')",
     "('a' ~ NAME) | default('')",
-    "{'a': 1}[NAME] | default('')",
     "'key' in NAME",
     'NAME if out is defined else 1',
   ]),
+  ...missedBy(
+    ['lint'],
+    expressions('unguarded', [
+      "query('ansible.builtin.vars', 'out', 'NAME')",
+      "{'a': 1}[NAME] | default('')",
+    ]),
+  ),
   ...expressions('optional', [
     'NAME | default(1)',
     'NAME|d(1)',
-    'NAME | ansible.builtin.default(1)',
     "(NAME.a['b']) | default(1)",
     'NAME[out].a | default(1)',
     'NAME[1:] | default(1)',
     '(NAME if true else 1) | default(1)',
     'nothing | default(NAME) | default(1)',
-    'out | default(NAME)',
     'NAME is defined',
     '(NAME) is not defined',
     "NAME['a'] is undefined",
@@ -87,9 +105,11 @@ const ofExpressions: readonly ReadRow[] = [
   ]),
   ...expressions('optional', [
     "NAME | replace('a', 'b') | default(1)",
+    'NAME | ansible.builtin.default(1)',
     "NAME.split(',') | default(1)",
     "lookup('vars', 'NAME') | default(1)",
   ]).map((row): ReadRow => ({ ...row, failsOnOldCores: true })),
+  ...reliedOn(expressions('optional', ['out | default(NAME)'])),
   ...expressions('asked', [
     'NAME | mandatory',
     'NAME.tag | mandatory',
@@ -101,13 +121,23 @@ const ofExpressions: readonly ReadRow[] = [
 
 const ofTemplates: readonly ReadRow[] = [
   ...templates('unguarded', [
-    '{% set NAME = NAME + 1 %}',
-    '{% for NAME in NAME %}{% endfor %}',
     '{% with a = 1 %}{{ NAME }}{% endwith %}',
-    '{% macro a() %}{{ caller() }}{% endmacro %}{% call a() %}{{ NAME }}{% endcall %}',
     '{% filter upper %}{{ NAME }}{% endfilter %}',
-    `${header}[[ NAME ]]`,
   ]),
+  ...missedBy(
+    ['lint'],
+    templates('unguarded', ['{% set NAME = NAME.a %}{{ NAME }}', `${header}[[ NAME ]]`]),
+  ),
+  ...missedBy(
+    ['lint', 'lost name'],
+    templates('unguarded', ['{% for NAME in NAME %}{% endfor %}']),
+  ),
+  ...missedBy(
+    ['added read', 'lost name'],
+    templates('unguarded', [
+      '{% macro a() %}{{ caller() }}{% endmacro %}{% call a() %}{{ NAME }}{% endcall %}',
+    ]),
+  ),
   ...templates('optional', [
     '{% if NAME is defined %}{{ NAME }}{% endif %}',
     '{% if NAME is undefined %}{% elif NAME > 1 %}{% else %}{{ NAME }}{% endif %}',
@@ -145,10 +175,19 @@ const lookUp = (args: string): string => `debug: {msg: "{{ lookup(${args}) }}"}`
 
 const ofFiles: readonly ReadRow[] = [
   task('no read', render(`, ${brackets}`), plain),
-  task('unguarded', render(`, ${brackets}`), inBrackets),
+  ...missedBy(['lint'], [task('unguarded', render(`, ${brackets}`), inBrackets)]),
   task('no read', `block: [{${render()}}], ${defaults}`, plain),
   { ...task('no read', render(), plain), title: 'braces beside those of the play', play: defaults },
-  { ...task('unguarded', render(), inBrackets), title: 'the delimiters of a play', play: defaults },
+  ...missedBy(
+    ['lint', 'lost name'],
+    [
+      {
+        ...task('unguarded', render(), inBrackets),
+        title: 'the delimiters of a play',
+        play: defaults,
+      },
+    ],
+  ),
   task('no read', render(`, ${brackets}`), {
     'templates/a.j2': "{% include 'b.j2' %}",
     'templates/b.j2': '{{ NAME }}',
@@ -166,8 +205,11 @@ const isDefined = 'when: NAME is defined';
 const more = { 'tasks/more.yml': `- {${render()}}\n`, ...plain };
 
 const ofTasks: readonly ReadRow[] = [
-  task('unguarded', 'debug: {msg: a}, when: NAME > 1'),
-  task('unguarded', 'debug: {msg: a}, failed_when: [true, NAME > 1]'),
+  task('unguarded', 'debug: {msg: a}, when: NAME.a > 1'),
+  ...missedBy(
+    ['added read', 'lost name'],
+    [task('unguarded', 'set_fact: {a: 1}, failed_when: [true, NAME.a > 2]')],
+  ),
   task('unguarded', 'debug: "msg={{ NAME }}"'),
   task('no read', "debug: {msg: '{{ job }}'}, vars: {job: {when: NAME}}"),
   task('no read', "debug: {msg: !unsafe '{{ NAME }}'}"),
@@ -181,9 +223,15 @@ const ofTasks: readonly ReadRow[] = [
   task('optional', `import_tasks: more.yml, ${isDefined}`, more),
   { ...task('optional', render(), plain), title: 'the `when` of a role', entry: isDefined },
   task('asked', 'assert: {that: NAME is defined}'),
-  task('asked', `ansible.builtin.assert: {that: [true, "NAME['a'] > 1"]}`),
+  ...missedBy(
+    ['lost name'],
+    reliedOn([task('asked', `ansible.builtin.assert: {that: [true, "NAME['a'] > 1"]}`)]),
+  ),
   task('asked', `assert: "that='NAME is defined'"`),
-  task('asked', 'action: assert, args: {that: not (NAME is undefined)}'),
+  ...missedBy(
+    ['lost name'],
+    [task('asked', 'action: assert, args: {that: not (NAME is undefined)}')],
+  ),
   task('asked', `assert: {that: "'NAME' in vars"}`),
   task('asked', "assert: {that: 'vars[item] is defined'}, loop: [NAME]"),
   task('optional', 'assert: {that: NAME is undefined or NAME > 1}'),
@@ -228,9 +276,11 @@ export function inventoryOf(
 ): Record<string, string> {
   const hosts = rows.map((_, index) => `  - {name: ${idOf(index)}}\n`);
   const values = rows.flatMap((_, index) => listNames(index).map((name) => `${name}: ${value}\n`));
+  // A known name that nothing reads would get a warning of its own.
+  const knownNames = rows.map((_, index) => knownNameOf(index)).join(', ');
   return {
     'inventory.yaml': `plugin: inventory-script\nhosts:\n${hosts.join('')}`,
-    'group_vars/all.yml': `out: /tmp/out\n${values.join('')}`,
+    'group_vars/all.yml': `out: /tmp/out\nknown: '{{ [${knownNames}] }}'\n${values.join('')}`,
   };
 }
 
