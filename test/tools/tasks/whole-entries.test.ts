@@ -1,6 +1,7 @@
 /** What `tasks` says about a task that holds whole entries of `hostvars`. */
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
+import { diffFolders } from '../../support/diff-edits.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { inventoryFiles, wholeEntryRows } from './whole-entry-rows.js';
 
@@ -74,5 +75,21 @@ describe('a task that holds whole entries of hostvars', () => {
       set_fact: { others: "{{ groups.all[2:] | map('extract', hostvars) | list }}" },
     };
     expect(await listReasons([sound, task], '2.19.0', files)).to.deep.equal([reason]);
+  });
+});
+
+describe('the gate, for a loop over whole entries of hostvars', () => {
+  it('stops the deletion of a name that only another variable needs', async () => {
+    const task = { debug: {}, loop: '{{ hostvars.values() | list }}' };
+    const old = {
+      ...inventoryFiles,
+      'inventory.yaml': 'hosts: [{name: web1}, {name: web2}]',
+      'site.yml': JSON.stringify([{ hosts: 'all', tasks: [task] }]),
+      'group_vars/all.yml': 'region: {name: north}',
+    };
+    const edit = { 'group_vars/all.yml': 'port: 80' };
+    const { exitCode, stdout } = await diffFolders(old, edit, ['--tasks', '--fail-on', 'failure']);
+    expect(stdout).to.contain('region is no longer defined');
+    expect(exitCode).to.equal(1);
   });
 });

@@ -37,9 +37,10 @@ export function findFaultyCall(
     return undefined;
   const { call, row } = pair.new;
   const old = pair.old?.call;
-  // A call whose `when` or loop fails can look like one that works.
+  // A call whose `when`, loop or entry of `hostvars` fails can look like one that works.
   const isUnchanged =
     old !== undefined &&
+    (old.fault !== undefined || fault.kind !== 'expression') &&
     old.fault?.code === fault.code &&
     playbook.comparer.isSame({ old, new: call });
   if (isUnchanged || host === otherHost) return undefined;
