@@ -131,6 +131,7 @@ export const faultRows: readonly FaultRow[] = [
     title: 'an undefined `delegate_to`',
     task: `${greet}, delegate_to: "{{ «inventory_hostname→groups.balancers[0]» }}"`,
     reason: 'balancers',
+    warnsUnder: anyGuard,
   },
   {
     title: 'an undefined `delegate_to` behind a false condition',
