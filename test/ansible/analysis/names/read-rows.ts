@@ -128,10 +128,7 @@ const ofTemplates: readonly ReadRow[] = [
     ['lint'],
     templates('unguarded', ['{% set NAME = NAME.a %}{{ NAME }}', `${header}[[ NAME ]]`]),
   ),
-  ...missedBy(
-    ['lint', 'lost name'],
-    templates('unguarded', ['{% for NAME in NAME %}{% endfor %}']),
-  ),
+  ...missedBy(['lint'], templates('unguarded', ['{% for NAME in NAME %}{% endfor %}'])),
   ...missedBy(
     ['added read', 'lost name'],
     templates('unguarded', [
