@@ -1,9 +1,9 @@
 /** Runs `import` in the process of the tests, with the real Ansible behind a server. */
-import { cpSync } from 'node:fs';
+import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { System } from '../../src/base/platform/system.js';
 import { startAnsible, type AnsibleServer } from './ansible-server.js';
-import { ansibleVersions, temporaryFolder, tool } from './ansible.js';
+import { ansibleVersions, temporaryFolder, tool, type Ansible } from './ansible.js';
 import { runCommandLine, type CommandOutput } from './command-line.js';
 import { fixtureFolder } from './golden.js';
 
@@ -21,6 +21,22 @@ export async function importServers(count?: number): Promise<[AnsibleServer, ...
 /** Runs `import` with these arguments. */
 export function importIn(system: System, ...args: readonly string[]): Promise<CommandOutput> {
   return runCommandLine(system, ['import', ...args], tool);
+}
+
+/** Starts this core for the enclosing suite, and returns a function that runs `import`. A folder with `ansible.cfg` gets the real programs. */
+export function useImport(ansible: Ansible): (cwd: string, line: string) => Promise<CommandOutput> {
+  let server: AnsibleServer;
+  before(async () => {
+    server = await startAnsible(ansible);
+  });
+  after(() => {
+    server.stop();
+  });
+  return (cwd, line) =>
+    importIn(
+      existsSync(join(cwd, 'ansible.cfg')) ? server.realSystemIn(cwd) : server.systemIn(cwd),
+      ...line.split(' '),
+    );
 }
 
 /** A temporary folder with the sources of a fixture. */

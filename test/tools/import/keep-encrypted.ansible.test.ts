@@ -2,10 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { startAnsible, type AnsibleServer } from '../../support/ansible-server.js';
 import { exampleVersions } from '../../support/ansible.js';
-import type { CommandOutput } from '../../support/command-line.js';
-import { importIn } from '../../support/import.js';
+import { useImport } from '../../support/import.js';
 import { writeFolder } from '../../support/plugin.js';
 import { writeFiles } from '../../support/repository.js';
 import { vaultText } from '../../support/vault.js';
@@ -99,18 +97,7 @@ const refused: readonly Row[] = [
 for (const ansible of await exampleVersions())
   describe(`an import with ${ansible.label}`, function () {
     this.timeout(60_000);
-    let server: AnsibleServer;
-    before(async () => {
-      server = await startAnsible(ansible);
-    });
-    after(() => {
-      server.stop();
-    });
-    const run = (cwd: string, line: string): Promise<CommandOutput> =>
-      importIn(
-        existsSync(join(cwd, 'ansible.cfg')) ? server.realSystemIn(cwd) : server.systemIn(cwd),
-        ...line.split(' '),
-      );
+    const run = useImport(ansible);
 
     for (const [verb, rows, code] of [
       ['keeps', accepted, 0],

@@ -1,12 +1,10 @@
 /** `import --keep-files`: what it writes, what it refuses, and that it leaves every other file alone. */
-import { existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { startAnsible, type AnsibleServer } from '../../support/ansible-server.js';
 import { exampleVersions } from '../../support/ansible.js';
-import type { CommandOutput } from '../../support/command-line.js';
 import { readTree } from '../../support/eject.js';
-import { importIn } from '../../support/import.js';
+import { useImport } from '../../support/import.js';
 import { writeFolder } from '../../support/plugin.js';
 import { writeFiles } from '../../support/repository.js';
 import {
@@ -23,18 +21,7 @@ import {
 for (const ansible of await exampleVersions())
   describe(`import --keep-files with ${ansible.label}`, function () {
     this.timeout(60_000);
-    let server: AnsibleServer;
-    before(async () => {
-      server = await startAnsible(ansible);
-    });
-    after(() => {
-      server.stop();
-    });
-    const run = (cwd: string, line: string): Promise<CommandOutput> =>
-      importIn(
-        existsSync(join(cwd, 'ansible.cfg')) ? server.realSystemIn(cwd) : server.systemIn(cwd),
-        ...line.split(' '),
-      );
+    const run = useImport(ansible);
 
     /** Returns the text of the new inventory, after checking that no other file has changed. */
     async function convert({ files, line = keep, says }: Row, code: number) {
