@@ -146,10 +146,10 @@ function rivalTester(
 
 function compare(value: FileValue, host: string, layers: readonly Layer[], file: Layer): void {
   const { key } = value.entry;
-  const own = listInventoryLayers(layers, key);
-  const [listed, top] = [foldValue(own, key), own.at(-1)];
+  const inventoryLayers = listInventoryLayers(layers, key);
+  const [listed, top] = [foldValue(inventoryLayers, key), inventoryLayers.at(-1)];
   const position = layers.indexOf(file);
-  const candidates = [listed, ...own.map(({ vars }) => findEntry(vars, key)?.value)];
+  const candidates = [listed, ...inventoryLayers.map(({ vars }) => findEntry(vars, key)?.value)];
   const isInInventory = ({ vars }: Layer): boolean =>
     candidates.some((candidate) => isPartOf(findEntry(vars, key)?.value, candidate));
   value.isRepeated &&= layers
@@ -158,7 +158,7 @@ function compare(value: FileValue, host: string, layers: readonly Layer[], file:
   if (listed === undefined || top === undefined) return;
   value.places.add((findEntry(top.vars, key) ?? listed).source.name);
   value.hasVaultCopy ||=
-    value.file.isEncrypted && own.some((layer) => holdsVaultCopy(layer, value));
+    value.file.isEncrypted && inventoryLayers.some((layer) => holdsVaultCopy(layer, value));
   if (layers.indexOf(top) < position) value.winsFor.push(host);
   else if (isSameWithout(layers, key, [file])) value.losesFor.push(host);
 }

@@ -90,7 +90,7 @@ export function comparePlays(
     ...(!isWhole && owners.length > 0 ? findLoaded(sides, listInVarsFolders) : []),
   ];
   const undecided = reached.filter(({ isDecided }) => isDecided !== true);
-  const inFiles = undecided.map((own) => compareFiles(sides, own));
+  const inFiles = undecided.map((reach) => compareFiles(sides, reach));
   inFiles.push(compareJoinedHosts(comparison, isWhole));
   const listPaths = (key: SideKey): readonly string[] =>
     [...owners, ...reached].flatMap(({ paths }) => paths[key]);

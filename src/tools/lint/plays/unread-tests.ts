@@ -44,7 +44,7 @@ export function missingReaderTester(
           .flatMap((view) => view.listHosts())
           .some(
             ({ name, layers }) =>
-              layers.some((own) => own.vars === vars) &&
+              layers.some((layer) => layer.vars === vars) &&
               meetsMissingCode(openPlays(project, hosts.inventory, hosts.resolved), name),
           ),
   );
