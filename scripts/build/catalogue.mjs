@@ -1,6 +1,7 @@
 /**
- * Converts the catalogue of codes, `src/base/diagnostics/catalogue/*.yaml`, to a module, so that the program can explain a code without
- * parsing YAML. An entry has these fields:
+ * Converts the catalogue of codes, `src/base/diagnostics/catalogue/*.yaml`, to modules, so that the program needs no YAML to
+ * know a code. The severities are a module of their own, because every run loads them. An entry has these fields:
+ *   severity          `error`, `warning` or `hint`
  *   cause             what is wrong and why it matters; lists show only the first sentence
  *   example           an inventory that produces the code, or several files by name; a test runs it
  *   command           the command that reports it (default: `lint` for codes of lint, else `validate`)
@@ -14,23 +15,34 @@ import { parse } from 'yaml';
 import { fromRoot, writeIfChanged } from './build-files.mjs';
 
 const folder = 'src/base/diagnostics/catalogue';
-const stringFields = ['cause', 'command', 'situation', 'fix', 'correctedCommand'];
-const required = ['cause', 'fix'];
+const stringFields = ['severity', 'cause', 'command', 'situation', 'fix', 'correctedCommand'];
+const required = ['severity', 'cause', 'fix'];
+const severities = ['error', 'warning', 'hint'];
 
-/** Writes `catalogue.generated.js` and its types; throws if an entry is incomplete. */
+/** Writes `catalogue.generated.js`, `severities.generated.js` and their types; throws if an entry is incomplete. */
 export function buildCatalogue() {
-  const entries = Object.assign({}, ...sourceFiles().map(readEntries));
-  const names = Object.keys(entries).map((code) => JSON.stringify(code));
+  const entries = sourceFiles().flatMap(readEntries);
+  const codes = entries.map(([code]) => JSON.stringify(code)).join('\n  | ');
+  const descriptions = Object.fromEntries(
+    entries.map(([code, entry]) => [code, describe(code, entry)]),
+  );
+  writeModule('catalogue', {
+    code: `export const catalogue = ${JSON.stringify(descriptions, null, 1)};`,
+    types: `import type { CodeDescription } from './code-description.js';\nexport declare const catalogue: Readonly<Record<\n  | ${codes},\n  CodeDescription\n>>;`,
+  });
+  const constants = severities.map((name) => `const ${name} = { severity: '${name}' };\n`);
+  const rows = entries.map(([code, { severity }]) => `  '${code}': ${severity},\n`);
+  writeModule('severities', {
+    code: `${constants.join('')}export const severities = {\n${rows.join('')}};`,
+    types: `export declare const severities: Readonly<Record<\n  | ${codes},\n  { readonly severity: '${severities.join("' | '")}' }\n>>;`,
+  });
+}
+
+function writeModule(name, { code, types }) {
   const head = `// Generated from ${folder} by scripts/build/catalogue.mjs. Do not edit.\n`;
-  const target = fromRoot('src/base/diagnostics/catalogue.generated');
-  writeIfChanged(
-    `${target}.js`,
-    `${head}export const catalogue = ${JSON.stringify(entries, null, 1)};\n`,
-  );
-  writeIfChanged(
-    `${target}.d.ts`,
-    `${head}import type { CodeDescription } from './code-description.js';\nexport declare const catalogue: Readonly<Record<\n  | ${names.join('\n  | ')},\n  CodeDescription\n>>;\n`,
-  );
+  const target = fromRoot(`src/base/diagnostics/${name}.generated`);
+  writeIfChanged(`${target}.js`, `${head}${code}\n`);
+  writeIfChanged(`${target}.d.ts`, `${head}${types}\n`);
 }
 
 function sourceFiles() {
@@ -41,20 +53,19 @@ function sourceFiles() {
 
 /** Reads and validates one file. Its codes must start with the file's base name. */
 function readEntries(file) {
-  const entries = parse(readFileSync(fromRoot(folder, file), 'utf8'));
-  return Object.fromEntries(
-    Object.entries(entries).map(([code, entry]) => {
-      const fault = faultOf(code, entry, file);
-      if (fault !== undefined) throw new Error(`${folder}/${file}: \`${code}\` ${fault}`);
-      return [code, describe(code, entry)];
-    }),
-  );
+  const entries = Object.entries(parse(readFileSync(fromRoot(folder, file), 'utf8')));
+  for (const [code, entry] of entries) {
+    const fault = faultOf(code, entry, file);
+    if (fault !== undefined) throw new Error(`${folder}/${file}: \`${code}\` ${fault}`);
+  }
+  return entries;
 }
 
 function faultOf(code, entry, file) {
   if (!code.startsWith(file.replace('.yaml', '/'))) return 'belongs in another file';
   const missing = required.find((field) => typeof entry?.[field] !== 'string');
   if (missing !== undefined) return `has no \`${missing}\``;
+  if (!severities.includes(entry.severity)) return `has the unknown severity \`${entry.severity}\``;
   if ((entry.example === undefined) === (entry.situation === undefined))
     return 'needs either an `example` or a `situation`';
   const fields = [...stringFields, 'example', 'corrected'];

@@ -1,4 +1,4 @@
-/** The topic of each code prefix. */
+/** The topic of each code prefix, in the order of the page. */
 const sections = {
   load: 'finding and reading files',
   syntax: 'the text of one file',
@@ -23,10 +23,10 @@ const sections = {
  * @returns {string}
  */
 export function codesPage(codes, catalogue) {
-  const folders = new Set(Object.keys(codes).map((code) => code.split('/')[0]));
-  const parts = [...folders].map((folder) => {
-    if (sections[folder] === undefined)
-      throw new Error(`describe the codes of \`${folder}\` in scripts/build/codes-page.mjs`);
+  const undescribed = Object.keys(codes).find((code) => !(code.split('/')[0] in sections));
+  if (undescribed !== undefined)
+    throw new Error(`describe the prefix of \`${undescribed}\` in scripts/build/codes-page.mjs`);
+  const parts = Object.keys(sections).map((folder) => {
     const sectionCodes = Object.keys(codes).filter((code) => code.startsWith(`${folder}/`));
     const rows = sectionCodes.map(
       (code) =>

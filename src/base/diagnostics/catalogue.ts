@@ -9,16 +9,13 @@ import type { CodeDescription, Example } from './code-description.js';
 import type { Code } from './codes.js';
 import { findCode, formerCodes, type FormerCode } from './former-codes.js';
 
-/** A code without an entry is a type error here: add it to `catalogue/FOLDER.yaml`, and rebuild. */
-const descriptions: Readonly<Record<Code, CodeDescription>> = catalogue;
-
 export function describeCode(code: Code | FormerCode): CodeDescription {
-  return descriptions[findCode(code)];
+  return catalogue[findCode(code)];
 }
 
 /** Returns the first sentence of the code's cause. */
 export function summarizeCode(code: Code): string {
-  const { cause } = descriptions[code];
+  const { cause } = catalogue[code];
   return /^.*?\.(?=\s|$)/s.exec(cause)?.[0] ?? cause;
 }
 
@@ -48,7 +45,7 @@ export function anchorOfCode(code: string): string {
 
 /** The entry as Markdown, without a heading. */
 export function markdownOfCode(code: Code): string {
-  const { cause, situation, example, fix, corrected } = descriptions[code];
+  const { cause, situation, example, fix, corrected } = catalogue[code];
   const formerNames = Object.entries(formerCodes).filter(([, current]) => current === code);
   const parts = [
     cause,

@@ -27,6 +27,18 @@ export interface Diagnostic {
   readonly suggestions?: readonly Suggestion[];
   /** How an earlier release reported the same mistake (`moved-findings.ts`). */
   readonly formerly?: readonly FormerFinding[];
+  readonly forGate?: GateWords;
+}
+
+/**
+ * What `diff --fail-on warning` prints in place of the message, which may quote values and hosts. Without these words, it
+ * prints the code's first sentence in the catalogue. So a code with several causes needs them for each.
+ */
+export interface GateWords {
+  /** One or two full sentences that are true for this finding. They quote no value and no host. */
+  readonly cause: string;
+  /** The name of the variable, argument or file that it is about, if that is not the text at its place. */
+  readonly subject?: string;
 }
 
 export interface FormerFinding {
@@ -41,12 +53,18 @@ export interface Outcome<T> {
   readonly diagnostics: readonly Diagnostic[];
 }
 
+interface Details {
+  readonly related?: readonly Related[];
+  readonly help?: Help | undefined;
+  readonly forGate?: GateWords | undefined;
+}
+
 /** Creates a diagnostic with the severity of its code. */
 export function diagnostic(
   code: Code,
   span: Span,
   message: string,
-  details: { readonly related?: readonly Related[]; readonly help?: Help | undefined } = {},
+  details: Details = {},
 ): Diagnostic {
   const base = {
     code,
@@ -54,6 +72,7 @@ export function diagnostic(
     span: spanOf(span),
     message,
     related: details.related ?? [],
+    ...(details.forGate && { forGate: details.forGate }),
   };
   const { help } = details;
   if (help === undefined) return base;

@@ -10,7 +10,6 @@ import { isOldCore } from '../../ansible/plugin-setup/python-packages.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { runSteps } from '../../base/data/steps.js';
-import type { Code } from '../../base/diagnostics/codes.js';
 import { secretsOf } from '../../base/diagnostics/conceal.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { identify } from '../../base/diagnostics/folding.js';
@@ -42,7 +41,8 @@ import {
   openProjectRules,
   type PlaybookChoice,
 } from '../../tools/lint/plays/open-project.js';
-import { lintRules, type LintInputs, type LintRule } from '../../tools/lint/rules.js';
+import { lintRules, recordOf } from '../../tools/lint/records/all-records.js';
+import type { LintInputs, LintRule } from '../../tools/lint/rule.js';
 import { collectFindings } from '../../tools/lint/run-rules.js';
 import {
   readConfiguredLevels,
@@ -60,23 +60,6 @@ interface OpenedSide {
   readonly earlier: readonly Diagnostic[];
   readonly settings: LintSettings;
 }
-
-/** These say what this machine or a revision lacks, such as a state. The review lists that as not known. */
-const aboutMachine: ReadonlySet<Code> = new Set<Code>([
-  'ansible/uncertain-value',
-  'import/ansible-failed',
-  'import/needs-running',
-  'lint/not-checked',
-  'lint/not-executable',
-  'source/not-checked',
-  'upstream/no-state',
-]);
-
-const ofUnreadableFiles: ReadonlySet<Code> = new Set<Code>([
-  'ansible/unread-vars-file',
-  'lint/broken-file',
-  'lint/broken-playbook',
-]);
 
 const sharedRules: readonly LintRule[] = lintRules.map(shareRule);
 
@@ -103,6 +86,8 @@ export async function openSideLinter(
       findings: current.findings.filter(({ code }) => !ownCodes.has(code)),
       others: others.filter((warning) => warned.has(identify(asDiagnostic(warning)))),
     },
+    isAboutAbsence: (code) => recordOf(code).about === 'absence',
+    isAboutUnreadableFile: (code) => recordOf(code).about === 'unreadable file',
     lintOld: async (rules) =>
       lintSide(await openOld(), rules === 'all' ? sharedRules : [...fruitful]),
   };
@@ -124,11 +109,11 @@ function shareRule(rule: LintRule): LintRule {
 }
 
 /** The same rule, which calls `onWarning` when it finds more than a hint. */
-function watchRule({ needs, find }: LintRule, onWarning: () => void): LintRule {
+function watchRule(rule: LintRule, onWarning: () => void): LintRule {
   return {
-    needs,
+    ...rule,
     *find(inputs) {
-      for (const finding of find(inputs)) {
+      for (const finding of rule.find(inputs)) {
         if (finding !== undefined && finding.diagnostic.severity !== 'hint') onWarning();
         yield finding;
       }
@@ -206,7 +191,7 @@ function lintSide(
   });
   const warnings = findings.filter(
     ({ diagnostic: { code, severity }, needsNewCore = false }) =>
-      severity !== 'hint' && !aboutMachine.has(code) && (!needsNewCore || isOnNewCore()),
+      severity !== 'hint' && recordOf(code).about !== 'machine' && (!needsNewCore || isOnNewCore()),
   );
   const diagnostics = warnings.map((finding) => finding.diagnostic);
   const isSecret = createSecretTest(side, diagnostics, secrets);
@@ -215,7 +200,7 @@ function lintSide(
     warnings.map((finding) => toLintFinding(side, finding, isSecret)),
     ({ code, span, text }) => `${code} ${realPath(span.source.path)} ${span.start} ${text}`,
   );
-  const unreadable = diagnostics.filter(({ code }) => ofUnreadableFiles.has(code));
+  const unreadable = diagnostics.filter(({ code }) => recordOf(code).about === 'unreadable file');
   return {
     findings: Array.from(byPlace.values(), ([first]) => first),
     unreadable: new Set(unreadable.map(({ span }) => span.source.path)),
@@ -247,9 +232,9 @@ function toLintFinding(
   finding: RuleFinding,
   isSecret: (span: Span) => boolean,
 ): LintFinding {
-  const { code, span } = finding.diagnostic;
+  const { code, span, forGate } = finding.diagnostic;
   const { source } = span;
   const name = source.path === '' ? source.name : displayName(inventory.files.system, source.path);
   const place = source.name.endsWith(`:${name}`) ? { ...span, source: { ...source, name } } : span;
-  return { code, span: place, ...nameFinding(finding, isSecret) };
+  return { code, span: place, description: forGate?.cause, ...nameFinding(finding, isSecret) };
 }

@@ -8,7 +8,7 @@ import type { System } from '../../base/platform/system.js';
 import type { Selection } from '../../inventory/resolve/select.js';
 import { validateApplied } from '../../inventory/pipeline.js';
 import { lintUnconverted } from '../../tools/lint/lint-project.js';
-import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
+import { mostSeriousFirst } from '../../tools/lint/most-serious-first.js';
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
 import { addValidation } from './add-validation.js';

@@ -10,7 +10,7 @@ import type { System } from '../../base/platform/system.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { unconvertedMember } from '../../tools/discover/member.js';
 import type { Targets } from '../../tools/discover/targets.js';
-import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
+import { mostSeriousFirst } from '../../tools/lint/most-serious-first.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';

@@ -11,7 +11,7 @@ import { lintOptionsFor } from '../../tools/lint/neighbours.js';
 import { describeOtherSources } from '../../tools/lint/other-sources.js';
 import { openProjectRules } from '../../tools/lint/plays/open-project.js';
 import { reconcileReports, type EnvironmentFindings } from '../../tools/lint/reconcile-reports.js';
-import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
+import { mostSeriousFirst } from '../../tools/lint/most-serious-first.js';
 import type { QuickFix } from '../actions/edits.js';
 import { removalsFor } from '../actions/lint-fixes.js';
 import { maxFindings } from '../session/linting.js';

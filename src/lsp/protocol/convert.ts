@@ -10,7 +10,7 @@ import {
 } from 'vscode-languageserver/node';
 import { findPublishedUrl } from '../../base/diagnostics/catalogue.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { reportsUnusedConfig } from '../../tools/lint/finding.js';
+import { recordOf } from '../../tools/lint/records/all-records.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import type { Edit } from '../actions/edits.js';
@@ -46,7 +46,7 @@ export function toDiagnostic(
   };
   const href = support.codeDescriptionSupport === true ? findPublishedUrl(code) : undefined;
   if (href !== undefined) converted.codeDescription = { href };
-  if (support.tagSupport !== undefined && reportsUnusedConfig(code))
+  if (support.tagSupport !== undefined && recordOf(code).about === 'unused')
     converted.tags = [DiagnosticTag.Unnecessary];
   if (showsRelated && related.length > 0)
     converted.relatedInformation = related.map((note) => ({

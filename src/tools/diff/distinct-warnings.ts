@@ -5,6 +5,7 @@ import type { Span } from '../../base/source/source.js';
 import { areTwins } from '../../base/text/twins.js';
 import type { Comparison } from './comparison.js';
 import type { GateWarning } from './gate-warning.js';
+import type { SideLinter } from './side-linter.js';
 import { isNewFailure } from './verdict.js';
 
 type Failures = Pick<Comparison, 'tasks' | 'files' | 'loadFailures'>;
@@ -12,18 +13,12 @@ type Failures = Pick<Comparison, 'tasks' | 'files' | 'loadFailures'>;
 /** These name only an effect, so each yields to all other codes, and to those before it. */
 const ofEffects: readonly Code[] = ['lint/left-undefined', 'lint/conditional-failure'];
 
-/** These say that a whole file cannot be parsed, wherever they point. */
-const ofWholeFile: ReadonlySet<Code> = new Set<Code>([
-  'lint/broken-file',
-  'lint/broken-playbook',
-  'ansible/unread-vars-file',
-]);
-
 export function keepDistinct(
   warnings: readonly GateWarning[],
   failures: Failures,
+  linter: SideLinter,
 ): readonly GateWarning[] {
-  const isFailure = createFailureTest(failures);
+  const isFailure = createFailureTest(failures, linter);
   const remaining = warnings.filter((warning) => !isFailure(warning));
   let kept = remaining.filter(({ code }) => !ofEffects.includes(code));
   for (const code of ofEffects) {
@@ -47,11 +42,10 @@ function widenToLines({ source, start, end }: Span): Span {
 }
 
 /** Only a failure that stops the gate takes the place of a warning. */
-function createFailureTest({
-  tasks,
-  files,
-  loadFailures,
-}: Failures): (warning: GateWarning) => boolean {
+function createFailureTest(
+  { tasks, files, loadFailures }: Failures,
+  { isAboutUnreadableFile }: SideLinter,
+): (warning: GateWarning) => boolean {
   const calls = [...tasks, ...files].filter(isNewFailure);
   const isListed = createListedTest(
     [...calls, ...loadFailures].map(({ span }) => span),
@@ -71,7 +65,7 @@ function createFailureTest({
       isListed(warning) ||
       templates.has(name) ||
       (ofEffects.includes(warning.code) && refused.has(path)) ||
-      (ofWholeFile.has(warning.code) && unloaded.has(path))
+      (isAboutUnreadableFile(warning.code) && unloaded.has(path))
     );
   };
 }

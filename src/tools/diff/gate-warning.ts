@@ -13,12 +13,13 @@ export interface GateWarning {
   readonly subject: string | undefined;
   /** The name that was probably meant. */
   readonly suggestion?: string | undefined;
+  /** A sentence on what is wrong. It takes the place of the code's first sentence in the catalogue. */
+  readonly description?: string | undefined;
   /** A sentence beside the description of the code, such as what may still set a name. It quotes no value and no host. */
   readonly remark?: string | undefined;
 }
 
 /** A warning as a review lists it. */
 export interface DescribedWarning extends GateWarning {
-  /** The first sentence on its code in the catalogue. */
   readonly description: string;
 }

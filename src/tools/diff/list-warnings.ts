@@ -12,7 +12,6 @@ import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
 import { once } from '../../base/data/memo.js';
 import { byCodeUnit } from '../../base/data/order.js';
 import { summarizeCode } from '../../base/diagnostics/catalogue.js';
-import type { Code } from '../../base/diagnostics/codes.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isNowhere, textAt } from '../../base/source/source.js';
 import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
@@ -62,7 +61,9 @@ export async function listWarnings(
   });
   const isOwn = (warning: GateWarning): boolean => isInRepository(origins.new, warning);
   const added = await findNewFindings(sides, linter, linter.current.findings.filter(isOwn));
-  const isExcused = createIgnoredTest(machine, origins.new, sides.new.root);
+  const isInIgnoredFile = createIgnoredTest(machine, origins.new, sides.new.root);
+  const isExcused = ({ code, text }: Pick<LintFinding, 'code' | 'text'>): boolean =>
+    linter.isAboutAbsence(code) && isInIgnoredFile(text);
   const warnings = [
     ...added.filter((finding) => !isExcused(finding)),
     ...linter.current.others
@@ -70,7 +71,7 @@ export async function listWarnings(
       .filter(({ code, subject = '' }) => !isExcused({ code, text: subject })),
   ];
   const hide = createNameHider(origins.new, sides.new);
-  return keepDistinct(warnings, comparison)
+  return keepDistinct(warnings, comparison, linter)
     .map(hide)
     .map((warning) => withoutOfferedSlip(sides, warning))
     .map(describe)
@@ -91,24 +92,12 @@ function isInRepository(origin: SideOrigin, { span }: GateWarning): boolean {
   );
 }
 
-/** The findings that say that nothing sets, reads or has a name. */
-const aboutAbsence: ReadonlySet<Code> = new Set<Code>([
-  'lint/conditional-failure',
-  'lint/left-undefined',
-  'lint/never-set',
-  'lint/undefined-variable',
-  'lint/unread-variable',
-  'lint/unmatched-name',
-  'lint/missing-group',
-  'lint/missing-handler',
-]);
-
-/** Returns a test for a finding that a file may refute which this machine has, and which Git ignores. */
+/** Returns a test for a name that is mentioned in a file of this machine which Git ignores. That file may set the name. */
 function createIgnoredTest(
   machine: Files,
   { isIgnored, isInstalled }: SideOrigin,
   root: string,
-): (finding: Pick<LintFinding, 'code' | 'text'>) => boolean {
+): (name: string) => boolean {
   const listTexts = once(() =>
     listProjectFiles(machine, root)
       .filter((path) => isIgnored?.(path) === true && !isInstalled(path))
@@ -116,8 +105,7 @@ function createIgnoredTest(
       .map((path) => machine.read(path))
       .flatMap((source) => (source.ok ? source.value.text : [])),
   );
-  return ({ code, text }) =>
-    aboutAbsence.has(code) && text !== '' && listTexts().some((whole) => hasWord(whole, text));
+  return (name) => name !== '' && listTexts().some((text) => hasWord(text, name));
 }
 
 function listProjectFiles(machine: Files, root: string): readonly string[] {
@@ -147,6 +135,7 @@ function createNameHider(
 }
 
 /** Takes only the fields that may be published. */
-function describe({ code, span, subject, suggestion, remark }: GateWarning): DescribedWarning {
-  return { code, span, subject, suggestion, remark, description: summarizeCode(code) };
+function describe(warning: GateWarning): DescribedWarning {
+  const { code, span, subject, suggestion, remark, description = summarizeCode(code) } = warning;
+  return { code, span, subject, suggestion, remark, description };
 }

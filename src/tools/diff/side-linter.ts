@@ -1,5 +1,6 @@
 /** What `diff` needs of `lint` for `--fail-on warning`. The command provides it, so this folder imports no rule. */
 import type { Environment } from '../../ansible/environments/environment.js';
+import type { Code } from '../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Both } from './both.js';
 import type { GateWarning } from './gate-warning.js';
@@ -23,6 +24,10 @@ export interface LintedSide {
 export interface SideLinter {
   /** The result of the new side, and those of `others` that its comments and levels do not accept. */
   readonly current: LintedSide & { readonly others: readonly GateWarning[] };
+  /** Whether the findings with this code say that nothing sets, reads or has a name. */
+  readonly isAboutAbsence: (code: Code) => boolean;
+  /** Whether they say that a whole file cannot be parsed, wherever they point. */
+  readonly isAboutUnreadableFile: (code: Code) => boolean;
   /** Lints the old side with the levels of the new one. `likely` runs only the rules that have found something there. */
   readonly lintOld: (rules: 'likely' | 'all') => Promise<LintedSide>;
 }

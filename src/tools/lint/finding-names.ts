@@ -1,8 +1,7 @@
 /**
- * What a finding is about, for a reader who may see no value. Messages quote values and hosts, so a code has a
- * subject only if it is listed here.
+ * What a finding is about, for a reader who may see no value. Messages quote values and hosts, so a finding has a
+ * subject only if it states one, or if the record of its code says where that is.
  */
-import type { Code } from '../../base/diagnostics/codes.js';
 import { secretsOf } from '../../base/diagnostics/conceal.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { findWrittenSecrets } from '../../base/secrecy/written-secrets.js';
@@ -10,6 +9,8 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { overlapTest } from '../../base/source/ranges.js';
 import { textAt, type Source, type Span } from '../../base/source/source.js';
 import type { RuleFinding } from './finding.js';
+import { recordOf } from './records/all-records.js';
+import type { Subject } from './records/record.js';
 
 export interface FindingNames {
   /** The name that it is about, or else the text at its place, which may be a secret. */
@@ -19,51 +20,6 @@ export interface FindingNames {
   readonly subject: string | undefined;
   readonly suggestion: string | undefined;
 }
-
-/** The codes whose place is the name of a variable, key, module, filter, handler, file, host or group. */
-const pointingAtName: ReadonlySet<Code> = new Set<Code>([
-  'import/unused-value',
-  'lint/alias-wins',
-  'lint/dead-setting',
-  'lint/dotted-name',
-  'lint/duplicate-host',
-  'lint/ineffective-priority',
-  'lint/missing-file',
-  'lint/missing-group',
-  'lint/missing-handler',
-  'lint/missing-prefix',
-  'lint/missing-template',
-  'lint/missing-vars-file',
-  'lint/misspelled-key',
-  'lint/misspelled-setting',
-  'lint/never-set',
-  'lint/overridden-by-play',
-  'lint/overwritten-result',
-  'lint/read-without-host',
-  'lint/replaced-by-ansible',
-  'lint/self-reference',
-  'lint/undefined-variable',
-  'lint/unknown-argument',
-  'lint/unknown-filter',
-  'lint/unknown-module',
-  'lint/unlisted-host',
-  'lint/unmatched-name',
-  'lint/unread-variable',
-]);
-
-/** The codes whose place is a value, and whose `fold` has the name. */
-const foldedByName: ReadonlySet<Code> = new Set<Code>([
-  'ansible/unfixed-order',
-  'lint/disabled-host',
-  'lint/false-as-string',
-  'lint/wrong-fact-key',
-]);
-
-/** The codes without a subject whose suggestions are words of Ansible. */
-const suggestingWords: ReadonlySet<Code> = new Set<Code>([
-  'lint/refused-file',
-  'lint/unknown-choice',
-]);
 
 /** Only the name of a handler has spaces. */
 const nameShape = /^[\p{L}\p{N}_./-]{1,100}$/u;
@@ -76,16 +32,17 @@ const writtenSecretTest = oncePerObject((source: Source) =>
 /** `isSecret` tells the places that the caller knows to be secret. */
 export function nameFinding(finding: RuleFinding, isSecret: (span: Span) => boolean): FindingNames {
   const { diagnostic, fold } = finding;
-  const { code, span } = diagnostic;
-  const ofFold = foldedByName.has(code) ? fold?.name : undefined;
-  const text = ofFold ?? unquote(textAt(span)).replaceAll(/\s+/g, ' ');
-  const shape = code === 'lint/missing-handler' ? handlerShape : nameShape;
-  const isName = (ofFold !== undefined || pointsAtName(code, span)) && shape.test(text);
+  const { code, span, forGate } = diagnostic;
+  const { subject: kind } = recordOf(code);
+  const stated = forGate?.subject ?? (kind === 'fold' ? fold?.name : undefined);
+  const text = stated ?? unquote(textAt(span)).replaceAll(/\s+/g, ' ');
+  const shape = kind === 'handler' ? handlerShape : nameShape;
+  const isName = (stated !== undefined || pointsAtName(kind, span)) && shape.test(text);
   const meant = findMeant(finding);
-  const hasSuggestion = (isName || suggestingWords.has(code)) && shape.test(meant ?? '');
+  const hasSuggestion = (isName || kind === 'suggestion') && shape.test(meant ?? '');
   const hidden = { text, isName, subject: undefined, suggestion: undefined };
   if (!(isName || hasSuggestion) || isSecret(span)) return hidden;
-  if (ofFold === undefined && liesInSecret(diagnostic)) return hidden;
+  if (stated === undefined && liesInSecret(diagnostic)) return hidden;
   return {
     ...hidden,
     ...(isName && { subject: text }),
@@ -103,9 +60,9 @@ function liesInSecret(finding: Diagnostic): boolean {
   return overlapTest(secretsOf([finding]))(span) || writtenSecretTest(span.source)(span);
 }
 
-/** A key within a value may be a secret, so a repeated key counts only at the start of its line. */
-function pointsAtName(code: Code, { source, start }: Span): boolean {
-  return code === 'lint/duplicate-key' ? source.text[start - 1] === '\n' : pointingAtName.has(code);
+function pointsAtName(kind: Subject, { source, start }: Span): boolean {
+  if (kind === 'top key') return source.text[start - 1] === '\n';
+  return kind === 'place' || kind === 'handler';
 }
 
 function unquote(text: string): string {

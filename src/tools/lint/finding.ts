@@ -1,5 +1,4 @@
 /** A lint finding: a diagnostic and, optionally, a fix that does not affect any host. */
-import type { Code } from '../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Explainable, Foldable } from '../../base/diagnostics/folding.js';
 import type { Span } from '../../base/source/source.js';
@@ -27,27 +26,6 @@ export interface RuleFinding extends Foldable, Partial<Omit<Finding, keyof Expla
   readonly pair?: { readonly meant: string } | undefined;
   /** The name that may be meant, also if the help suggests none. */
   readonly meant?: string | undefined;
-}
-
-/** The codes of findings about unused or redundant configuration. */
-const unusedCodes: ReadonlySet<Code> = new Set<Code>([
-  'lint/unused-tag',
-  'lint/unused-service',
-  'lint/unused-secret-source',
-  'lint/unused-type',
-  'lint/unused-export',
-  'lint/unset-variable',
-  'lint/overridden-value',
-  'lint/redundant-value',
-  'lint/empty-section',
-  'lint/empty-group',
-  'lint/unused-ignore',
-  'upstream/unused',
-  'resolve/marker-no-effect',
-]);
-
-export function reportsUnusedConfig(code: Code): boolean {
-  return unusedCodes.has(code);
 }
 
 /** Creates a finding whose fix removes the reported key and its value. */

@@ -8,7 +8,6 @@ import { mapsOf } from '../../ansible/playbooks/fields.js';
 import type { Project } from '../../ansible/playbooks/model.js';
 import { readVersion } from '../../ansible/playbooks/requirement-entries.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { Code } from '../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isAnyLintCode } from '../../base/diagnostics/lint-codes.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -17,6 +16,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import { readYaml } from '../diff/versions/find-copy.js';
 import type { RuleFinding } from './finding.js';
 import { isThirdParty } from './plays/third-party.js';
+import { recordOf } from './records/all-records.js';
 import { configSection } from './settings.js';
 
 /** A role or collection that `ansible-galaxy` has installed. */
@@ -25,20 +25,6 @@ interface Owner {
   readonly name: string;
   readonly version: string | undefined;
 }
-
-/** For the findings whose cause may be in the user's own files, what to do there. */
-const ownRemedies: Readonly<Partial<Record<Code, string>>> = {
-  'lint/undefined-variable': 'set the missing variable in your inventory',
-  'lint/lost-keyword': 'set the variable that wins only where it is needed',
-  'lint/disabled-host': 'enable the host',
-};
-
-/** Only the inventory can put these right, and their own help says how. */
-const ofInventory: ReadonlySet<Code> = new Set<Code>([
-  'lint/unlisted-host',
-  'lint/misdirected-task',
-  'lint/missing-group',
-]);
 
 /** Undefined if the finding lies in the project's own files, or is about something that is not installed. */
 export function adviseOnInstalled(project: Project, finding: RuleFinding): RuleFinding | undefined {
@@ -73,12 +59,13 @@ function advise(
   owner: Owner,
   { code, span, severity, help }: Diagnostic,
 ): string {
+  const { ifInstalled } = recordOf(code);
   const remedies = [
-    ownRemedies[code] ?? adviseOverride(project, span) ?? [],
+    typeof ifInstalled === 'object' ? ifInstalled.remedy : (adviseOverride(project, span) ?? []),
     `upgrade or replace the ${owner.kind}`,
   ].flat();
   const advice =
-    ofInventory.has(code) && help !== undefined
+    ifInstalled === 'keep the help' && help !== undefined
       ? help
       : `${remedies.join(', ')}, or report it to its authors`;
   const lowering =

@@ -10,6 +10,7 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js
 import type { ProjectInputs } from './inputs.js';
 import { openInputs, openInputsWithoutHosts } from './open-inputs.js';
 import { openLintedProject, type PlaybookChoice } from './plays/open-project.js';
+import { recordOf } from './records/all-records.js';
 import { runRules } from './run-rules.js';
 import { readConfiguredLevels } from './settings.js';
 import { addPlaysForRoles } from './plays/lone-roles.js';
@@ -47,9 +48,6 @@ export function lintWithoutHosts(
   return inFileOrder(run(files, openInputsWithoutHosts(files, folder, project), []));
 }
 
-/** Whoever calls the role may have the handler, or set the variable. */
-const dependOnCaller: ReadonlySet<string> = new Set(['lint/missing-handler', 'lint/never-set']);
-
 /** The same for these roles, unless the plays of this project reach all of them. The findings may be about any file. */
 export function lintLoneRoles(
   files: Files,
@@ -65,7 +63,9 @@ export function lintLoneRoles(
   const project = addPlaysForRoles(linted.use.project, roles);
   const own = { ...linted, use: { ...linted.use, project }, named: project };
   return inFileOrder(run(files, openInputsWithoutHosts(files, folder, own), [])).map((finding) =>
-    dependOnCaller.has(finding.code) && finding.severity === 'warning' ? asHint(finding) : finding,
+    recordOf(finding.code).dependsOnCaller && finding.severity === 'warning'
+      ? asHint(finding)
+      : finding,
   );
 }
 

@@ -7,6 +7,7 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { someNames } from '../../base/text/some-names.js';
+import { recordOf } from './records/all-records.js';
 import { readCount } from './retired/counted-hint.js';
 
 /** What `lint` has found in one inventory. */
@@ -68,13 +69,6 @@ function spareNeededFiles<Report extends EnvironmentFindings>(
   }));
 }
 
-/** Their messages name the hosts on which one value wins over another. */
-const namingHosts: ReadonlySet<Code> = new Set<Code>([
-  'import/alphabetical-order',
-  'import/replaced-map',
-  'lint/overridden-by-play',
-]);
-
 /** Gives the findings about the same lines the words of the first, so that they are printed once. */
 function wordAlike<Report extends EnvironmentFindings>(
   system: System,
@@ -85,7 +79,9 @@ function wordAlike<Report extends EnvironmentFindings>(
       .map(({ source, start }) => `${code} ${start} ${system.realPath(source.path)}`)
       .join('\n');
   const all = reports.flatMap(({ file, diagnostics }) =>
-    diagnostics.filter(({ code }) => namingHosts.has(code)).map((finding) => ({ file, finding })),
+    diagnostics
+      .filter(({ code }) => recordOf(code).namesHosts)
+      .map((finding) => ({ file, finding })),
   );
   const messages = new Map<Diagnostic, string>();
   for (const same of groupedBy(all, ({ finding }) => identify(finding)).values()) {

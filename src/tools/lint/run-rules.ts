@@ -1,30 +1,25 @@
 /**
- * Runs the rules of `rules.ts`, and treats all findings alike: comments silence them, then the
+ * Runs the rules that `records/` lists, and treats all findings alike: comments silence them, then the
  * settings give them their levels, and then those with one cause are folded.
  * If one mistake breaks two rules, only the finding that names the cause is reported. The other stays if it is
  * an error, if its level is higher, or if the first is turned off. A comment that silences the first hides the
  * other only if that is a hint. A finding also obeys the comments and levels of a former code (`moved-findings.ts`).
  * One in an installed role gets other advice (`installed-advice.ts`).
  */
-import { join } from 'node:path';
-import { once } from '../../base/data/memo.js';
 import type { Steps } from '../../base/data/steps.js';
-import type { Code } from '../../base/diagnostics/codes.js';
 import { secretsOf } from '../../base/diagnostics/conceal.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { foldFindings } from '../../base/diagnostics/folding.js';
-import { findCode } from '../../base/diagnostics/former-codes.js';
 import { linkMovedFindings } from '../../base/diagnostics/moved-findings.js';
-import { isWithin } from '../../base/source/relative-path.js';
-import { textAt, type Span } from '../../base/source/source.js';
+import type { Span } from '../../base/source/source.js';
 import { applyLevels } from './apply-levels.js';
-import { listTaskSources } from './conditions/written-conditions.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
 import { adviseOnInstalled, adviseOnInstalledWinner } from './installed-advice.js';
-import { sharedFinder } from './linted.js';
-import { lintRules, type LintInputs, type LintRule } from './rules.js';
+import { lintRules } from './records/all-records.js';
+import type { LintInputs, LintRule } from './rule.js';
 import { levelUnreadSource, type LintSettings } from './settings.js';
 import { createSilencer } from './silencer.js';
+import { createElsewhereTest } from './unchecked-comments.js';
 import { reviseAnsibleWarnings } from './written/ansible-warnings.js';
 import { withoutSecretHosts } from './written/assigned-secrets.js';
 
@@ -97,7 +92,7 @@ export function* collectFindings(
   ];
   const ofSettings = [
     ...silencer
-      .checkComments(elsewhereTester(inputs))
+      .checkComments(createElsewhereTest(inputs))
       .map((finding) => asInstalled(finding) ?? finding),
     ...settings.diagnostics.map(plain),
   ];
@@ -107,92 +102,4 @@ export function* collectFindings(
     ...applyLevels<RuleFinding>([...reported, ...ofSettings], settings, printed),
   ];
   return { findings: levelled, secrets: secretsOf(ofProject.map(({ diagnostic }) => diagnostic)) };
-}
-
-const needingPlaybooks: readonly (Code | undefined)[] = [
-  'lint/overridden-by-play',
-  'lint/unread-variable',
-  'lint/unmatched-name',
-  'lint/missing-group',
-  'lint/self-reference',
-  'lint/undefined-variable',
-  'lint/read-without-host',
-  'lint/unlisted-host',
-  'lint/lost-keyword',
-  'lint/local-task-on-host',
-  'lint/misdirected-task',
-  'lint/disabled-host',
-  'lint/range-in-pattern',
-  'ansible/unfixed-order',
-  'lint/unloaded-vars',
-];
-
-const needingFiles: readonly (Code | undefined)[] = [
-  'import/replaced-map',
-  'lint/missing-prefix',
-  'lint/misspelled-setting',
-  'lint/impossible-address',
-  'lint/alias-wins',
-  'lint/ignored-by-jump',
-  'lint/misspelled-key',
-  'lint/broken-jinja',
-  'lint/unknown-filter',
-  'lint/decimal-mode',
-  'lint/dotted-name',
-  'lint/list-as-text',
-  'lint/wrong-fact-key',
-  'lint/injected-fact',
-  'lint/deprecated',
-  'lint/refused-file',
-  'lint/broken-playbook',
-  'lint/broken-file',
-  'lint/literal-jinja',
-  'lint/not-executable',
-  'lint/replaced-by-ansible',
-];
-
-const needingAllHosts: readonly (Code | undefined)[] = [
-  'ansible/unread-vars-file',
-  'import/alphabetical-order',
-  'import/replaced-map',
-  'import/unused-value',
-  'import/unused-vars-file',
-  'lint/ineffective-priority',
-  'lint/vault-order',
-  'lint/impossible-address',
-  'lint/alias-wins',
-  'lint/ignored-by-jump',
-];
-
-/** Whether the code in an ignore comment may be reported by a run that reads more, or reads another inventory. */
-function elsewhereTester({ typed, files, hosts, playbooks }: LintInputs): (code: Span) => boolean {
-  const isShared = typed && sharedFinder(typed);
-  const hasAllHosts = hosts !== undefined && hosts.unread === undefined;
-  const hasAllPlays = playbooks === undefined || playbooks === files?.use.project;
-  const unchecked = [
-    // Only `--list` reports it.
-    'source/newer-state',
-    // Only `validate` reports it, for several inventories.
-    'ansible/shared-socket',
-    // Only `diff --fail-on warning` reports these.
-    'lint/left-undefined',
-    'lint/conditional-failure',
-    'lint/unparsable-output',
-    'lint/uncommitted-role',
-    ...(files === undefined ? needingFiles : []),
-    ...(hasAllPlays && hosts?.inventory.unreadSources.length === 0 ? [] : needingPlaybooks),
-    ...(hasAllHosts || files === undefined ? [] : needingAllHosts),
-  ];
-  const taskSources = once(() => new Set(files && listTaskSources(files.use.project)));
-  return (code) => {
-    const folder = files?.folders.find(({ path }) => isWithin(path, code.source.path));
-    if (unchecked.includes(findCode(textAt(code)))) return true;
-    if (files !== undefined && taskSources().has(code.source))
-      return (
-        files.use.findInOthers(join(files.use.project.root, 'group_vars'), 'all') !== undefined
-      );
-    return folder === undefined
-      ? typed?.mayBeUsedElsewhere(code) === true || isShared?.(code) === true
-      : files?.use.findInOthers(folder.path, 'all') !== undefined;
-  };
 }

@@ -1,6 +1,7 @@
 # Ansible's host patterns, and inventories that it reads together. See scripts/build/catalogue.mjs for the entry format.
 
 ansible/host-pattern:
+  severity: error
   cause: >-
     A host pattern is not valid. Ansible would fail on it as well, or select no hosts without an error.
   example: |
@@ -13,6 +14,7 @@ ansible/host-pattern:
   correctedCommand: hosts 'web[0]'
 
 ansible/name-clash:
+  severity: warning
   cause: >-
     Two inventories use the same name for a host, tag or service with different values. If Ansible reads both, it merges
     the hosts or groups of that name without a warning.
@@ -33,6 +35,7 @@ ansible/name-clash:
         - {name: legacy-db1, vars: {db_port: 3306}}
 
 ansible/leaked-variable:
+  severity: warning
   cause: >-
     If Ansible reads two inventories together, a host of one gets a variable of the other. They share `all` and every group of
     the same name, and with it the `group_vars` beside each inventory and the values that `group_variables` puts on groups.
@@ -51,7 +54,58 @@ ansible/leaked-variable:
       vars: {reset_database: false}
       hosts: [{name: web1}]
 
+ansible/shared-socket:
+  severity: warning
+  cause: >-
+    Two inventories reach one address by different routes, but with the same ssh control socket. A play on one then reuses
+    an open connection of the other, and runs on the wrong machine.
+  example:
+    production/inventory.yaml: |
+      plugin: inventory-script
+      hosts: [{name: live1, vars: {ansible_host: 10.0.0.11, ansible_ssh_common_args: -J gate.example.org}}]
+    staging/inventory.yaml: |
+      plugin: inventory-script
+      hosts: [{name: stage1, vars: {ansible_host: 10.0.0.11, ansible_ssh_common_args: -J gate.example.net}}]
+  command: validate --recursive
+  fix: >-
+    Write the jump as `proxy_jump`, which brings a socket of its own, or give each inventory its own `ansible_control_path`.
+  corrected:
+    staging/inventory.yaml: |
+      plugin: inventory-script
+      hosts: [{name: stage1, transport: {host: 10.0.0.11, proxy_jump: gate.example.net}}]
+
+ansible/no-match:
+  severity: warning
+  cause: >-
+    A part of a host pattern matches no host and no group. Ansible only warns about it, and the play skips the hosts that
+    you meant.
+  example: |
+    tags: {web: {}}
+    hosts:
+      - {name: web1, tags: [web]}
+  command: hosts wbe
+  fix: >-
+    Correct the name. `inventory-script graph` shows all groups.
+  correctedCommand: hosts web
+
+ansible/carrier-match:
+  severity: warning
+  cause: >-
+    With `variables: groups`, a host pattern also matches the groups named `inventory_values_…`. Ansible then selects
+    their hosts too.
+  example: |
+    ansible: {variables: groups}
+    tags: {web: {}}
+    hosts:
+      - {name: "web[1:2]", tags: [web]}
+      - {name: invoices}
+  command: hosts inv*
+  fix: >-
+    Use a pattern that does not fit these names.
+  correctedCommand: hosts invo*
+
 ansible/unfixed-order:
+  severity: warning
   cause: >-
     A subscript, as in `groups.choir[0]` or the pattern `choir[0]`, picks a host from a group whose hosts come from its
     grandchildren. Ansible does not fix the order of these, so another run may pick another host. In `lint`, it is a hint for `all`.
@@ -80,54 +134,8 @@ ansible/unfixed-order:
       - {name: alto1, tags: [altos]}
       - {name: bass1, tags: [basses]}
 
-ansible/carrier-match:
-  cause: >-
-    With `variables: groups`, a host pattern also matches the groups named `inventory_values_…`. Ansible then selects
-    their hosts too.
-  example: |
-    ansible: {variables: groups}
-    tags: {web: {}}
-    hosts:
-      - {name: "web[1:2]", tags: [web]}
-      - {name: invoices}
-  command: hosts inv*
-  fix: >-
-    Use a pattern that does not fit these names.
-  correctedCommand: hosts invo*
-
-ansible/shared-socket:
-  cause: >-
-    Two inventories reach one address by different routes, but with the same ssh control socket. A play on one then reuses
-    an open connection of the other, and runs on the wrong machine.
-  example:
-    production/inventory.yaml: |
-      plugin: inventory-script
-      hosts: [{name: live1, vars: {ansible_host: 10.0.0.11, ansible_ssh_common_args: -J gate.example.org}}]
-    staging/inventory.yaml: |
-      plugin: inventory-script
-      hosts: [{name: stage1, vars: {ansible_host: 10.0.0.11, ansible_ssh_common_args: -J gate.example.net}}]
-  command: validate --recursive
-  fix: >-
-    Write the jump as `proxy_jump`, which brings a socket of its own, or give each inventory its own `ansible_control_path`.
-  corrected:
-    staging/inventory.yaml: |
-      plugin: inventory-script
-      hosts: [{name: stage1, transport: {host: 10.0.0.11, proxy_jump: gate.example.net}}]
-
-ansible/no-match:
-  cause: >-
-    A part of a host pattern matches no host and no group. Ansible only warns about it, and the play skips the hosts that
-    you meant.
-  example: |
-    tags: {web: {}}
-    hosts:
-      - {name: web1, tags: [web]}
-  command: hosts wbe
-  fix: >-
-    Correct the name. `inventory-script graph` shows all groups.
-  correctedCommand: hosts web
-
 ansible/not-on-group:
+  severity: warning
   cause: >-
     `group_variables` leaves a variable off the groups, because a listed host would otherwise get a value that it does
     not have. `localhost` and hosts that a play adds therefore lack the variable.
@@ -145,6 +153,7 @@ ansible/not-on-group:
       - {name: gateway, vars: {proxy: ""}}
 
 ansible/unread-vars-file:
+  severity: warning
   cause: >-
     A file in `group_vars` or `host_vars` is encrypted or invalid, so its variables are unknown. A play may get other
     values than those shown.
@@ -163,6 +172,7 @@ ansible/unread-vars-file:
       workers: 4
 
 ansible/vars-file-type:
+  severity: warning
   cause: >-
     A host gets a value from `group_vars` or `host_vars` that does not fit the declaration in `variables`.
   example:
@@ -179,6 +189,7 @@ ansible/vars-file-type:
       workers: 4
 
 ansible/unread-play-file:
+  severity: warning
   cause: >-
     A playbook, role or file that a play needs is missing, encrypted, invalid or outside the project. The play may set
     variables there, and get other values than those shown.
@@ -197,6 +208,7 @@ ansible/unread-play-file:
       workers: 1
 
 ansible/uncertain-value:
+  severity: warning
   cause: >-
     With `--playbook`, a value depends on the play, on the version of Ansible, or on a task such as `set_fact`
     whose effect only a run decides. The warning also names a setting such as

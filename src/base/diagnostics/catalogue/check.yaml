@@ -1,6 +1,7 @@
 # Definitions and references, whether a host uses them or not. See scripts/build/catalogue.mjs for the entry format.
 
 check/state:
+  severity: error
   cause: >-
     The `state` section does not describe a valid storage location.
   example: |
@@ -14,6 +15,7 @@ check/state:
     hosts: []
 
 check/duplicate-definition:
+  severity: error
   cause: >-
     The same name is defined twice, usually in two included files. Neither definition takes precedence. Only a tag may be
     named again: with `amends: true`, or by one other file with nothing but `hosts`.
@@ -34,6 +36,7 @@ check/duplicate-definition:
         proxy: {order: 20}
 
 check/host-defaults:
+  severity: error
   cause: >-
     A file with hosts is included twice, with different `host_defaults`. It is ambiguous which defaults apply to its hosts.
   example:
@@ -55,6 +58,7 @@ check/host-defaults:
       host_defaults: {tags: [us]}
 
 check/duplicate-host:
+  severity: error
   cause: >-
     Two hosts have the same name. Ansible would merge them into one.
   example: |
@@ -70,6 +74,7 @@ check/duplicate-host:
       - {name: web2}
 
 check/amended-host:
+  severity: error
   cause: >-
     An entry with `amends: true` names a host that is not written in the inventory. An amendment never creates a host.
   example: |
@@ -84,6 +89,7 @@ check/amended-host:
       - {name: web03, amends: true, vars: {channel: canary}}
 
 check/amended-tag:
+  severity: error
   cause: >-
     An entry of `tags` with `amends: true` names a tag that no file defines, or has a field that only the definition can have.
     An amendment never creates a tag, and can have `vars`, `transport`, `hosts` and `match`.
@@ -108,6 +114,7 @@ check/amended-tag:
         - {name: web1, tags: [web]}
 
 check/listed-host:
+  severity: error
   cause: >-
     The `hosts` or the `match` of a tag has a name that the inventory does not define. Neither creates a host.
   example: |
@@ -124,6 +131,7 @@ check/listed-host:
       - {name: "mq[1:2]"}
 
 check/match:
+  severity: error
   cause: >-
     The `match` of a tag is not a valid pattern, has a subscript, or names a group that belongs to no tag. A pattern is
     evaluated before variables and services, so it cannot see their groups.
@@ -146,6 +154,7 @@ check/match:
       - {name: web1, tags: [web, eu]}
 
 check/match-cycle:
+  severity: error
   cause: >-
     The hosts of a tag depend on themselves. Its `match` leads back to it, through other patterns or through `includes`.
   example: |
@@ -166,6 +175,7 @@ check/match-cycle:
       - {name: web1, tags: [web, eu]}
 
 check/match-wildcard:
+  severity: warning
   cause: >-
     A term with `*` or `~` in `match` fits no host, or fits the name of another tag. Unlike in Ansible, such a term
     matches only the names of hosts.
@@ -185,6 +195,7 @@ check/match-wildcard:
       - {name: web1, tags: [site_fra]}
 
 check/disabled:
+  severity: error
   cause: >-
     `disabled` would not do what it seems to say. Any text is a reason and disables the host, even `"false"` or a template.
     Ansible replaces a missing `localhost` with its own, and the records of a source are chosen with `where`.
@@ -197,19 +208,8 @@ check/disabled:
     hosts:
       - {name: web1, disabled: false}
 
-check/range-in-variable:
-  cause: >-
-    `ansible_host` has a range. A range is not expanded in a variable, so each host gets that text as its address.
-  example: |
-    hosts:
-      - {name: "web[1:4]", vars: {ansible_host: "192.0.2.[11:14]"}}
-  fix: >-
-    Write it as the `host` of the transport, which pairs the addresses with the names.
-  corrected: |
-    hosts:
-      - {name: "web[1:4]", transport: {host: "192.0.2.[11:14]"}}
-
 check/host-range:
+  severity: error
   cause: >-
     A range in a host name cannot be expanded.
   example: |
@@ -222,7 +222,21 @@ check/host-range:
     hosts:
       - name: web[1:3]
 
+check/range-in-variable:
+  severity: warning
+  cause: >-
+    `ansible_host` has a range. A range is not expanded in a variable, so each host gets that text as its address.
+  example: |
+    hosts:
+      - {name: "web[1:4]", vars: {ansible_host: "192.0.2.[11:14]"}}
+  fix: >-
+    Write it as the `host` of the transport, which pairs the addresses with the names.
+  corrected: |
+    hosts:
+      - {name: "web[1:4]", transport: {host: "192.0.2.[11:14]"}}
+
 check/unknown-tag:
+  severity: error
   cause: >-
     A host or a tag names a tag that is not defined. The host would not get the variables and services that you expect.
   example: |
@@ -239,6 +253,7 @@ check/unknown-tag:
       - {name: web1, tags: [web]}
 
 check/repeated-tag:
+  severity: error
   cause: >-
     A list of tags names the same tag twice. One of the entries was probably meant to be another tag.
   example: |
@@ -255,6 +270,7 @@ check/repeated-tag:
       - {name: web1, tags: [web]}
 
 check/unknown-service:
+  severity: error
   cause: >-
     A tag assigns a service that is not defined.
   example: |
@@ -273,6 +289,7 @@ check/unknown-service:
     hosts: []
 
 check/include-cycle:
+  severity: error
   cause: >-
     Tags include each other in a cycle.
   example: |
@@ -289,6 +306,7 @@ check/include-cycle:
     hosts: []
 
 check/group-variables:
+  severity: error
   cause: >-
     With `variables: groups`, hosts get their values from generated groups. `group_variables` would put other values
     on the groups of tags, which could override those.
@@ -304,6 +322,7 @@ check/group-variables:
       - {name: web1}
 
 check/include-order:
+  severity: warning
   cause: >-
     A tag includes another tag whose `order` is not lower. The including tag therefore cannot override the values of the
     included tag.
@@ -321,6 +340,7 @@ check/include-order:
     hosts: []
 
 check/service-file:
+  severity: error
   cause: >-
     A service is defined both in a `file` and inline, or its file has fields that do not belong there.
   example:
@@ -339,6 +359,7 @@ check/service-file:
       binaries: {package: {type: deb, package: nginx}}
 
 check/empty-service:
+  severity: error
   cause: >-
     A service has no components, so it would do nothing.
   example: |
@@ -353,6 +374,7 @@ check/empty-service:
     hosts: []
 
 check/template:
+  severity: error
   cause: >-
     A template has both `file` and `inline`, or neither, or a file has both `template` and `copy`. It needs exactly one source.
   example: |
@@ -373,6 +395,7 @@ check/template:
     hosts: []
 
 check/path:
+  severity: error
   cause: >-
     A path cannot be used. It is not absolute, names a folder, contains a NUL character, or differs from the path that its
     systemd unit requires.
@@ -394,6 +417,7 @@ check/path:
     hosts: []
 
 check/unit:
+  severity: error
   cause: >-
     The `unit` of a process is not the name of a service, timer or socket that systemd can start. Or the process has a field
     that does not fit its unit: only the owner of a `shared` unit can stop it, disable it or write its unit file.
@@ -415,6 +439,7 @@ check/unit:
     hosts: []
 
 check/foreign-unit:
+  severity: warning
   cause: >-
     An absent service stops and disables its units. This one has no unit file, package or role that brought the unit, so
     the unit probably belongs to the system.
@@ -440,6 +465,7 @@ check/foreign-unit:
     hosts: []
 
 check/service-task:
+  severity: error
   cause: >-
     A role, a task file, a file to copy or a `validate` command cannot be used as it is written. None of them can come from a
     reference or a template, a role is named without a leading path, and a command runs without a shell. The names in
@@ -456,6 +482,7 @@ check/service-task:
     hosts: []
 
 check/override-name:
+  severity: error
   cause: >-
     The name of a systemd drop-in is not a plain file name that ends in `.conf`. Systemd ignores other files.
   example: |
@@ -482,6 +509,7 @@ check/override-name:
     hosts: []
 
 check/owner:
+  severity: error
   cause: >-
     The `owner` or `group` of a file is not a valid account name.
   example: |
@@ -502,6 +530,7 @@ check/owner:
     hosts: []
 
 check/package:
+  severity: error
   cause: >-
     `package` is not the name of a single package. Lists, options, patterns, files and URLs are not allowed, since the package
     manager would treat them differently.
@@ -524,6 +553,7 @@ check/package:
     hosts: []
 
 check/version:
+  severity: error
   cause: >-
     A package version is incomplete or not valid. Only a full version installs the same package everywhere.
   example: |
@@ -545,6 +575,7 @@ check/version:
     hosts: []
 
 check/timeout:
+  severity: error
   cause: >-
     A timeout is not a positive duration, or is too long.
   example: |
@@ -565,6 +596,7 @@ check/timeout:
     hosts: []
 
 check/unknown-component:
+  severity: error
   cause: >-
     A process refers to a component that its service does not have.
   example: |
@@ -587,6 +619,7 @@ check/unknown-component:
     hosts: []
 
 check/repeated-reference:
+  severity: error
   cause: >-
     A list names the same component twice. One of the entries was probably meant to be another component.
   example: |
@@ -609,6 +642,7 @@ check/repeated-reference:
     hosts: []
 
 check/process-cycle:
+  severity: error
   cause: >-
     Processes of a service wait for each other in a cycle, so none of them could start first.
   example: |
@@ -631,6 +665,7 @@ check/process-cycle:
     hosts: []
 
 check/repeated-resource:
+  severity: error
   cause: >-
     Two components of a service manage the same package, file or systemd unit.
   example: |
@@ -653,6 +688,7 @@ check/repeated-resource:
     hosts: []
 
 check/transport-host:
+  severity: error
   cause: >-
     The `host` of a transport is not an address. Ansible would connect to the wrong place, or ssh would read it as an option.
     Or the host has the type `local` from a tag or a default, which uses no address.
@@ -666,6 +702,7 @@ check/transport-host:
       - {name: web1, transport: {host: 192.0.2.7}}
 
 check/jump-host:
+  severity: error
   cause: >-
     The `host` of a `proxy_jump` is not in the inventory, or is not reached by ssh. Or it is disabled, and a play would have to
     read its address, user or key from `hostvars`.
@@ -681,6 +718,7 @@ check/jump-host:
       - {name: web1, transport: {proxy_jump: {host: bastion}}}
 
 check/jump-cycle:
+  severity: error
   cause: >-
     Hosts are reached through each other in a cycle, so no connection can start.
   example: |
@@ -695,6 +733,7 @@ check/jump-cycle:
       - {name: web2}
 
 check/transport-user:
+  severity: error
   cause: >-
     The `user` of a transport is not a valid account name.
   example: |
@@ -707,6 +746,7 @@ check/transport-user:
       - {name: web1, transport: {user: admin}}
 
 check/transport-option:
+  severity: error
   cause: >-
     An option of a transport is not an `ansible_*` variable, so the connection plugin would not see it.
   example: |
@@ -721,6 +761,7 @@ check/transport-option:
         transport: {type: plugin, connection: winrm, options: {ansible_winrm_scheme: https}}
 
 check/transport-and-vars:
+  severity: error
   cause: >-
     The transport of a host and its own `vars` set the same variable.
   example: |
@@ -736,6 +777,7 @@ check/transport-and-vars:
         transport: {user: admin}
 
 check/damaged-vault:
+  severity: warning
   cause: >-
     A value with the tag `!vault` is not complete vault text, so every play that uses it fails. The tag marks text that
     is already encrypted; it does not encrypt.
@@ -745,6 +787,7 @@ check/damaged-vault:
     Replace the value with the whole output of `ansible-vault encrypt_string`.
 
 check/misplaced-marker:
+  severity: error
   cause: >-
     A `!replace`, `!append` or `!unset` is used where nothing is merged: outside variables, or inside a list.
   example: |
@@ -757,6 +800,7 @@ check/misplaced-marker:
     hosts: []
 
 check/merge-overlap:
+  severity: warning
   cause: >-
     A merge key `<<` merges maps that set the same key to different values. Which of them wins depends on the version of
     PyYAML that Ansible uses.
@@ -776,6 +820,7 @@ check/merge-overlap:
     hosts: []
 
 check/reserved-variable:
+  severity: error
   cause: >-
     A variable has a name that this program sets itself, or that Ansible reserves for its own values.
   example: |
@@ -788,6 +833,7 @@ check/reserved-variable:
     hosts: []
 
 check/ignored-variable:
+  severity: warning
   cause: >-
     A variable has a name that Ansible reserves. Plays see Ansible's own value, or Ansible prints a warning on every run.
     `services_serial` only works with `-e`.
@@ -801,6 +847,7 @@ check/ignored-variable:
     hosts: []
 
 check/variable-name:
+  severity: warning
   cause: >-
     A variable has a name that Ansible cannot use in plays. Ansible receives it with `_` in place of the invalid characters.
   example: |
@@ -813,6 +860,7 @@ check/variable-name:
     hosts: []
 
 check/variable-collision:
+  severity: error
   cause: >-
     Two variables end up with the same name in Ansible, because invalid characters are replaced with `_`.
   example: |
@@ -825,6 +873,7 @@ check/variable-collision:
     hosts: []
 
 check/undeclared-variable:
+  severity: error
   cause: >-
     A variable is not declared, and this inventory allows only declared variables (`"*": false`). It is probably misspelled.
   example: |
@@ -843,6 +892,7 @@ check/undeclared-variable:
     hosts: []
 
 check/similar-variable:
+  severity: warning
   cause: >-
     Two variables, or two keys of one map, have almost the same name. One of them is probably misspelled, and its value is then
     ignored. A singular and its plural count if one of them is declared.
@@ -860,6 +910,7 @@ check/similar-variable:
     hosts: []
 
 check/group-collision:
+  severity: error
   cause: >-
     Two groups, or a group and a host, end up with the same name in Ansible. Characters that are invalid in group names
     are replaced with `_`.
@@ -876,7 +927,23 @@ check/group-collision:
       web_us: {}
     hosts: []
 
+check/group-like-host:
+  severity: warning
+  cause: >-
+    A group has the same name as its only host. That works, but Ansible prints a warning about it in every run.
+  example: |
+    ansible: {group_names: verbatim}
+    tags: {db: {}}
+    hosts: [{name: db, tags: [db]}]
+  fix: >-
+    Rename the tag or the host, unless plays need both names.
+  corrected: |
+    ansible: {group_names: verbatim}
+    tags: {databases: {}}
+    hosts: [{name: db, tags: [databases]}]
+
 check/expression:
+  severity: error
   cause: >-
     An expression is not valid Jinja, or uses something that is not available in an inventory, such as `lookup`, random numbers
     or the current time.
@@ -893,6 +960,7 @@ check/expression:
     hosts: []
 
 check/compose-name:
+  severity: error
   cause: >-
     A key of `compose` is not a name that Ansible can use for a variable.
   example: |
@@ -907,6 +975,7 @@ check/compose-name:
     hosts: []
 
 check/keyed-group:
+  severity: error
   cause: >-
     A keyed group has both `default_value` and `trailing_separator`. Ansible accepts only one of them.
   example: |
@@ -922,21 +991,8 @@ check/keyed-group:
         - {key: region, prefix: region, default_value: none}
     hosts: []
 
-check/group-like-host:
-  cause: >-
-    A group has the same name as its only host. That works, but Ansible prints a warning about it in every run.
-  example: |
-    ansible: {group_names: verbatim}
-    tags: {db: {}}
-    hosts: [{name: db, tags: [db]}]
-  fix: >-
-    Rename the tag or the host, unless plays need both names.
-  corrected: |
-    ansible: {group_names: verbatim}
-    tags: {databases: {}}
-    hosts: [{name: db, tags: [databases]}]
-
 check/reserved-group:
+  severity: error
   cause: >-
     A tag, a host or a conditional group has the name of a group that Ansible creates itself, such as `all`.
   example: |

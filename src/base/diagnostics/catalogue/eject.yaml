@@ -1,6 +1,7 @@
 # Turning a typed inventory into an ordinary one. See scripts/build/catalogue.mjs for the entry format.
 
 eject/not-written:
+  severity: error
   cause: >-
     The ordinary inventory cannot be written, or a file of `group_vars` or `host_vars` cannot be copied. `eject` only
     writes to a folder that is new or empty, and replaces no file. With `--keep-files`, it writes one new YAML file,
@@ -16,6 +17,7 @@ eject/not-written:
   correctedCommand: eject --output ordinary
 
 eject/mismatch:
+  severity: error
   cause: >-
     Ansible would give a host another value, or a group another order, than with the typed inventory. The usual cause is a
     value in the `group_vars` beside the playbooks, which the typed inventory overrides, but an ordinary one does not.
@@ -34,6 +36,7 @@ eject/mismatch:
       zone: eu
 
 eject/unprotected:
+  severity: error
   cause: >-
     Git ignores a file, or git-crypt encrypts it, but its text would be written to a path that Git commits as it is.
   situation: >-
@@ -42,6 +45,7 @@ eject/unprotected:
     Add the new paths to `.gitignore` or `.gitattributes` before you run `eject`, or write to a folder outside the repository.
 
 eject/play-differs:
+  severity: warning
   cause: >-
     Every host keeps its values, but a play could still notice the change. A value may depend on the folder of the typed
     inventory, or the keys of a map may come in another order.

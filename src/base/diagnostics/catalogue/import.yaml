@@ -1,6 +1,7 @@
 # Turning an inventory of Ansible into one of this format. See scripts/build/catalogue.mjs for the entry format.
 
 import/no-ansible:
+  severity: error
   cause: >-
     Ansible's programs cannot be started. They are needed to read an ordinary inventory.
   situation: >-
@@ -9,6 +10,7 @@ import/no-ansible:
     Install Ansible, or activate its environment, so that `ansible-inventory --version` works.
 
 import/ansible-failed:
+  severity: error
   cause: >-
     Ansible cannot read the sources. The message quotes Ansible's error.
   example:
@@ -25,6 +27,7 @@ import/ansible-failed:
       web1
 
 import/skipped-part:
+  severity: error
   cause: >-
     Ansible skips a part of a source that it cannot use. `import` would lose that part, so it stops; other commands warn.
   example:
@@ -42,6 +45,7 @@ import/skipped-part:
         vars: {http_port: 80}
 
 import/skipped-file:
+  severity: error
   cause: >-
     A file in a source folder is skipped because of its name. Ansible ignores hidden files and extensions such as
     `.cfg`, `.ini` and `.orig`.
@@ -55,20 +59,8 @@ import/skipped-file:
     Rename the file, or pass it with an additional `-i`. If it is not a part of the inventory, move it elsewhere, or pass
     `--force` to `import`.
 
-import/needs-running:
-  cause: >-
-    A source is an inventory script or the configuration of a plugin. Commands that read an ordinary Ansible inventory
-    run nothing from the project by default, and `import --keep-files` converts only static files. Other plugins that Ansible
-    would load get a warning.
-  example:
-    groups.yml: |
-      plugin: constructed
-  command: hosts -i groups.yml
-  fix: >-
-    If you trust the project, pass `--run-sources`. Otherwise name only the other sources with `-i`. To let `lint` pass
-    without the source, lower the level of this code in `ansible.cfg`.
-
 import/encrypted-file:
+  severity: error
   cause: >-
     A file is encrypted as a whole with Ansible Vault. Either its password is missing, or `import` finds values that inline
     vault text cannot hold: numbers, booleans, null and templates. With `--keep-encrypted`, Ansible would not load the file
@@ -80,6 +72,7 @@ import/encrypted-file:
     `ansible-vault edit`. If the values that the message lists are not secret, pass `--allow-decrypted`.
 
 import/json:
+  severity: error
   cause: >-
     A file given with `--json` is not the output of an inventory script.
   example:
@@ -93,6 +86,7 @@ import/json:
       {"web": {"hosts": ["web1"]}, "_meta": {"hostvars": {}}}
 
 import/name:
+  severity: error
   cause: >-
     A group or a host has a name that is not a valid tag or host name in a typed inventory.
   example:
@@ -108,6 +102,7 @@ import/name:
         hosts: {web1: }
 
 import/variable:
+  severity: error
   cause: >-
     A variable cannot be imported, because its name is reserved by this program or by Ansible.
   example:
@@ -121,6 +116,7 @@ import/variable:
       web1 own_tags=web
 
 import/value:
+  severity: error
   cause: >-
     A value cannot be kept, because JSON cannot express it or because it has a key that is reserved for Ansible.
   example:
@@ -138,6 +134,7 @@ import/value:
         vars: {limit: null}
 
 import/mismatch:
+  severity: error
   cause: >-
     The imported inventory does not give every host exactly what the sources give it. The message lists the differences.
     With `--keep-files` or `--keep-encrypted`, another definition of a variable would win.
@@ -148,6 +145,7 @@ import/mismatch:
     write the result anyway, and correct it by hand.
 
 import/not-written:
+  severity: error
   cause: >-
     The imported inventory cannot be written. An existing file is never replaced.
   example:
@@ -160,7 +158,22 @@ import/not-written:
     Choose another name, or move the existing file.
   correctedCommand: import -i hosts -o new.yaml
 
+import/needs-running:
+  severity: error
+  cause: >-
+    A source is an inventory script or the configuration of a plugin. Commands that read an ordinary Ansible inventory
+    run nothing from the project by default, and `import --keep-files` converts only static files. Other plugins that Ansible
+    would load get a warning.
+  example:
+    groups.yml: |
+      plugin: constructed
+  command: hosts -i groups.yml
+  fix: >-
+    If you trust the project, pass `--run-sources`. Otherwise name only the other sources with `-i`. To let `lint` pass
+    without the source, lower the level of this code in `ansible.cfg`.
+
 import/wrong-folder:
+  severity: error
   cause: >-
     With `--keep-files`, Ansible must load the same `group_vars` and `host_vars` as before. It looks for them beside the
     inventory, and the folder of the new file has others than that of the sources.
@@ -175,6 +188,7 @@ import/wrong-folder:
   correctedCommand: import --keep-files -i production/hosts -o production/inventory.yaml
 
 import/inline-conflict:
+  severity: error
   cause: >-
     An inventory file sets a variable for a group, and `group_vars` override it on some of the hosts, in some plays, or after a
     `group_by`. A typed inventory overrides `group_vars`, so with `--keep-files` the value would win there too.
@@ -206,6 +220,7 @@ import/inline-conflict:
       http_port: 8080
 
 import/alphabetical-order:
+  severity: warning
   cause: >-
     Two groups set the same variable, and only the alphabetical order of their names decides which value a host gets.
     Renaming a group could change that value. `import` keeps the current value.
@@ -219,6 +234,7 @@ import/alphabetical-order:
     inventory, set `priority` on its tag, or move the values to the `vars` of the tags, whose `order` decides.
 
 import/unrelated-depth:
+  severity: warning
   cause: >-
     A value wins only because its group is nested more deeply than another group, although neither contains the other. The
     import keeps the value.
@@ -234,6 +250,7 @@ import/unrelated-depth:
     change the `order` of the tags.
 
 import/file-over-inline:
+  severity: warning
   cause: >-
     A value in a `group_vars` file wins over the value of a more specific group, because the latter is set in the
     inventory file itself. This Ansible precedence rule is easy to overlook. The import keeps the value.
@@ -250,6 +267,7 @@ import/file-over-inline:
     Check that the right value wins. If not, move the other value into `group_vars` too. After an import, change it in the result.
 
 import/unused-value:
+  severity: warning
   cause: >-
     No host ends up with a value, because others override it everywhere. `import` omits such a value if a later definition
     for the same group or host replaces it, if keeping it would change a host's variables, or with `--drop-losing`.
@@ -264,6 +282,7 @@ import/unused-value:
     If the value should win, move it to where the winning value is. Otherwise remove it, or keep it as a default for new hosts.
 
 import/host-variable:
+  severity: warning
   cause: >-
     A value is set on individual hosts, because no order of tags would give it to exactly the right ones.
   situation: >-
@@ -273,6 +292,7 @@ import/host-variable:
     groups.
 
 import/replaced-map:
+  severity: warning
   cause: >-
     A map replaces the map of a lower-precedence group, as Ansible does by default, so keys of the lower map are lost.
     inventory-script merges maps, so `import` marks it with `!replace`. In `lint`, it is a hint unless the project reads a lost key.
@@ -288,6 +308,7 @@ import/replaced-map:
     No action is needed if the replacement is intended. Otherwise repeat the lost keys, or remove `!replace` after an import.
 
 import/unused-vars-file:
+  severity: warning
   cause: >-
     A variables file has no effect: there is no group or host with that name, or Ansible ignores its extension. `import`
     keeps the file of an unknown group for `group_by` and `add_host`, and reports it only if the name looks misspelt.
@@ -302,6 +323,7 @@ import/unused-vars-file:
     Rename the file, or remove it if the message calls it unused.
 
 import/printed-differently:
+  severity: warning
   cause: >-
     `ansible-inventory` prints a value differently from the way it is written in its file. The result has the printed
     value, and plays may have seen the value as written. For example, the key `10` becomes `"10"`.
@@ -312,6 +334,7 @@ import/printed-differently:
     with `| string`.
 
 import/play-differs:
+  severity: warning
   cause: >-
     Every listed host keeps its values, but some plays may behave differently with the new inventory.
   example:
@@ -322,6 +345,7 @@ import/play-differs:
     Check whether your plays do what the message describes, and follow its advice.
 
 import/host-order:
+  severity: warning
   cause: >-
     The hosts of a group are in a different order than in the sources. A tag keeps the order of its own hosts, but all groups
     share one order of child groups.
@@ -331,6 +355,7 @@ import/host-order:
     No action is needed unless a play depends on the order, for example with `serial` or `groups['web'][0]`.
 
 import/ansible-warning:
+  severity: warning
   cause: >-
     Ansible warns about the sources. The message repeats its warning. For invalid characters in group names, `lint` gives a
     hint that names the groups.
@@ -343,6 +368,7 @@ import/ansible-warning:
     Correct the sources as the warning says.
 
 import/no-hostvars:
+  severity: warning
   cause: >-
     The output of an inventory script has no `_meta.hostvars`. Hosts then get only the variables of their groups.
   example:

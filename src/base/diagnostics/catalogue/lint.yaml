@@ -1,6 +1,7 @@
 # Unused and questionable configuration. See scripts/build/catalogue.mjs for the entry format.
 
 lint/unused-tag:
+  severity: hint
   cause: >-
     No host has this tag, so nothing in it has any effect. With `group_variables`, a tag counts as used if `group_by` or
     `add_host` may put a host into its group.
@@ -19,6 +20,7 @@ lint/unused-tag:
       - {name: web1, tags: [web]}
 
 lint/unused-service:
+  severity: hint
   cause: >-
     No host gets this service.
   example: |
@@ -33,6 +35,7 @@ lint/unused-service:
       - {name: web1}
 
 lint/missing-template:
+  severity: warning
   cause: >-
     A template, a file to copy or a task file of a service cannot be read. A deployment fails before it changes the host.
   example: |
@@ -48,6 +51,7 @@ lint/missing-template:
       port = 80
 
 lint/unused-secret-source:
+  severity: hint
   cause: >-
     No variable or service template refers to this secret source. Plays may still use it, but the program cannot check
     them.
@@ -63,6 +67,7 @@ lint/unused-secret-source:
       - {name: web1}
 
 lint/unused-type:
+  severity: hint
   cause: >-
     A type is declared, but no declaration uses it.
   example: |
@@ -77,6 +82,7 @@ lint/unused-type:
       - {name: web1}
 
 lint/unused-export:
+  severity: hint
   cause: >-
     No known consumer of this inventory refers to the export.
   example:
@@ -101,6 +107,7 @@ lint/unused-export:
         - {name: gateway1}
 
 lint/unset-variable:
+  severity: hint
   cause: >-
     A variable is declared, but nothing sets it.
   example: |
@@ -115,6 +122,7 @@ lint/unset-variable:
       - {name: web1}
 
 lint/overridden-value:
+  severity: hint
   cause: >-
     Every host that could get this value gets a different one from a higher layer, so the value has no effect.
   example: |
@@ -131,6 +139,7 @@ lint/overridden-value:
       - {name: web1, tags: [web], vars: {timeout: 60}}
 
 lint/redundant-value:
+  severity: hint
   cause: >-
     A value is redundant: its hosts get the same one from a lower layer anyway.
   example: |
@@ -146,6 +155,7 @@ lint/redundant-value:
       - {name: web1}
 
 lint/similar-key:
+  severity: hint
   cause: >-
     A key differs by one letter from a key that several other layers set at the same place. Inside a map, it may also be the
     singular or plural of a key that one other layer sets. It is probably misspelled, and its value is then ignored.
@@ -170,62 +180,8 @@ lint/similar-key:
       - {name: db2, tags: [db, large]}
       - {name: web1}
 
-lint/unknown-name:
-  cause: >-
-    An expression uses an unknown name, which is probably misspelled. Either a variable is neither set nor declared, or
-    a comparison names a tag, service, group, host or enum value that does not exist.
-  example: |
-    ansible: {groups: {at_edge: "'egde' in inventory_tags"}}
-    tags: {edge: {}}
-    hosts: [{name: web1, tags: [edge]}]
-  fix: >-
-    Correct the name.
-  corrected: |
-    ansible: {groups: {at_edge: "'edge' in inventory_tags"}}
-    tags: {edge: {}}
-    hosts: [{name: web1, tags: [edge]}]
-
-lint/option-like-value:
-  cause: >-
-    The value of an `ansible_*` variable starts with `-`. A program such as ssh may read it as an option.
-  example: |
-    hosts: [{name: web1, vars: {ansible_user: -admin}}]
-  fix: >-
-    Correct the value. Options for ssh belong in `ansible_ssh_extra_args`.
-  corrected: |
-    hosts: [{name: web1, vars: {ansible_user: admin}}]
-
-lint/version-as-number:
-  cause: >-
-    A version such as `1.10` is a number in YAML, and its trailing zero is lost: Ansible gets 1.1.
-  example: |
-    hosts: [{name: web1, vars: {app_version: 1.10}}]
-  fix: >-
-    Write the version in quotes.
-  corrected: |
-    hosts: [{name: web1, vars: {app_version: "1.10"}}]
-
-lint/plain-secret:
-  cause: >-
-    A variable's name suggests a secret, as in `db_password`, but its value is not encrypted.
-  example: |
-    hosts: [{name: db1, vars: {db_password: hunter2}}]
-  fix: >-
-    Encrypt the value with `ansible-vault encrypt_string`, and write the `!vault` value that it prints.
-  corrected: |
-    hosts: [{name: db1, vars: {db_password: "{{ vaulted_db_password }}"}}]
-
-lint/mixed-scripts:
-  cause: >-
-    A host name mixes letters from several alphabets. Some of these letters look alike, so the name is easy to mistype.
-  example: |
-    hosts: [{name: wеb1}]
-  fix: >-
-    Write the name with letters from one alphabet.
-  corrected: |
-    hosts: [{name: web1}]
-
 lint/same-address:
+  severity: warning
   cause: >-
     Two hosts have the same address and port. A play would change one machine twice, possibly at the same time.
   example: |
@@ -240,6 +196,7 @@ lint/same-address:
       - {name: web2, transport: {host: 192.0.2.8}}
 
 lint/jump-host-name:
+  severity: hint
   cause: >-
     A `proxy_jump` string is the name of a host of the inventory. ssh gets only the name, and none of that host's settings.
   example: |
@@ -254,6 +211,7 @@ lint/jump-host-name:
       - {name: web1, transport: {proxy_jump: {host: gw}}}
 
 lint/foreign-template:
+  severity: hint
   cause: >-
     A template of a service looks like one for another engine, such as Go's. Ansible renders templates as Jinja.
   example: |
@@ -270,6 +228,7 @@ lint/foreign-template:
     hosts: [{name: web1, tags: [web]}]
 
 lint/empty-section:
+  severity: hint
   cause: >-
     A section or field is empty and has no effect.
   example: |
@@ -283,6 +242,7 @@ lint/empty-section:
       - {name: web1}
 
 lint/empty-group:
+  severity: hint
   cause: >-
     The condition of a group is not true for any host. Plays for that group do nothing.
   example: |
@@ -298,7 +258,27 @@ lint/empty-group:
     hosts:
       - {name: web1, vars: {memory: 128}}
 
+lint/literal-reference:
+  severity: hint
+  cause: >-
+    Text looks like a reference to another inventory, but this inventory declares no `upstreams`. Ansible receives the text
+    as it is.
+  example: |
+    hosts:
+      - {name: web1, vars: {vpc: "${network.vpc_id}"}}
+  fix: >-
+    Declare the other inventory in `upstreams`. If the text is intended, silence the message with a comment.
+  corrected:
+    inventory.yaml: |
+      upstreams: {network: {source: network}}
+      hosts:
+        - {name: web1, vars: {vpc: "${network.vpc_id}"}}
+    network/inventory.yaml: |
+      exports: {vpc_id: {type: string}}
+      hosts: []
+
 lint/shared-values:
+  severity: hint
   cause: >-
     `--list` prints at least 5 MB, most of it values that hosts share. Ansible is slow to read them.
   example: |
@@ -318,25 +298,68 @@ lint/shared-values:
       [inventory]
       enable_plugins = inventory_script.core.inventory, host_list, script, auto, yaml, ini, toml
 
-lint/literal-reference:
+lint/unknown-name:
+  severity: hint
   cause: >-
-    Text looks like a reference to another inventory, but this inventory declares no `upstreams`. Ansible receives the text
-    as it is.
+    An expression uses an unknown name, which is probably misspelled. Either a variable is neither set nor declared, or
+    a comparison names a tag, service, group, host or enum value that does not exist.
   example: |
-    hosts:
-      - {name: web1, vars: {vpc: "${network.vpc_id}"}}
+    ansible: {groups: {at_edge: "'egde' in inventory_tags"}}
+    tags: {edge: {}}
+    hosts: [{name: web1, tags: [edge]}]
   fix: >-
-    Declare the other inventory in `upstreams`. If the text is intended, silence the message with a comment.
-  corrected:
-    inventory.yaml: |
-      upstreams: {network: {source: network}}
-      hosts:
-        - {name: web1, vars: {vpc: "${network.vpc_id}"}}
-    network/inventory.yaml: |
-      exports: {vpc_id: {type: string}}
-      hosts: []
+    Correct the name.
+  corrected: |
+    ansible: {groups: {at_edge: "'edge' in inventory_tags"}}
+    tags: {edge: {}}
+    hosts: [{name: web1, tags: [edge]}]
+
+lint/option-like-value:
+  severity: hint
+  cause: >-
+    The value of an `ansible_*` variable starts with `-`. A program such as ssh may read it as an option.
+  example: |
+    hosts: [{name: web1, vars: {ansible_user: -admin}}]
+  fix: >-
+    Correct the value. Options for ssh belong in `ansible_ssh_extra_args`.
+  corrected: |
+    hosts: [{name: web1, vars: {ansible_user: admin}}]
+
+lint/version-as-number:
+  severity: hint
+  cause: >-
+    A version such as `1.10` is a number in YAML, and its trailing zero is lost: Ansible gets 1.1.
+  example: |
+    hosts: [{name: web1, vars: {app_version: 1.10}}]
+  fix: >-
+    Write the version in quotes.
+  corrected: |
+    hosts: [{name: web1, vars: {app_version: "1.10"}}]
+
+lint/plain-secret:
+  severity: hint
+  cause: >-
+    A variable's name suggests a secret, as in `db_password`, but its value is not encrypted.
+  example: |
+    hosts: [{name: db1, vars: {db_password: hunter2}}]
+  fix: >-
+    Encrypt the value with `ansible-vault encrypt_string`, and write the `!vault` value that it prints.
+  corrected: |
+    hosts: [{name: db1, vars: {db_password: "{{ vaulted_db_password }}"}}]
+
+lint/mixed-scripts:
+  severity: hint
+  cause: >-
+    A host name mixes letters from several alphabets. Some of these letters look alike, so the name is easy to mistype.
+  example: |
+    hosts: [{name: wеb1}]
+  fix: >-
+    Write the name with letters from one alphabet.
+  corrected: |
+    hosts: [{name: web1}]
 
 lint/overridden-by-play:
+  severity: warning
   cause: >-
     A play reads a variable, but not the value that the inventory gives to a host or group. The play's `vars` and
     `vars_files`, a role's `vars/` and role parameters all win over the inventory. It is a hint if another play sees the value.
@@ -355,6 +378,7 @@ lint/overridden-by-play:
         tasks: [{debug: {var: app_port}}]
 
 lint/unread-variable:
+  severity: warning
   cause: >-
     Nothing in the project reads a variable, although it is named like those of a role, or almost like one that is read. If
     it is misspelled, or the role has renamed it, the default stays in force. One pair of names gives one finding, at the
@@ -375,6 +399,7 @@ lint/unread-variable:
       hosts: [{name: web1, vars: {app_port: 8080}}]
 
 lint/unmatched-name:
+  severity: warning
   cause: >-
     A pattern, `groups[…]` or `in group_names` names a group or host that the inventory lacks and no task creates. The
     inventory has almost the same name, so one of the two is probably misspelled.
@@ -392,6 +417,7 @@ lint/unmatched-name:
       hosts: [{name: db1, tags: [database]}]
 
 lint/missing-group:
+  severity: warning
   cause: >-
     A play reads a group that does not exist, as in `groups['web']`, and fails. It is reported only if all sources were read,
     no other inventory of the project may have the group, and no `add_host` or `group_by` may create it. A read is
@@ -411,6 +437,7 @@ lint/missing-group:
         tasks: [{debug: {msg: "{{ groups['frontend'] }}"}}]
 
 lint/self-reference:
+  severity: warning
   cause: >-
     A value reads its own variable, directly or through others. Ansible evaluates it only when a task reads it, so it never
     sees the value that it replaces, and the task fails.
@@ -424,6 +451,7 @@ lint/self-reference:
       hosts: [{name: web1, vars: {base_packages: [git], packages: "{{ base_packages + ['nginx'] }}"}}]
 
 lint/undefined-variable:
+  severity: warning
   cause: >-
     A value of the inventory needs a variable that no file, task or fact sets for the host. It is a warning if another
     environment sets it, or if a similar variable is never read. Otherwise it is a hint, because it may come from `-e`.
@@ -437,6 +465,7 @@ lint/undefined-variable:
       hosts: [{name: web1, vars: {shop_java_version: 21, shop_home: "/opt/{{ shop_java_version }}"}}]
 
 lint/duplicate-key:
+  severity: warning
   cause: >-
     A map in a YAML inventory, `group_vars`, `host_vars`, a play or a task has the same key twice, or an INI host line has the
     same variable twice. Ansible keeps only the last one. It is a hint if nothing is lost.
@@ -452,6 +481,7 @@ lint/duplicate-key:
       web: {hosts: {web1: , web2: }}
 
 lint/ignored-port:
+  severity: warning
   cause: >-
     One host is listed twice as `name:port`. Ansible identifies a host by its name, and uses only the port of its first mention.
   example:
@@ -466,7 +496,150 @@ lint/ignored-port:
       vm1 ansible_host=127.0.0.1 ansible_port=2223
       vm2 ansible_host=127.0.0.1 ansible_port=2224
 
+lint/false-as-string:
+  severity: warning
+  cause: >-
+    In an INI inventory, `false`, `no` and `off` are strings, which conditions treat as true. It is a hint if the project only
+    uses the variable in other ways, and is not reported if every use has `| bool`.
+  example:
+    hosts: |
+      web1 use_tls=false
+  command: lint hosts
+  fix: >-
+    Write `False`.
+  corrected:
+    hosts: |
+      web1 use_tls=False
+
+lint/comment-in-value:
+  severity: warning
+  cause: >-
+    In a `:vars` section of an INI inventory, a comment after an unquoted string becomes part of the value.
+  example:
+    hosts: |
+      web1
+      [all:vars]
+      zone=north # since the move
+  command: lint hosts
+  fix: >-
+    Move the comment to its own line. If the text belongs to the value, put the whole value in quotes.
+  corrected:
+    hosts: |
+      web1
+      [all:vars]
+      # since the move
+      zone=north
+
+lint/lost-text:
+  severity: warning
+  cause: >-
+    A value in an INI inventory loses a part of its text. Ansible splits a host's line as a shell does: outside quotes, it drops
+    backslashes, `#` starts a comment even inside a word, and a list such as `['a','b']` loses its quotes. In a
+    `:vars` section, a quoted value is a string of Python, so `"C:\temp"` contains a tab.
+  example:
+    hosts: |
+      win1 ansible_user=CORP\deploy location=rack#4
+  command: lint hosts
+  fix: >-
+    On a host's line, put the whole value in quotes. In a `:vars` section, write a value with backslashes without quotes.
+  corrected:
+    hosts: |
+      win1 ansible_user='CORP\deploy' location='rack#4'
+
+lint/host-in-vars:
+  severity: warning
+  cause: >-
+    A host line stands in a `:vars` section of an INI inventory. Ansible reads it as one variable with a space in its name,
+    and does not add the host.
+  example:
+    hosts: |
+      [web]
+      web1
+      [web:vars]
+      web2 ansible_host=192.0.2.2
+  command: lint hosts
+  fix: >-
+    Move the line to the section of the group's hosts.
+  corrected:
+    hosts: |
+      [web]
+      web1
+      web2 ansible_host=192.0.2.2
+
+lint/impossible-name:
+  severity: warning
+  cause: >-
+    Ansible takes a text for one name, although it was meant as several hosts or as a variable. In YAML, hosts without colons
+    become one host with spaces in its name. In INI, `ansible_host=…` on a line of its own becomes a host.
+  example:
+    hosts.yml: |
+      web:
+        hosts:
+          web1
+          web2
+  command: lint hosts.yml
+  fix: >-
+    Write each host on a line of its own, with a colon in YAML. Write a variable with its host, or among the `vars` of the group.
+  corrected:
+    hosts.yml: |
+      web:
+        hosts:
+          web1:
+          web2:
+
+lint/ineffective-priority:
+  severity: warning
+  cause: >-
+    `ansible_group_priority` does not have the intended effect. Ansible only uses it if the inventory file sets it on a group,
+    and only to order groups of the same depth.
+  example:
+    hosts: |
+      [web]
+      web1
+    group_vars/web.yml: |
+      ansible_group_priority: 10
+  command: lint hosts
+  fix: >-
+    Set it among the group's variables in the inventory file, or as `priority` on the tag of a typed inventory. To win over a
+    deeper group, set the value on that group, on one of its children, or on the host.
+  corrected:
+    hosts: |
+      [web]
+      web1
+      [web:vars]
+      ansible_group_priority=10
+    group_vars/web.yml: |
+      {}
+
+lint/vault-order:
+  severity: hint
+  cause: >-
+    Two tags of a host have encrypted `group_vars`, and Ansible prefers the file of the tag with the lower `order`. The order
+    ranks only `vars`, so the host can get the user of one tag with the password of the other.
+  example:
+    inventory.yaml: |
+      tags:
+        db: {order: 20, vars: {db_user: postgres}}
+        web: {order: 10, vars: {db_user: www}}
+      hosts: [{name: app1, tags: [db, web]}]
+    group_vars/db.yml: |
+      $ANSIBLE_VAULT;1.1;AES256
+      36383031
+    group_vars/web.yml: |
+      $ANSIBLE_VAULT;1.1;AES256
+      62316534
+  fix: >-
+    Give the tag with the higher `order` a higher `priority` too. With the vault password, `lint` reports only files that set
+    the same variable.
+  corrected:
+    inventory.yaml: |
+      tags:
+        db: {order: 20, priority: 2, vars: {db_user: postgres}}
+        web: {order: 10, vars: {db_user: www}}
+      hosts: [{name: app1, tags: [db, web]}]
+
 lint/duplicate-host:
+  severity: warning
   cause: >-
     A group lists a host twice, and Ansible makes one host of both. It is a warning if the copies have different variables, or
     if they are neighbours and the host with the next number is missing. Otherwise it is a hint.
@@ -487,6 +660,7 @@ lint/duplicate-host:
       web3
 
 lint/vault-in-ini:
+  severity: warning
   cause: >-
     An INI inventory has a `!vault` value. Ansible decrypts such values only in YAML, so plays get the text as it is written.
   example:
@@ -502,6 +676,7 @@ lint/vault-in-ini:
       web1
 
 lint/replaced-by-ansible:
+  severity: warning
   cause: >-
     A variable has the name of one that Ansible sets itself, such as `environment` or `groups`, so tasks get Ansible's value.
   example:
@@ -515,6 +690,7 @@ lint/replaced-by-ansible:
       web1 stage=production
 
 lint/missing-prefix:
+  severity: warning
   cause: >-
     A variable is named like a setting of Ansible without `ansible_`, such as `become_user`, and nothing in the project reads it.
   example:
@@ -528,6 +704,7 @@ lint/missing-prefix:
       web1 ansible_become_user=app
 
 lint/misspelled-setting:
+  severity: warning
   cause: >-
     A variable is one slip away from a setting of Ansible, such as `ansible_hots`, and nothing in the project reads it. Ansible
     ignores it, and connects with the default.
@@ -542,6 +719,7 @@ lint/misspelled-setting:
       db1 ansible_host=192.0.2.31
 
 lint/impossible-address:
+  severity: warning
   cause: >-
     The address of a host looks like an IP address, but is none. A number is too large, missing or octal, or a port or the length
     of a network follows.
@@ -556,6 +734,7 @@ lint/impossible-address:
       db1 ansible_host=192.0.2.33
 
 lint/alias-wins:
+  severity: warning
   cause: >-
     A host gets one setting under two names, such as `ansible_user` and `ansible_ssh_user`, and the value that seems to win is
     ignored. The connection plugin prefers its own name, wherever that is set. It is a hint if a template or a vault hides whether
@@ -577,6 +756,7 @@ lint/alias-wins:
       ansible_user=root
 
 lint/merged-group:
+  severity: warning
   cause: >-
     A YAML inventory nests one group below several parents, with other members below each. Ansible makes one group of them, so
     each parent gets all its hosts.
@@ -603,6 +783,7 @@ lint/merged-group:
         children: {staging_web: {}, production_web: {}}
 
 lint/range-in-pattern:
+  severity: warning
   cause: >-
     The `hosts` of a play has a range of names, such as `node[05:12]`, which only an inventory expands. In a pattern, brackets at
     the end count positions in a group, from 0, and others stand for one character. It is a hint if positions may be meant.
@@ -628,6 +809,7 @@ lint/range-in-pattern:
         tasks: []
 
 lint/missing-vars-file:
+  severity: warning
   cause: >-
     A file in the `vars_files` of a play does not exist. ansible-core 2.14 stops there, but 2.16 and newer run the play
     without the file, and print no warning.
@@ -643,142 +825,8 @@ lint/missing-vars-file:
     vars/app.yml: |
       app_port: 8000
 
-lint/false-as-string:
-  cause: >-
-    In an INI inventory, `false`, `no` and `off` are strings, which conditions treat as true. It is a hint if the project only
-    uses the variable in other ways, and is not reported if every use has `| bool`.
-  example:
-    hosts: |
-      web1 use_tls=false
-  command: lint hosts
-  fix: >-
-    Write `False`.
-  corrected:
-    hosts: |
-      web1 use_tls=False
-
-lint/comment-in-value:
-  cause: >-
-    In a `:vars` section of an INI inventory, a comment after an unquoted string becomes part of the value.
-  example:
-    hosts: |
-      web1
-      [all:vars]
-      zone=north # since the move
-  command: lint hosts
-  fix: >-
-    Move the comment to its own line. If the text belongs to the value, put the whole value in quotes.
-  corrected:
-    hosts: |
-      web1
-      [all:vars]
-      # since the move
-      zone=north
-
-lint/lost-text:
-  cause: >-
-    A value in an INI inventory loses a part of its text. Ansible splits a host's line as a shell does: outside quotes, it drops
-    backslashes, `#` starts a comment even inside a word, and a list such as `['a','b']` loses its quotes. In a
-    `:vars` section, a quoted value is a string of Python, so `"C:\temp"` contains a tab.
-  example:
-    hosts: |
-      win1 ansible_user=CORP\deploy location=rack#4
-  command: lint hosts
-  fix: >-
-    On a host's line, put the whole value in quotes. In a `:vars` section, write a value with backslashes without quotes.
-  corrected:
-    hosts: |
-      win1 ansible_user='CORP\deploy' location='rack#4'
-
-lint/impossible-name:
-  cause: >-
-    Ansible takes a text for one name, although it was meant as several hosts or as a variable. In YAML, hosts without colons
-    become one host with spaces in its name. In INI, `ansible_host=…` on a line of its own becomes a host.
-  example:
-    hosts.yml: |
-      web:
-        hosts:
-          web1
-          web2
-  command: lint hosts.yml
-  fix: >-
-    Write each host on a line of its own, with a colon in YAML. Write a variable with its host, or among the `vars` of the group.
-  corrected:
-    hosts.yml: |
-      web:
-        hosts:
-          web1:
-          web2:
-
-lint/host-in-vars:
-  cause: >-
-    A host line stands in a `:vars` section of an INI inventory. Ansible reads it as one variable with a space in its name,
-    and does not add the host.
-  example:
-    hosts: |
-      [web]
-      web1
-      [web:vars]
-      web2 ansible_host=192.0.2.2
-  command: lint hosts
-  fix: >-
-    Move the line to the section of the group's hosts.
-  corrected:
-    hosts: |
-      [web]
-      web1
-      web2 ansible_host=192.0.2.2
-
-lint/ineffective-priority:
-  cause: >-
-    `ansible_group_priority` does not have the intended effect. Ansible only uses it if the inventory file sets it on a group,
-    and only to order groups of the same depth.
-  example:
-    hosts: |
-      [web]
-      web1
-    group_vars/web.yml: |
-      ansible_group_priority: 10
-  command: lint hosts
-  fix: >-
-    Set it among the group's variables in the inventory file, or as `priority` on the tag of a typed inventory. To win over a
-    deeper group, set the value on that group, on one of its children, or on the host.
-  corrected:
-    hosts: |
-      [web]
-      web1
-      [web:vars]
-      ansible_group_priority=10
-    group_vars/web.yml: |
-      {}
-
-lint/vault-order:
-  cause: >-
-    Two tags of a host have encrypted `group_vars`, and Ansible prefers the file of the tag with the lower `order`. The order
-    ranks only `vars`, so the host can get the user of one tag with the password of the other.
-  example:
-    inventory.yaml: |
-      tags:
-        db: {order: 20, vars: {db_user: postgres}}
-        web: {order: 10, vars: {db_user: www}}
-      hosts: [{name: app1, tags: [db, web]}]
-    group_vars/db.yml: |
-      $ANSIBLE_VAULT;1.1;AES256
-      36383031
-    group_vars/web.yml: |
-      $ANSIBLE_VAULT;1.1;AES256
-      62316534
-  fix: >-
-    Give the tag with the higher `order` a higher `priority` too. With the vault password, `lint` reports only files that set
-    the same variable.
-  corrected:
-    inventory.yaml: |
-      tags:
-        db: {order: 20, priority: 2, vars: {db_user: postgres}}
-        web: {order: 10, vars: {db_user: www}}
-      hosts: [{name: app1, tags: [db, web]}]
-
 lint/missing-handler:
+  severity: warning
   cause: >-
     A task notifies a handler that its play does not have. Ansible fails only on the day on which the task changes something.
     It is a hint if the task has a condition and another play has the handler.
@@ -798,6 +846,7 @@ lint/missing-handler:
         handlers: [{name: Reload proxy, ping: {}}]
 
 lint/never-set:
+  severity: warning
   cause: >-
     A task, template or default reads a name that nothing in the project sets or mentions, and the name looks like a mistake.
     It is read as the result of a task, or a similar name is set. It is a hint if every read has a `default`, if the
@@ -820,6 +869,7 @@ lint/never-set:
           - {ping: {}, when: app_built.changed}
 
 lint/overwritten-result:
+  severity: warning
   cause: >-
     Two tasks with different conditions register the same name. A skipped task registers a result too, so the first result is
     lost before a later task reads it.
@@ -843,6 +893,7 @@ lint/overwritten-result:
           - {ping: {}, when: old is changed or new is changed}
 
 lint/missing-file:
+  severity: warning
   cause: >-
     A task file, playbook, template or file of `include_vars` is nowhere in the project. A template that lies in
     `files/` is missing too, since `template` does not search there. For the source of `copy`, it is a hint.
@@ -858,84 +909,8 @@ lint/missing-file:
     templates/motd.j2: |
       Welcome
 
-lint/misspelled-key:
-  cause: >-
-    One of several alike maps has a key that nothing mentions, and lacks a similar key that the others have.
-  example:
-    inventory.yaml: |
-      hosts: [{name: web1}]
-    group_vars/all.yml: |
-      accounts: [{shell: zsh}, {shell: zsh}, {shell: fish}, {shlel: zsh}]
-  fix: >-
-    Correct the key.
-  corrected:
-    group_vars/all.yml: |
-      accounts: [{shell: zsh}, {shell: zsh}, {shell: fish}, {shell: zsh}]
-
-lint/read-without-host:
-  cause: >-
-    A variable that only the inventory sets is read in `hosts`, `serial`, or the name of a role or import. Ansible evaluates these
-    without a host, so the play fails or takes the `default`.
-  example:
-    inventory.yaml: |
-      hosts: [{name: web1, vars: {batch: 1}}]
-    site.yml: |
-      - {hosts: all, serial: "{{ batch | default(0) }}"}
-  fix: >-
-    Set the variable in the play, or pass it with `-e`. For an import, use `include_tasks` or `include_role`.
-  corrected:
-    site.yml: |
-      - {hosts: all, serial: "{{ batch | default(0) }}", vars: {batch: 1}}
-
-lint/unlisted-host:
-  cause: >-
-    A play reads a variable on a host that the inventory does not list, and that lacks the variable or gets another value. Such
-    hosts are the implicit `localhost` and those of `add_host`.
-  example:
-    inventory.yaml: |
-      vars: {region: eu1}
-      hosts: [{name: web1}]
-    site.yml: |
-      - hosts: localhost
-        tasks: [{debug: {var: region}}]
-  fix: >-
-    Set `group_variables: true`, or list the host. Ansible does not merge the maps of groups, or the lists of two groups, so pass
-    such a value to `add_host`.
-  corrected:
-    inventory.yaml: |
-      ansible: {group_variables: true}
-      vars: {region: eu1}
-      hosts: [{name: web1}]
-
-lint/broken-playbook:
-  cause: >-
-    A playbook of the project is not valid YAML, or is not UTF-8 text. Ansible cannot run it, and `lint` cannot check its plays.
-  example:
-    inventory.yaml: |
-      hosts: [{name: web1}]
-    site.yml: |
-      - hosts: all
-        tasks:
-          - debug: {msg: hello
-  fix: >-
-    Correct the syntax. If you pass the playbook to `lint`, it shows the place of the error.
-  corrected:
-    site.yml: |
-      - hosts: all
-        tasks:
-          - debug: {msg: hello}
-
-lint/unloaded-vars:
-  cause: >-
-    `group_vars` or `host_vars` lies in the top folder of the project, while the inventory and all plays are in other folders.
-    Ansible loads these folders only beside the inventory and beside the file that has the play, so no play gets these values. A
-    playbook in the top folder that only imports others does not change that.
-  situation: >-
-    A project has `group_vars/web.yml`, `inventory/hosts.ini` and `playbooks/site.yml`.
-  fix: >-
-    Move the folder beside the inventory, or beside the playbooks.
-
 lint/refused-file:
+  severity: warning
   cause: >-
     Ansible refuses to load a playbook, a file of tasks or the metadata of a role. A keyword is misspelled, stands in the wrong
     place or has a value of the wrong kind, a task has two modules or none, a quote or template is not closed, or a task
@@ -959,7 +934,90 @@ lint/refused-file:
               path: /srv/keys
               mode: "0700"
 
+lint/broken-playbook:
+  severity: warning
+  cause: >-
+    A playbook of the project is not valid YAML, or is not UTF-8 text. Ansible cannot run it, and `lint` cannot check its plays.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: hello
+  fix: >-
+    Correct the syntax. If you pass the playbook to `lint`, it shows the place of the error.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - debug: {msg: hello}
+
+lint/unloaded-vars:
+  severity: warning
+  cause: >-
+    `group_vars` or `host_vars` lies in the top folder of the project, while the inventory and all plays are in other folders.
+    Ansible loads these folders only beside the inventory and beside the file that has the play, so no play gets these values. A
+    playbook in the top folder that only imports others does not change that.
+  situation: >-
+    A project has `group_vars/web.yml`, `inventory/hosts.ini` and `playbooks/site.yml`.
+  fix: >-
+    Move the folder beside the inventory, or beside the playbooks.
+
+lint/misspelled-key:
+  severity: warning
+  cause: >-
+    One of several alike maps has a key that nothing mentions, and lacks a similar key that the others have.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    group_vars/all.yml: |
+      accounts: [{shell: zsh}, {shell: zsh}, {shell: fish}, {shlel: zsh}]
+  fix: >-
+    Correct the key.
+  corrected:
+    group_vars/all.yml: |
+      accounts: [{shell: zsh}, {shell: zsh}, {shell: fish}, {shell: zsh}]
+
+lint/read-without-host:
+  severity: warning
+  cause: >-
+    A variable that only the inventory sets is read in `hosts`, `serial`, or the name of a role or import. Ansible evaluates these
+    without a host, so the play fails or takes the `default`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {batch: 1}}]
+    site.yml: |
+      - {hosts: all, serial: "{{ batch | default(0) }}"}
+  fix: >-
+    Set the variable in the play, or pass it with `-e`. For an import, use `include_tasks` or `include_role`.
+  corrected:
+    site.yml: |
+      - {hosts: all, serial: "{{ batch | default(0) }}", vars: {batch: 1}}
+
+lint/unlisted-host:
+  severity: warning
+  cause: >-
+    A play reads a variable on a host that the inventory does not list, and that lacks the variable or gets another value. Such
+    hosts are the implicit `localhost` and those of `add_host`.
+  example:
+    inventory.yaml: |
+      vars: {region: eu1}
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: localhost
+        tasks: [{debug: {var: region}}]
+  fix: >-
+    Set `group_variables: true`, or list the host. Ansible does not merge the maps of groups, or the lists of two groups, so pass
+    such a value to `add_host`.
+  corrected:
+    inventory.yaml: |
+      ansible: {group_variables: true}
+      vars: {region: eu1}
+      hosts: [{name: web1}]
+
 lint/lost-keyword:
+  severity: hint
   cause: >-
     A connection variable of the inventory beats a keyword with another value, as `ansible_become_user` beats `become_user`.
   example:
@@ -976,6 +1034,7 @@ lint/lost-keyword:
         tasks: [{command: psql -l, become: true, vars: {ansible_become_user: postgres}}]
 
 lint/local-task-on-host:
+  severity: warning
   cause: >-
     A play or task has `connection: local`, but runs on the host. The `type` of the host's transport sets `ansible_connection`,
     which beats that keyword.
@@ -992,6 +1051,7 @@ lint/local-task-on-host:
       hosts: [{name: web1, transport: {proxy_jump: gate.example.org}}]
 
 lint/ignored-by-jump:
+  severity: warning
   cause: >-
     A file in `group_vars` or `host_vars` sets how Ansible reaches a jump host, but a jump through that host uses only the
     settings in the inventory. It therefore logs in with another user, key or port.
@@ -1007,6 +1067,7 @@ lint/ignored-by-jump:
       hosts: [{name: gate, transport: {user: admin}}, {name: web1, transport: {proxy_jump: {host: gate}}}]
 
 lint/disabled-host:
+  severity: warning
   cause: >-
     A task is delegated to a disabled host, or a template names it in `hostvars`. Ansible does not know that host, and still runs
     the task on a machine of that name, but without the address, user and jump host from the inventory. It is also reported if
@@ -1025,6 +1086,7 @@ lint/disabled-host:
         tasks: [{command: createdb shop, delegate_to: db2}]
 
 lint/misdirected-task:
+  severity: hint
   cause: >-
     A task is delegated to a host whose `ansible_host` reads `inventory_hostname`. In a delegated task, that is the name of the
     original host, so the task reaches the wrong machine.
@@ -1044,6 +1106,7 @@ lint/misdirected-task:
       hosts: [{name: web1}, {name: db1}]
 
 lint/broken-jinja:
+  severity: warning
   cause: >-
     Jinja cannot parse a template, a condition, an argument or a variable, so the task that uses it fails. Text of another
     language is a common cause, such as `${#list[@]}` in a shell script, in which `{#` opens a comment.
@@ -1059,7 +1122,89 @@ lint/broken-jinja:
     inventory.yaml: |
       hosts: [{name: web1, vars: {domain: example.org, site: "shop.{{ domain }}"}}]
 
+lint/literal-jinja:
+  severity: warning
+  cause: >-
+    A field that is plain text has Jinja that names a variable. The values of exports and the fields of services, such as
+    `path`, keep their braces.
+  example: |
+    vars: {domain: example.org}
+    hosts: [{name: dns1}]
+    exports:
+      domain: {value: "{{ domain }}"}
+  fix: >-
+    Write the value itself, or share it through a YAML anchor. A file whose path differs between hosts needs one service
+    for each path, or a task in `post_tasks`.
+  corrected: |
+    vars: {domain: &domain example.org}
+    hosts: [{name: dns1}]
+    exports:
+      domain: {value: *domain}
+
+lint/not-executable:
+  severity: warning
+  cause: >-
+    The inventory has a shebang, but is not executable, and the inventory plugin is not enabled. Ansible cannot read it.
+  situation: >-
+    The file has lost its mode in an archive or a copy.
+  fix: >-
+    Run `chmod +x inventory.yaml`, and commit the new mode.
+
+lint/broken-condition:
+  severity: warning
+  cause: >-
+    A condition gives a list, a string or another value that is not a boolean, which is an error since ansible-core 2.19. It is
+    a hint if that happens only on the left of `and` or `or`, with a value that the project does not show.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {packages: [git]}}]
+    site.yml: |
+      - hosts: all
+        tasks: [{debug: {var: packages}, when: packages}]
+  fix: >-
+    Write `(X) is truthy`, which keeps the meaning on all versions. With `| bool`, a list and most strings are false.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks: [{debug: {var: packages}, when: (packages) is truthy}]
+
+lint/always-true-condition:
+  severity: warning
+  cause: >-
+    A condition gives a string that is true although it was not meant to be, such as a quoted comparison or the word `no`. Since
+    ansible-core 2.19, it is an error.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {stage: test}}]
+    site.yml: |
+      - hosts: all
+        tasks: [{ping: {}, when: "'stage == 1'"}]
+  fix: >-
+    Remove the inner quotes, or make the value a boolean. Then check what the task does, because it has always run so far.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks: [{ping: {}, when: stage == 1}]
+
+lint/installed-condition:
+  severity: hint
+  cause: >-
+    Installed roles or collections have conditions that are an error since ansible-core 2.19. One hint counts them, and points
+    at the first.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - {hosts: all, roles: [example.mail]}
+    roles/example.mail/meta/.galaxy_install_info: |
+      version: 1.0.0
+    roles/example.mail/tasks/main.yml: |
+      - {ping: {}, when: group_names | length}
+  fix: >-
+    Update the roles before you update Ansible.
+
 lint/broken-file:
+  severity: warning
   cause: >-
     A file of tasks, handlers or variables is not valid YAML, or is not UTF-8 text. Every run that loads it fails. It is reported
     also if no known play or host loads it.
@@ -1077,26 +1222,8 @@ lint/broken-file:
     roles/app/tasks/main.yml: |
       - debug: {msg: hello}
 
-lint/unknown-module:
-  cause: >-
-    A task names a module that does not exist. `ansible.builtin` has no module of that name, or a short name is one slip from a
-    builtin module, and neither the project nor a collection that it searches has it.
-  example:
-    inventory.yaml: |
-      hosts: [{name: web1}]
-    site.yml: |
-      - hosts: all
-        tasks:
-          - lineinflie: {path: /etc/motd, line: hello}
-  fix: >-
-    Correct the name. If a collection has the module, write its full name.
-  corrected:
-    site.yml: |
-      - hosts: all
-        tasks:
-          - lineinfile: {path: /etc/motd, line: hello}
-
 lint/unknown-argument:
+  severity: warning
   cause: >-
     A builtin module gets an argument that it does not have, so the task fails. The argument may be misspelled, or a newer
     ansible-core has removed it, like `warn` of `command`. `copy` and `template` may fail only once the content of the file changes.
@@ -1116,6 +1243,7 @@ lint/unknown-argument:
           - file: {path: /srv/app, state: directory, owner: app}
 
 lint/unknown-choice:
+  severity: warning
   cause: >-
     An argument of a builtin module has a value that is not among its choices, so the task fails.
   example:
@@ -1133,7 +1261,28 @@ lint/unknown-choice:
         tasks:
           - service: {name: nginx, state: restarted}
 
+lint/unknown-module:
+  severity: warning
+  cause: >-
+    A task names a module that does not exist. `ansible.builtin` has no module of that name, or a short name is one slip from a
+    builtin module, and neither the project nor a collection that it searches has it.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - lineinflie: {path: /etc/motd, line: hello}
+  fix: >-
+    Correct the name. If a collection has the module, write its full name.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - lineinfile: {path: /etc/motd, line: hello}
+
 lint/unknown-filter:
+  severity: warning
   cause: >-
     An expression uses a filter or test that does not exist, so it fails. The name is one slip from a builtin one, or it is a test
     that is written as a filter, as in `result | failed`.
@@ -1153,6 +1302,7 @@ lint/unknown-filter:
           - debug: {msg: "{{ port | default(80) }}"}
 
 lint/decimal-mode:
+  severity: warning
   cause: >-
     The `mode` of a file is a number without a leading zero. Ansible reads it as decimal, so `644` gives the mode 1204.
   example:
@@ -1171,6 +1321,7 @@ lint/decimal-mode:
           - file: {path: /etc/motd, state: touch, mode: "0644"}
 
 lint/dotted-name:
+  severity: warning
   cause: >-
     The name of a variable has a dot, as if it were a key of another variable. Ansible makes a separate variable of it, and the key
     keeps its value.
@@ -1195,6 +1346,7 @@ lint/dotted-name:
       shop_port: 8443
 
 lint/list-as-text:
+  severity: warning
   cause: >-
     A template builds a list between literal brackets, and something reads the result as a list. From ansible-core 2.19 on, the
     result stays text, so a loop fails or runs over its characters.
@@ -1218,6 +1370,7 @@ lint/list-as-text:
               ports: "[{% for n in [1, 2] %}{{ 8080 + n }},{% endfor %}]"
 
 lint/wrong-fact-key:
+  severity: warning
   cause: >-
     `ansible_facts` never has this key, so the expression fails, or always takes its `default`. Its keys lack the prefix `ansible_`,
     except `ansible_local`. A dot in a key does not lead into a map, and connection variables are no facts.
@@ -1237,6 +1390,7 @@ lint/wrong-fact-key:
           - debug: {msg: "{{ ansible_facts['hostname'] }}"}
 
 lint/dead-setting:
+  severity: warning
   cause: >-
     Ansible ignores a line of `ansible.cfg`. The setting has another name, or its section is called `[default]`.
   example:
@@ -1255,6 +1409,7 @@ lint/dead-setting:
       callback_result_format = yaml
 
 lint/injected-fact:
+  severity: hint
   cause: >-
     A fact is read as a variable, such as `ansible_hostname`. From ansible-core 2.24 on, facts are no variables by default. One hint
     stands for all such places, unless `inject_facts_as_vars` is off: then they already fail, and are warnings.
@@ -1274,6 +1429,7 @@ lint/injected-fact:
           - debug: {msg: "{{ ansible_facts['hostname'] }}"}
 
 lint/deprecated:
+  severity: hint
   cause: >-
     The project uses something that a newer Ansible drops. That is `stdout_callback = yaml`, the setting `ansible_managed`, the variable
     `play_hosts`, or `{{ }}` in a condition. One hint stands for all places of a kind.
@@ -1293,6 +1449,7 @@ lint/deprecated:
           - debug: {msg: "{{ ansible_play_batch }}"}
 
 lint/left-undefined:
+  severity: warning
   cause: >-
     A change leaves a variable without a visible definition, although a play reads it. Only `diff --fail-on warning` reports it.
   situation: >-
@@ -1302,6 +1459,7 @@ lint/left-undefined:
     Define the variable, or correct its name. If a vault, a missing role or `-e` sets it, accept the finding with a comment.
 
 lint/conditional-failure:
+  severity: warning
   cause: >-
     After a change, a task fails if it runs, and only a run decides its condition. Only `diff --fail-on warning` reports it.
   situation: >-
@@ -1310,6 +1468,7 @@ lint/conditional-failure:
     Correct the task. The review shows the error and the condition.
 
 lint/unparsable-output:
+  severity: warning
   cause: >-
     A YAML or JSON file that a task writes could be parsed before a change, and no longer can. Only `diff --fail-on warning` reports
     it.
@@ -1319,6 +1478,7 @@ lint/unparsable-output:
     Correct the template. `inventory-script render HOST` shows the file.
 
 lint/uncommitted-role:
+  severity: warning
   cause: >-
     A change uses a role that is not in Git, not installed, and not in the project's requirements. Only `diff --fail-on warning`
     reports it.
@@ -1327,83 +1487,8 @@ lint/uncommitted-role:
   fix: >-
     Commit the role, add it to `requirements.yml`, or correct its name.
 
-lint/literal-jinja:
-  cause: >-
-    A field that is plain text has Jinja that names a variable. The values of exports and the fields of services, such as
-    `path`, keep their braces.
-  example: |
-    vars: {domain: example.org}
-    hosts: [{name: dns1}]
-    exports:
-      domain: {value: "{{ domain }}"}
-  fix: >-
-    Write the value itself, or share it through a YAML anchor. A file whose path differs between hosts needs one service
-    for each path, or a task in `post_tasks`.
-  corrected: |
-    vars: {domain: &domain example.org}
-    hosts: [{name: dns1}]
-    exports:
-      domain: {value: *domain}
-
-lint/not-executable:
-  cause: >-
-    The inventory has a shebang, but is not executable, and the inventory plugin is not enabled. Ansible cannot read it.
-  situation: >-
-    The file has lost its mode in an archive or a copy.
-  fix: >-
-    Run `chmod +x inventory.yaml`, and commit the new mode.
-
-lint/broken-condition:
-  cause: >-
-    A condition gives a list, a string or another value that is not a boolean, which is an error since ansible-core 2.19. It is
-    a hint if that happens only on the left of `and` or `or`, with a value that the project does not show.
-  example:
-    inventory.yaml: |
-      hosts: [{name: web1, vars: {packages: [git]}}]
-    site.yml: |
-      - hosts: all
-        tasks: [{debug: {var: packages}, when: packages}]
-  fix: >-
-    Write `(X) is truthy`, which keeps the meaning on all versions. With `| bool`, a list and most strings are false.
-  corrected:
-    site.yml: |
-      - hosts: all
-        tasks: [{debug: {var: packages}, when: (packages) is truthy}]
-
-lint/always-true-condition:
-  cause: >-
-    A condition gives a string that is true although it was not meant to be, such as a quoted comparison or the word `no`. Since
-    ansible-core 2.19, it is an error.
-  example:
-    inventory.yaml: |
-      hosts: [{name: web1, vars: {stage: test}}]
-    site.yml: |
-      - hosts: all
-        tasks: [{ping: {}, when: "'stage == 1'"}]
-  fix: >-
-    Remove the inner quotes, or make the value a boolean. Then check what the task does, because it has always run so far.
-  corrected:
-    site.yml: |
-      - hosts: all
-        tasks: [{ping: {}, when: stage == 1}]
-
-lint/installed-condition:
-  cause: >-
-    Installed roles or collections have conditions that are an error since ansible-core 2.19. One hint counts them, and points
-    at the first.
-  example:
-    inventory.yaml: |
-      hosts: [{name: web1}]
-    site.yml: |
-      - {hosts: all, roles: [example.mail]}
-    roles/example.mail/meta/.galaxy_install_info: |
-      version: 1.0.0
-    roles/example.mail/tasks/main.yml: |
-      - {ping: {}, when: group_names | length}
-  fix: >-
-    Update the roles before you update Ansible.
-
 lint/not-checked:
+  severity: hint
   cause: >-
     `lint` could not read a part of the project, such as a role that is not installed. It does not report variables that this
     part may read. A role that Ansible's search path lacks, and that was guessed, gets this hint too.
@@ -1416,6 +1501,7 @@ lint/not-checked:
     Install the roles and collections that the playbooks use.
 
 lint/not-written:
+  severity: error
   cause: >-
     `validate --fix` or `lint --fix` cannot write a file that it needs to change. The file is unchanged.
   situation: >-
@@ -1424,6 +1510,7 @@ lint/not-written:
     Make the file writable, or make the suggested change by hand.
 
 lint/unused-ignore:
+  severity: hint
   cause: >-
     A comment silences a message that is not reported on that line. It would hide a future problem.
   example: |
@@ -1441,6 +1528,7 @@ lint/unused-ignore:
       - {name: web1, tags: [web]}
 
 lint/unknown-code:
+  severity: warning
   cause: >-
     A comment or `ansible.lint` names a code that does not exist, or that cannot be changed there. Errors, for example, cannot
     be silenced.

@@ -1,6 +1,7 @@
 # Finding and reading files. See scripts/build/catalogue.mjs for the entry format.
 
 load/not-found:
+  severity: error
   cause: >-
     A referenced file does not exist. Nothing is loaded from it, so definitions that other files rely on may be missing
     too.
@@ -17,6 +18,7 @@ load/not-found:
       tags: {web: {}}
 
 load/unreadable:
+  severity: error
   cause: >-
     A file exists but cannot be read. It is a folder, you have no permission to read it, it is too large, or it changed
     while it was being read.
@@ -34,6 +36,7 @@ load/unreadable:
       hosts: []
 
 load/not-text:
+  severity: error
   cause: >-
     A file is not UTF-8 text. It is binary data, or was saved in another encoding such as Latin-1 or UTF-16.
   situation: >-
@@ -42,6 +45,7 @@ load/not-text:
     Save the file as UTF-8, or convert it: `iconv -f LATIN1 -t UTF-8 old.yaml > new.yaml`.
 
 load/shebang-needs-plain-text:
+  severity: error
   cause: >-
     A file starts with `#!`, but the system cannot execute it. A byte-order mark before the `#!` or a carriage return at
     the end of the line hides the name of the program.
@@ -52,6 +56,7 @@ load/shebang-needs-plain-text:
     Save the file as UTF-8 without a byte-order mark and with LF line endings: `sed -i 's/\r$//' inventory.yaml`.
 
 load/include-cycle:
+  severity: error
   cause: >-
     Files include each other in a cycle. There is no order in which they could be read.
   example:
@@ -69,6 +74,7 @@ load/include-cycle:
       tags: {web: {}}
 
 load/include-no-match:
+  severity: warning
   cause: >-
     A glob in `include` matches no file. That is allowed, since a folder may still be empty, but it is often a typo.
   example: |
@@ -84,6 +90,7 @@ load/include-no-match:
       tags: {web: {}}
 
 load/url:
+  severity: error
   cause: >-
     A path is a URL. Only local files are read, so that an inventory never depends on a network.
   example: |
@@ -99,6 +106,7 @@ load/url:
       tags: {web: {}}
 
 load/ambiguous-folder:
+  severity: error
   cause: >-
     The inventory path is a folder that contains both `inventory.yaml` and `inventory.yml`. The program does not guess
     which one is meant.

@@ -1,6 +1,7 @@
 # Results that are lists, pages and files. See scripts/build/catalogue.mjs for the entry format.
 
 report/no-value:
+  severity: error
   cause: >-
     `get` cannot print the value. The host does not have the variable, its upstream has not been applied, or it is sensitive.
   example: |
@@ -13,6 +14,7 @@ report/no-value:
   correctedCommand: get web1 workers
 
 report/omitted:
+  severity: warning
   cause: >-
     A host, or one of its settings, is omitted because the output format cannot express it.
   example: |
@@ -24,6 +26,7 @@ report/omitted:
     another `--format`.
 
 report/not-written:
+  severity: error
   cause: >-
     A result cannot be written to the file that `--output` names. An existing file is not replaced unless you ask for it.
   example:

@@ -1,6 +1,7 @@
 # What the selected hosts get. See scripts/build/catalogue.mjs for the entry format.
 
 resolve/marker-no-effect:
+  severity: warning
   cause: >-
     A `!replace`, `!append` or `!unset` changes nothing, because no lower layer sets the variable on any host. The order of
     the tags may be the wrong way round.
@@ -18,6 +19,7 @@ resolve/marker-no-effect:
       - {name: web1, tags: [web]}
 
 resolve/equal-order-conflict:
+  severity: error
   cause: >-
     Two tags of a host have the same `order` and set a variable, or a field of the transport, to different values. Neither
     wins, so the result would be arbitrary.
@@ -38,6 +40,7 @@ resolve/equal-order-conflict:
       - {name: web1, tags: [web, slow]}
 
 resolve/vars-conflict:
+  severity: error
   cause: >-
     The `vars` of two files set a variable to different values. Both files belong to the same layer, so neither takes
     precedence.
@@ -55,6 +58,7 @@ resolve/vars-conflict:
       vars: {site: eu}
 
 resolve/required-variable:
+  severity: error
   cause: >-
     A variable is declared as required, but nothing sets it on a host. Plays that use it would fail there.
   example: |
@@ -71,6 +75,7 @@ resolve/required-variable:
       - {name: web1, vars: {listen: 80}}
 
 resolve/append-to-non-list:
+  severity: error
   cause: >-
     `!append` adds to a list, but the value in the lower layer is not a list.
   example: |
@@ -89,6 +94,7 @@ resolve/append-to-non-list:
       - {name: web1, tags: [web]}
 
 resolve/duplicate-assignment:
+  severity: error
   cause: >-
     A host gets the same service from two tags. The two may disagree about its state, so exactly one tag must decide.
   example: |
@@ -112,6 +118,7 @@ resolve/duplicate-assignment:
       - {name: web1, tags: [web, proxy]}
 
 resolve/equal-service-order:
+  severity: error
   cause: >-
     Two services of a host have the same `order`, so it is ambiguous which of them is set up first.
   example: |
@@ -134,6 +141,7 @@ resolve/equal-service-order:
       - {name: web1, tags: [web]}
 
 resolve/ownership-conflict:
+  severity: error
   cause: >-
     Two services of a host own the same package, file or systemd unit. Each would undo the changes of the other.
   example: |
@@ -156,6 +164,7 @@ resolve/ownership-conflict:
       - {name: edge1, tags: [edge]}
 
 resolve/shared-unit-removed:
+  severity: warning
   cause: >-
     A service is absent on a host where a present service shares its unit. Removing it would stop the unit, so the role
     refuses the run for that host.
@@ -189,6 +198,7 @@ resolve/shared-unit-removed:
       - {name: web1, tags: [web]}
 
 resolve/expression:
+  severity: error
   cause: >-
     An expression cannot be evaluated on a host, and the host cannot be skipped: either `strict` is set, or the result
     could never be used.
@@ -208,6 +218,7 @@ resolve/expression:
       - {name: web1}
 
 resolve/not-a-condition:
+  severity: warning
   cause: >-
     The condition of a group is neither true nor false on some hosts. These hosts are not added to the group.
   example: |
@@ -224,6 +235,7 @@ resolve/not-a-condition:
       - {name: web1, vars: {size: xl}}
 
 resolve/expression-skipped:
+  severity: warning
   cause: >-
     An expression fails on every host and therefore has no effect. Often a variable in it is misspelled.
   example: |
@@ -240,6 +252,7 @@ resolve/expression-skipped:
       - {name: web1, vars: {memory: 128}}
 
 resolve/condition-skipped:
+  severity: warning
   cause: >-
     The condition of `--where` fails on some hosts. These hosts are missing from the result.
   example: |
@@ -251,6 +264,7 @@ resolve/condition-skipped:
   correctedCommand: hosts --where 'memory > 64'
 
 resolve/condition-not-known:
+  severity: warning
   cause: >-
     The condition of `--where` needs an upstream value that is not known yet. The affected hosts are missing from the
     result.
@@ -267,6 +281,7 @@ resolve/condition-not-known:
     Apply the upstream first: `inventory-script -i network apply --set zone=a`.
 
 resolve/compose-and-transport:
+  severity: error
   cause: >-
     An expression in `compose` and the transport of a host set the same variable.
   example: |
@@ -281,6 +296,7 @@ resolve/compose-and-transport:
       - {name: web1, transport: {host: 192.0.2.7}}
 
 resolve/transport-alias:
+  severity: warning
   cause: >-
     A transport and a variable set the same thing under two names, such as `user` and `ansible_ssh_user`. Ansible would
     prefer the variable, so it gets the transport's value. An option in `ansible_ssh_args` is not changed, and wins.
@@ -296,6 +312,7 @@ resolve/transport-alias:
       - {name: web1, transport: {user: deploy}}
 
 resolve/transport-wins:
+  severity: warning
   cause: >-
     The transport of `host_defaults` or of a tag overrides a connection variable of a tag, whatever its `order`. Or
     `proxy_jump` replaces other arguments in `ansible_ssh_common_args`.
@@ -315,6 +332,7 @@ resolve/transport-wins:
       - {name: dc1, tags: [windows]}
 
 resolve/transport-replaced:
+  severity: warning
   cause: >-
     A transport of another kind replaces a lower one whole, and drops something that matters. That is a `proxy_jump`, the address
     of an amended host, the kind of a tag, or the options of a plugin whose name is spelled differently. It is also reported if a tag
@@ -336,6 +354,7 @@ resolve/transport-replaced:
       - {name: dc1, tags: [eu, windows]}
 
 resolve/jump-setting:
+  severity: warning
   cause: >-
     Ansible reaches a jump host in a way that ssh cannot use for a jump: with a password, a key that is not in a file,
     or another connection plugin.
@@ -351,6 +370,7 @@ resolve/jump-setting:
       - {name: web1, transport: {proxy_jump: {host: gw}}}
 
 resolve/shared-socket:
+  severity: warning
   cause: >-
     Two hosts have the same address behind different jump hosts, and would share an ssh connection. Tasks for one can
     then run on the other.
@@ -366,6 +386,7 @@ resolve/shared-socket:
       - {name: b, transport: {host: 10.0.0.1, proxy_jump: gw-b}}
 
 resolve/keyed-group:
+  severity: error
   cause: >-
     The key of a keyed group gives a value that cannot name a group: a number, true or false, an empty string or a
     secret.
@@ -383,6 +404,7 @@ resolve/keyed-group:
       - {name: web1, vars: {rack: 7}}
 
 resolve/group-collision:
+  severity: error
   cause: >-
     An expression creates a group whose name already belongs to a tag, a service, a host or Ansible. The expression would
     add hosts that do not belong there.
@@ -402,6 +424,7 @@ resolve/group-collision:
       - {name: db1, vars: {role: web}}
 
 resolve/group-cycle:
+  severity: error
   cause: >-
     Groups that expressions create would contain each other. Ansible rejects such an inventory.
   example: |
@@ -421,6 +444,7 @@ resolve/group-cycle:
       - {name: web1}
 
 resolve/unknown-selection:
+  severity: error
   cause: >-
     The command line names a host, tag, service or variable that does not exist.
   example: |
@@ -433,6 +457,7 @@ resolve/unknown-selection:
   correctedCommand: validate --tag web
 
 resolve/disabled-host:
+  severity: error
   cause: >-
     The command line names a host that is disabled, so Ansible does not get it.
   example: |

@@ -1,6 +1,7 @@
 # The shape of one file. See scripts/build/catalogue.mjs for the entry format.
 
 schema/unknown-field:
+  severity: error
   cause: >-
     A field is not allowed here. It may be misspelled, indented wrongly, or a variable that belongs in `vars`.
   example: |
@@ -15,6 +16,7 @@ schema/unknown-field:
         vars: {rack: a3}
 
 schema/missing-field:
+  severity: error
   cause: >-
     A required field is missing.
   example: |
@@ -32,6 +34,7 @@ schema/missing-field:
         binaries: {package: {type: deb, package: nginx}}
 
 schema/wrong-type:
+  severity: error
   cause: >-
     A field has a value of the wrong type, for example text where a number is required.
   example: |
@@ -46,6 +49,7 @@ schema/wrong-type:
       web: {order: 10}
 
 schema/invalid-value:
+  severity: error
   cause: >-
     A value has the right type, but is not one that its field accepts: it is out of range or not one of the allowed words.
   example: |
@@ -60,6 +64,7 @@ schema/invalid-value:
         transport: {port: 22}
 
 schema/invalid-name:
+  severity: error
   cause: >-
     A name contains invalid characters. Names become parts of Ansible groups, variables and file paths.
   example: |
@@ -73,6 +78,7 @@ schema/invalid-name:
       - name: web-1
 
 schema/plugin:
+  severity: error
   cause: >-
     The field `plugin` is missing from a file that starts with `#!`, or names another plugin. Without this field,
     Ansible falls back to its own inventory formats whenever the program reports an error.
@@ -87,6 +93,7 @@ schema/plugin:
     hosts: []
 
 schema/no-hosts:
+  severity: error
   cause: >-
     Neither the inventory nor any file that it includes has `hosts`. The file is probably not an inventory, or is only
     part of one.

@@ -1,6 +1,7 @@
 # Host sources. See scripts/build/catalogue.mjs for the entry format.
 
 source/declaration:
+  severity: error
   cause: >-
     A host source lacks an option that its type needs, has options that exclude each other, has no usable
     `fields`, or has a condition that cannot work.
@@ -29,6 +30,7 @@ source/declaration:
         - {each: racks, name: "${racks.name}"}
 
 source/unknown:
+  severity: error
   cause: >-
     `each`, `amends` or the command line names a host source that is not declared.
   example:
@@ -56,6 +58,7 @@ source/unknown:
         - {each: racks, name: "${racks.name}"}
 
 source/unused:
+  severity: warning
   cause: >-
     No entry of `hosts` has `each` with this source, so it gives no hosts.
   example:
@@ -82,6 +85,7 @@ source/unused:
         - {each: racks, name: "${racks.name}"}
 
 source/entry:
+  severity: error
   cause: >-
     An entry with `each` or `amends` has a field that cannot work there, such as a name without a reference.
   example:
@@ -109,6 +113,7 @@ source/entry:
         - {each: racks, name: "${racks.name}"}
 
 source/reference:
+  severity: error
   cause: >-
     A reference in an `each` entry names no field of its source, or the field's type does not fit where it is used.
   example:
@@ -136,6 +141,7 @@ source/reference:
         - {each: racks, name: "${racks.name}"}
 
 source/misplaced-reference:
+  severity: warning
   cause: >-
     A reference to a host source is outside an `each` entry, where it is plain text.
   example:
@@ -164,6 +170,7 @@ source/misplaced-reference:
         - {each: racks, name: "${racks.name}", vars: {address: "${racks.ip}"}}
 
 source/free-tag:
+  severity: error
   cause: >-
     A tag is taken from a field that is not an enum. Anyone who can edit the data could then select any tag, with
     its services and secrets.
@@ -194,6 +201,7 @@ source/free-tag:
         - {each: racks, name: "${racks.name}", tags: ["${racks.role}"]}
 
 source/unreadable:
+  severity: error
   cause: >-
     The file or the output of a source is not a table, a list of records or a state.
   example:
@@ -216,6 +224,7 @@ source/unreadable:
       web1,192.0.2.1
 
 source/missing-key:
+  severity: error
   cause: >-
     A field or `where` reads a column that does not exist, or a required field reads a key that no record has.
   example:
@@ -243,6 +252,7 @@ source/missing-key:
         - {each: racks, name: "${racks.name}"}
 
 source/similar-key:
+  severity: warning
   cause: >-
     No record has a key that an optional field or `where` reads, but the records have a similar one.
   example:
@@ -256,80 +266,8 @@ source/similar-key:
   fix: >-
     Correct the name of the key.
 
-source/null-field:
-  cause: >-
-    The `from` of an optional field gives null for every record. A `-` or `/` in a key is read as arithmetic, unless the key
-    is in brackets. Without a sign of that mistake, this is a hint.
-  example:
-    inventory.yaml: |
-      host_sources:
-        cmdb: {type: json, file: hosts.json, fields: {name: hostname, team: {type: string | null, from: tags.on-call}}}
-      hosts:
-        - {each: cmdb, name: "${cmdb.name}", vars: {team: "${cmdb.team}"}}
-    hosts.json: |
-      [{"name": "web1", "tags": {"on-call": "shop"}}]
-  command: lint
-  fix: >-
-    Write such a key in brackets: `tags["on-call"]`.
-
-source/split-at-spaces:
-  cause: >-
-    A list field of a CSV source has no `separator`, and has split a cell at a space. A host marked `Non Production` then
-    gets the items `Non` and `Production`, and may join the group `production`.
-  example:
-    inventory.yaml: |
-      types:
-        Stage: {enum: [non, production]}
-      host_sources:
-        racks: {type: csv, file: hosts.csv, fields: {name: hostname, stages: list<Stage>}}
-      tags: {non: {}, production: {}}
-      hosts:
-        - {each: racks, name: "${racks.name}", tags: ["${racks.stages}"]}
-    hosts.csv: |
-      name,stages
-      web1,Production
-      web2,Non Production
-  fix: >-
-    If the words belong together, add `separator: ","` to the field, and list the whole values in its enum. If spaces do
-    separate the items, add `separator: " "`, or `separator: [",", " "]` if commas do so too.
-  corrected:
-    inventory.yaml: |
-      types:
-        Stage: {enum: [non production, production]}
-      host_sources:
-        racks: {type: csv, file: hosts.csv, fields: {name: hostname, stages: {type: list<Stage>, separator: ","}}}
-      tags: {non_production: {}, production: {}}
-      hosts:
-        - {each: racks, name: "${racks.name}", tags: ["${racks.stages}"]}
-
-source/merge-conflict:
-  cause: >-
-    The file of a CSV source has the markers of an unfinished merge. They cause no error here, because `where` or
-    `invalid: skip` drops them, but the rows of both sides become hosts.
-  example:
-    inventory.yaml: |
-      host_sources:
-        racks: {type: csv, file: hosts.csv, where: "state == 'up'", fields: {name: hostname}}
-      hosts:
-        - {each: racks, name: "${racks.name}"}
-    hosts.csv: "name,state\n<<<<<<< HEAD\nweb1,up\n=======\nweb2,up\n>>>>>>> main\n"
-  fix: >-
-    Keep the rows that are right, and remove the lines that start with `<<<<<<<`, `=======` and `>>>>>>>`.
-  corrected:
-    hosts.csv: |
-      name,state
-      web2,up
-
-source/newer-state:
-  cause: >-
-    The Terraform state in a source's `file` has a higher serial than the snapshot, and gives other records. Plays go on with the
-    hosts of the snapshot, although Ansible labels the warning of a script as an error.
-  situation: >-
-    `terraform apply` has replaced a machine, and nobody has run `refresh` since.
-  fix: >-
-    Run `inventory-script refresh`, and commit the snapshot.
-
 source/comparison:
+  severity: warning
   cause: >-
     A comparison in `where` or `from` misses records that it seems to mean. Their value has another letter case or
     another type, or it is a text such as `FALSE`, which counts as true.
@@ -361,6 +299,7 @@ source/comparison:
         - {each: racks, name: "${racks.name}"}
 
 source/no-effect:
+  severity: warning
   cause: >-
     `max_loss` is set for a CSV or JSON `file`. Such a file is read directly, so there is no snapshot to compare it with.
   example:
@@ -391,6 +330,7 @@ source/no-effect:
         - {each: racks, name: "${racks.name}"}
 
 source/numeric-name:
+  severity: warning
   cause: >-
     A field of the type `hostname` has a number such as `198051100200`, which is what a spreadsheet makes of the address
     `198.51.100.200`.
@@ -412,7 +352,85 @@ source/numeric-name:
       hosts:
         - {each: racks, name: "${racks.name}"}
 
+source/null-field:
+  severity: warning
+  cause: >-
+    The `from` of an optional field gives null for every record. A `-` or `/` in a key is read as arithmetic, unless the key
+    is in brackets. Without a sign of that mistake, this is a hint.
+  example:
+    inventory.yaml: |
+      host_sources:
+        cmdb: {type: json, file: hosts.json, fields: {name: hostname, team: {type: string | null, from: tags.on-call}}}
+      hosts:
+        - {each: cmdb, name: "${cmdb.name}", vars: {team: "${cmdb.team}"}}
+    hosts.json: |
+      [{"name": "web1", "tags": {"on-call": "shop"}}]
+  command: lint
+  fix: >-
+    Write such a key in brackets: `tags["on-call"]`.
+
+source/split-at-spaces:
+  severity: warning
+  cause: >-
+    A list field of a CSV source has no `separator`, and has split a cell at a space. A host marked `Non Production` then
+    gets the items `Non` and `Production`, and may join the group `production`.
+  example:
+    inventory.yaml: |
+      types:
+        Stage: {enum: [non, production]}
+      host_sources:
+        racks: {type: csv, file: hosts.csv, fields: {name: hostname, stages: list<Stage>}}
+      tags: {non: {}, production: {}}
+      hosts:
+        - {each: racks, name: "${racks.name}", tags: ["${racks.stages}"]}
+    hosts.csv: |
+      name,stages
+      web1,Production
+      web2,Non Production
+  fix: >-
+    If the words belong together, add `separator: ","` to the field, and list the whole values in its enum. If spaces do
+    separate the items, add `separator: " "`, or `separator: [",", " "]` if commas do so too.
+  corrected:
+    inventory.yaml: |
+      types:
+        Stage: {enum: [non production, production]}
+      host_sources:
+        racks: {type: csv, file: hosts.csv, fields: {name: hostname, stages: {type: list<Stage>, separator: ","}}}
+      tags: {non_production: {}, production: {}}
+      hosts:
+        - {each: racks, name: "${racks.name}", tags: ["${racks.stages}"]}
+
+source/merge-conflict:
+  severity: warning
+  cause: >-
+    The file of a CSV source has the markers of an unfinished merge. They cause no error here, because `where` or
+    `invalid: skip` drops them, but the rows of both sides become hosts.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks: {type: csv, file: hosts.csv, where: "state == 'up'", fields: {name: hostname}}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: "name,state\n<<<<<<< HEAD\nweb1,up\n=======\nweb2,up\n>>>>>>> main\n"
+  fix: >-
+    Keep the rows that are right, and remove the lines that start with `<<<<<<<`, `=======` and `>>>>>>>`.
+  corrected:
+    hosts.csv: |
+      name,state
+      web2,up
+
+source/newer-state:
+  severity: warning
+  cause: >-
+    The Terraform state in a source's `file` has a higher serial than the snapshot, and gives other records. Plays go on with the
+    hosts of the snapshot, although Ansible labels the warning of a script as an error.
+  situation: >-
+    `terraform apply` has replaced a machine, and nobody has run `refresh` since.
+  fix: >-
+    Run `inventory-script refresh`, and commit the snapshot.
+
 source/invalid-record:
+  severity: error
   cause: >-
     A record does not fit the type of a field, or cannot be used as a host's name or connection.
   example:
@@ -435,6 +453,7 @@ source/invalid-record:
       web1,192.0.2.1
 
 source/duplicate-name:
+  severity: error
   cause: >-
     A record has the host name of another record, of a written host, of a group, or of the controller. Ansible would
     merge them without a message.
@@ -460,6 +479,7 @@ source/duplicate-name:
       web2,192.0.2.2
 
 source/skipped-record:
+  severity: warning
   cause: >-
     A record does not fit or has a name that is taken, and its source has `invalid: skip`. It gives no host.
   example:
@@ -484,6 +504,7 @@ source/skipped-record:
       web1,192.0.2.1
 
 source/too-few:
+  severity: error
   cause: >-
     A source has fewer usable records than `expect.min`, which is 1 by default. An empty answer is more often a
     fault than an empty fleet.
@@ -506,6 +527,7 @@ source/too-few:
       web1,192.0.2.1
 
 source/host-gone:
+  severity: warning
   cause: >-
     An amendment names a host that its source does not have, or the `hosts` or `match` of a tag names one that no source has. Neither creates a host.
   example:
@@ -530,6 +552,7 @@ source/host-gone:
       web2,192.0.2.2
 
 source/amendment-conflict:
+  severity: error
   cause: >-
     Two amendments set different values at the same path of one host or tag. Like tags of one order, neither wins.
   example:
@@ -560,6 +583,7 @@ source/amendment-conflict:
         - {name: web1, amends: racks, vars: {backup: true}}
 
 source/no-snapshot:
+  severity: error
   cause: >-
     A source has no snapshot, or its declaration has changed since the snapshot was written. This is never taken as
     an empty source.
@@ -574,6 +598,7 @@ source/no-snapshot:
     Run `inventory-script refresh`, and commit the snapshot.
 
 source/not-checked:
+  severity: warning
   cause: >-
     A source has no current snapshot, so only its declaration and its entries were checked.
   example:
@@ -586,6 +611,7 @@ source/not-checked:
     Run `inventory-script refresh`, and commit the snapshot.
 
 source/damaged-snapshot:
+  severity: error
   cause: >-
     A snapshot is not valid, for example because it was cut off or has a merge conflict.
   example:
@@ -600,6 +626,7 @@ source/damaged-snapshot:
     Restore it from version control, or run `inventory-script refresh`.
 
 source/snapshot-format:
+  severity: error
   cause: >-
     A snapshot was written by a later version, in a format that this one cannot read.
   example:
@@ -614,6 +641,7 @@ source/snapshot-format:
     Upgrade inventory-script.
 
 source/fetch-failed:
+  severity: error
   cause: >-
     The command or plugin of a source failed, warned, took too long or printed too much. The old snapshot stays.
   situation: >-
@@ -622,6 +650,7 @@ source/fetch-failed:
     Fix the cause that the message quotes, and refresh again.
 
 source/plugin-warning:
+  severity: warning
   cause: >-
     Ansible warned while it read a source, and `allow_warnings` allows that.
   situation: >-
@@ -630,6 +659,7 @@ source/plugin-warning:
     Make sure that the warning does not mean that hosts are missing.
 
 source/sensitive:
+  severity: error
   cause: >-
     A field or `where` reads a value that Terraform marks as sensitive, or a copy of one. A snapshot is not encrypted.
   situation: >-
@@ -638,6 +668,7 @@ source/sensitive:
     Remove the field, and pass the secret as a `!vault` value or a sensitive export.
 
 source/tainted:
+  severity: warning
   cause: >-
     Terraform has marked an instance as tainted, and will replace it. It is still a record.
   situation: >-
@@ -646,6 +677,7 @@ source/tainted:
     Apply the configuration again, then refresh.
 
 source/not-suggested:
+  severity: warning
   cause: >-
     The inventory from `refresh --suggest` lacks something. Either the Terraform state has resources of an Ansible provider,
     such as `ansible_group`, that the source does not read, or a declared field fails or gives no value.
@@ -656,6 +688,7 @@ source/not-suggested:
     command again.
 
 source/loss:
+  severity: error
   cause: >-
     A refresh would lose at least three hosts, and a larger share than `expect.max_loss`, in total or of one tag,
     or the snapshot is too damaged to compare. The old snapshot stays.
@@ -665,6 +698,7 @@ source/loss:
     If the hosts have really gone, run `inventory-script refresh --accept-loss`.
 
 source/all-lost:
+  severity: warning
   cause: >-
     A source has lost all its hosts with a tag. They are only one or two, so `max_loss` does not refuse the snapshot.
   situation: >-
@@ -673,6 +707,7 @@ source/all-lost:
     Check the source before you commit the snapshot.
 
 source/other-state:
+  severity: error
   cause: >-
     The Terraform state has another lineage or a lower serial than the one in the snapshot. The old snapshot stays.
   situation: >-
@@ -682,6 +717,7 @@ source/other-state:
     --accept-loss`.
 
 source/not-compared:
+  severity: warning
   cause: >-
     `refresh` replaces a damaged snapshot, so it cannot notice lost hosts.
   situation: >-
@@ -690,6 +726,7 @@ source/not-compared:
     Review the change of the snapshot before you commit it.
 
 source/not-written:
+  severity: error
   cause: >-
     A snapshot could not be written. The old one stays.
   situation: >-

@@ -1,6 +1,7 @@
 # States: where applied values of exports are kept. See scripts/build/catalogue.mjs for the entry format.
 
 state/unreadable:
+  severity: error
   cause: >-
     A state or its lock exists but cannot be read. Its values are therefore unavailable, even though they may have been
     applied.
@@ -10,6 +11,7 @@ state/unreadable:
     Check the owner and the permissions of the file and of its folder.
 
 state/invalid:
+  severity: error
   cause: >-
     The state file is damaged, or is not a state file at all.
   example:
@@ -24,6 +26,7 @@ state/invalid:
     must then be given again. For a Terraform state, write `type: terraform` in the `state` section.
 
 state/newer-format:
+  severity: error
   cause: >-
     A state was written by a newer version of this program, in a format that this version does not know.
   example:
@@ -37,6 +40,7 @@ state/newer-format:
     Update `inventory-script` on this machine to the version that your colleagues or your CI use.
 
 state/settings:
+  severity: error
   cause: >-
     A state cannot be reached with the current settings: credentials are missing, the bucket does not exist, or the region
     or address of the service is wrong.
@@ -47,6 +51,7 @@ state/settings:
     and `endpoint`.
 
 state/forbidden:
+  severity: error
   cause: >-
     The service that keeps the state refuses access. The credentials were accepted, but lack a permission.
   situation: >-
@@ -56,6 +61,7 @@ state/forbidden:
     S3 also answers "forbidden" when there is no state yet.
 
 state/unreachable:
+  severity: error
   cause: >-
     The service that keeps the state does not respond, or its response is invalid. The request was retried several
     times.
@@ -65,6 +71,7 @@ state/unreachable:
     Check the network and the `endpoint` in the `state` section. Behind a proxy, set `HTTPS_PROXY`.
 
 state/unwritable:
+  severity: error
   cause: >-
     A state or its lock cannot be written. The previous state is unchanged.
   situation: >-
@@ -73,6 +80,7 @@ state/unwritable:
     The message names the reason. The folder must be writable as well, since the lock is a file beside the state.
 
 state/locked:
+  severity: error
   cause: >-
     Another run holds the state lock. Two runs at the same time would overwrite each other's values.
   situation: >-
@@ -82,6 +90,7 @@ state/locked:
     and the time. If you are sure that the run has ended, use `inventory-script state unlock --force`.
 
 state/lock-not-removed:
+  severity: warning
   cause: >-
     The state lock could not be removed after the work was done. The state itself is fine, but the next run must wait
     until the lock expires.
@@ -91,6 +100,7 @@ state/lock-not-removed:
     Run the command that the message prints, or wait five minutes.
 
 state/not-ignored:
+  severity: warning
   cause: >-
     A state with unencrypted secrets is in a Git working tree and is not ignored. The next `git add .` would publish the
     secrets.
@@ -100,6 +110,7 @@ state/not-ignored:
     Add the file to `.gitignore`. If it is already committed, run `git rm --cached` on it and replace the secrets.
 
 state/copies-kept:
+  severity: warning
   cause: >-
     The bucket has versioning, so it keeps every object that is replaced or removed. `state purge` cannot remove these
     copies.
@@ -109,6 +120,7 @@ state/copies-kept:
     Delete the noncurrent versions of the state and of its earlier versions with the tools of the service.
 
 state/read-only:
+  severity: error
   cause: >-
     The state belongs to Terraform or OpenTofu. This program only reads it.
   example: |
@@ -120,6 +132,7 @@ state/read-only:
     Run `terraform apply`. Its outputs are the values of the exports with the same names.
 
 state/type-mismatch:
+  severity: error
   cause: >-
     A value in the state no longer matches the declared type of its export. The declaration changed after the value was
     stored.
@@ -129,6 +142,7 @@ state/type-mismatch:
     Set the value again with `inventory-script apply --set replicas=3`, or change the type back.
 
 state/unresolved:
+  severity: error
   cause: >-
     An export cannot be published, because its value depends on an upstream that has not been applied yet.
   example:
@@ -144,6 +158,7 @@ state/unresolved:
     Apply the upstream first, or all inventories in the right order with `inventory-script apply --all`.
 
 state/no-version:
+  severity: error
   cause: >-
     The requested version is not in the state's history. `history` in the `state` section sets how many versions are
     kept; the default is 10.
@@ -153,6 +168,7 @@ state/no-version:
     Choose one of the versions that `inventory-script state history` lists, or set the values again with `apply --set`.
 
 state/lineage:
+  severity: error
   cause: >-
     A state would be replaced by one with a different lineage, that is, one that is not derived from it. The two states
     may belong to unrelated inventories.
@@ -163,6 +179,7 @@ state/lineage:
     would be lost.
 
 state/older:
+  severity: error
   cause: >-
     A state would be replaced by an older version of itself, and newer values would be lost.
   situation: >-
@@ -171,6 +188,7 @@ state/older:
     To bring back old values, use `inventory-script state rollback`. To discard the newer values, add `--force`.
 
 state/sensitive:
+  severity: error
   cause: >-
     A secret would be stored unencrypted, because no vault password is available or because it is not a string. This is
     also reported if a secret would end up in an export that is not marked as sensitive.
@@ -185,6 +203,7 @@ state/sensitive:
   correctedCommand: apply --set token=s3cr3t --allow-sensitive
 
 state/vault:
+  severity: error
   cause: >-
     A secret cannot be encrypted or decrypted: the password is missing, unreadable or wrong, the vault ID is
     ambiguous, or the vault text is damaged.
@@ -195,6 +214,7 @@ state/vault:
     `--encrypt-vault-id`. If the password is lost, set the value again and add `--rekey`.
 
 state/damaged-secret:
+  severity: warning
   cause: >-
     Vault text in the state is malformed, so every play that uses the secret fails.
   situation: >-
@@ -203,6 +223,7 @@ state/damaged-secret:
     Set the value again with `inventory-script apply --set token=-`, or restore an earlier version with `state rollback`.
 
 state/mixed-passwords:
+  severity: warning
   cause: >-
     Two secrets of the state have the same vault ID, but may have different passwords. A play with one password for that
     ID cannot read both.
@@ -213,6 +234,7 @@ state/mixed-passwords:
     `inventory-script apply --vault-id LABEL@OLD --new-vault-id LABEL@NEW`.
 
 state/unknown-export:
+  severity: error
   cause: >-
     The command line names an export that the inventory does not declare.
   example: |
@@ -224,6 +246,7 @@ state/unknown-export:
   correctedCommand: apply --set vpc_id=vpc-0a1b
 
 state/set-twice:
+  severity: error
   cause: >-
     The command line gives two values for one export.
   example: |
@@ -235,6 +258,7 @@ state/set-twice:
   correctedCommand: apply --set vpc_id=vpc-0a1b
 
 state/set-literal:
+  severity: error
   cause: >-
     The command line gives a value for an export whose value is written in the inventory.
   example: |
@@ -248,6 +272,7 @@ state/set-literal:
     hosts: []
 
 state/set-value:
+  severity: error
   cause: >-
     A list or map on the command line is not valid JSON, or has a key that is reserved for Ansible's own values.
   example: |
@@ -259,6 +284,7 @@ state/set-value:
   correctedCommand: apply --set 'peers=["192.0.2.1", "192.0.2.2"]'
 
 state/set-file:
+  severity: error
   cause: >-
     A file given with `--set-file` cannot be read, or does not contain a map of names to values.
   example:
@@ -275,6 +301,7 @@ state/set-file:
       {"vpc_id": "vpc-0a1b"}
 
 state/not-applied:
+  severity: error
   cause: >-
     The value of an export was requested, but this inventory has not been applied yet.
   example: |

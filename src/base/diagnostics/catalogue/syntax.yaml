@@ -1,6 +1,7 @@
 # The text of one file. See scripts/build/catalogue.mjs for the entry format.
 
 syntax/invalid:
+  severity: error
   cause: >-
     The text is not valid YAML. Nothing in the file can be used until the error is fixed.
   example: |
@@ -15,6 +16,7 @@ syntax/invalid:
       - {name: web1, tags: [web]}
 
 syntax/invalid-space:
+  severity: error
   cause: >-
     A character that only looks like a space is used where YAML needs a real one. YAML treats it as text, which changes
     the meaning of the line or makes it invalid.
@@ -24,6 +26,7 @@ syntax/invalid-space:
     Delete the marked character and type a space. If you do want that character in the value, quote the value.
 
 syntax/odd-space:
+  severity: warning
   cause: >-
     An unquoted value has a character that only looks like a space, such as a no-break space. YAML accepts it as part of
     the text, but it is rarely intended.
@@ -33,7 +36,31 @@ syntax/odd-space:
   fix: >-
     Delete the marked character and type a space. If the character is intended, quote the value.
 
+syntax/unformatted:
+  severity: error
+  cause: >-
+    `format --check` found a file whose indentation, spacing or quotes need formatting.
+  example: |
+    hosts:
+    - name:   "web1"
+  command: format --check
+  fix: >-
+    Run `inventory-script format`, or format the file in your editor.
+  corrected: |
+    hosts:
+      - name: web1
+
+syntax/cannot-format:
+  severity: error
+  cause: >-
+    Formatting would change a value or a comment of this file, so the file is unchanged.
+  situation: >-
+    The file has an unusual layout, such as a block scalar that consists only of spaces.
+  fix: >-
+    Write that value in quotes, or format the file by hand.
+
 syntax/empty:
+  severity: error
   cause: >-
     A file is empty, or contains only comments. An inventory needs at least `hosts`.
   example: |
@@ -44,6 +71,7 @@ syntax/empty:
     hosts: []
 
 syntax/multiple-documents:
+  severity: error
   cause: >-
     A file holds more than one YAML document: a line `---` or `...` ends the first one. Ansible reads only single
     documents, so the rest would be lost.
@@ -58,6 +86,7 @@ syntax/multiple-documents:
     tags: {web: {}}
 
 syntax/whole-file-vault:
+  severity: error
   cause: >-
     A file is encrypted as a whole with Ansible Vault. The program does not decrypt inventory files, so it cannot read
     the file.
@@ -69,6 +98,7 @@ syntax/whole-file-vault:
     `ansible-vault encrypt_string`, which prints a `!vault` value to paste.
 
 syntax/duplicate-key:
+  severity: error
   cause: >-
     A map has the same key twice. YAML forbids that, and Ansible would silently drop the first value.
   example: |
@@ -84,6 +114,7 @@ syntax/duplicate-key:
       listen: 8080
 
 syntax/key-not-string:
+  severity: error
   cause: >-
     A key is not a string: YAML reads `80` as a number and `yes` as true. Ansible receives the inventory as JSON, which
     has only string keys, so the key would silently change.
@@ -99,6 +130,7 @@ syntax/key-not-string:
       ports: {"80": http}
 
 syntax/unknown-tag:
+  severity: error
   cause: >-
     A value has a YAML tag that is not supported. The supported tags are `!vault`, `!unsafe`, `!replace`, `!append`,
     `!unset` and YAML's own tags such as `!!str`.
@@ -114,6 +146,7 @@ syntax/unknown-tag:
       motd: !unsafe "{{ not a template }}"
 
 syntax/tag-mismatch:
+  severity: error
   cause: >-
     A YAML tag is applied to the wrong kind of value. For example, `!append` needs a list and `!replace` a map.
   example: |
@@ -128,6 +161,7 @@ syntax/tag-mismatch:
       resolvers: [192.0.2.53]
 
 syntax/unknown-anchor:
+  severity: error
   cause: >-
     An alias such as `*defaults` refers to an anchor that is not defined before it in the same file.
   example: |
@@ -143,6 +177,7 @@ syntax/unknown-anchor:
       app: *defaults
 
 syntax/duplicate-anchor:
+  severity: error
   cause: >-
     The same anchor is defined twice in a file. An alias would then mean a different value depending on its position.
   example: |
@@ -159,6 +194,7 @@ syntax/duplicate-anchor:
       db: &db_limits {cpu: 8}
 
 syntax/too-many-aliases:
+  severity: error
   cause: >-
     Aliases refer to values that consist of aliases themselves, and together they expand to more than 100,000 values. A few
     lines like that can fill the memory of the machine.
@@ -169,6 +205,7 @@ syntax/too-many-aliases:
     Use fewer aliases of aliases, or put the data into a variable that a play expands.
 
 syntax/merge-not-map:
+  severity: error
   cause: >-
     The merge key `<<` was given something other than a map or a list of maps, so there is nothing to merge.
   example: |
@@ -188,6 +225,7 @@ syntax/merge-not-map:
         timeout: 5
 
 syntax/too-deep:
+  severity: error
   cause: >-
     Values are nested more than 100 levels deep. Ansible and other tools fail on such data.
   situation: >-
@@ -196,6 +234,7 @@ syntax/too-deep:
     Flatten the value.
 
 syntax/not-finite:
+  severity: error
   cause: >-
     A number is infinite or NaN. Ansible receives the inventory as JSON, which cannot express such values.
   example: |
@@ -210,6 +249,7 @@ syntax/not-finite:
       limit: null
 
 syntax/number-too-large:
+  severity: error
   cause: >-
     A number is too large: it has more digits than Ansible accepts, or overflows a float.
   example: |
@@ -224,6 +264,7 @@ syntax/number-too-large:
       build: "1.0e+400"
 
 syntax/invalid-date:
+  severity: error
   cause: >-
     An unquoted value looks like a date, but there is no such day. Ansible fails to load a file with such a value.
   example: |
@@ -238,6 +279,7 @@ syntax/invalid-date:
       expires: "2027-02-28"
 
 syntax/reserved-scalar:
+  severity: error
   cause: >-
     An unquoted `=` or `<<` is used as a value. YAML reserves both, and Ansible fails to load them.
   example: |
@@ -252,6 +294,7 @@ syntax/reserved-scalar:
       operator: "="
 
 syntax/lone-surrogate:
+  severity: error
   cause: >-
     A string holds half of a surrogate pair, such as `\ud83d` without its second half. That is not a character and cannot
     be written as UTF-8.
@@ -267,6 +310,7 @@ syntax/lone-surrogate:
       motd: "\U0001F600"
 
 syntax/control-character:
+  severity: error
   cause: >-
     The file contains a raw control character. YAML forbids these characters, and a terminal may interpret them as
     commands.
@@ -276,6 +320,7 @@ syntax/control-character:
     Delete the character, or write it as an escape such as `"\x1b"` inside double quotes.
 
 syntax/reads-differently:
+  severity: warning
   cause: >-
     An unquoted value means one thing to Ansible and another in YAML 1.2, which most editors and tools follow. Ansible reads
     `yes` as true, `0644` as the number 420 and `22:22` as 1342.
@@ -290,24 +335,3 @@ syntax/reads-differently:
     hosts: []
     vars:
       enabled: true
-
-syntax/unformatted:
-  cause: >-
-    `format --check` found a file whose indentation, spacing or quotes need formatting.
-  example: |
-    hosts:
-    - name:   "web1"
-  command: format --check
-  fix: >-
-    Run `inventory-script format`, or format the file in your editor.
-  corrected: |
-    hosts:
-      - name: web1
-
-syntax/cannot-format:
-  cause: >-
-    Formatting would change a value or a comment of this file, so the file is unchanged.
-  situation: >-
-    The file has an unusual layout, such as a block scalar that consists only of spaces.
-  fix: >-
-    Write that value in quotes, or format the file by hand.

@@ -1,6 +1,7 @@
 # Types and declared variables. See scripts/build/catalogue.mjs for the entry format.
 
 types/syntax:
+  severity: error
   cause: >-
     A type cannot be parsed. A bracket is missing, for example, or a list type has no item type.
   example: |
@@ -15,6 +16,7 @@ types/syntax:
       resolvers: list<ip>
 
 types/unknown-type:
+  severity: error
   cause: >-
     A type is neither built in nor declared in `types`.
   example: |
@@ -31,6 +33,7 @@ types/unknown-type:
       vpc: VpcId
 
 types/reserved-name:
+  severity: error
   cause: >-
     A type is declared with the name of a built-in type, so the name would have two meanings.
   example: |
@@ -45,6 +48,7 @@ types/reserved-name:
       LegacyIp: {type: string, minLength: 7}
 
 types/cycle:
+  severity: error
   cause: >-
     A type contains itself, directly or through other types. No finite value could have such a type.
   example: |
@@ -59,6 +63,7 @@ types/cycle:
       Folder: {name: string, parent: any}
 
 types/constraint:
+  severity: error
   cause: >-
     A type constraint is unknown, does not apply to this kind of value, or rules out every value.
   example: |
@@ -74,6 +79,7 @@ types/constraint:
       replicas: {type: integer, minimum: 1}
 
 types/declaration:
+  severity: error
   cause: >-
     A declaration in `variables` is incomplete, or contradicts another one.
   example: |
@@ -89,6 +95,7 @@ types/declaration:
       replicas: {type: integer, minimum: 1}
 
 types/value:
+  severity: error
   cause: >-
     A value does not have the type that is declared for it. Plays rely on the declaration and would fail later, on the host.
   example: |

@@ -1,6 +1,7 @@
 # Values of other inventories. See scripts/build/catalogue.mjs for the entry format.
 
 upstream/source:
+  severity: error
   cause: >-
     The `source` of an upstream is not a folder that contains an inventory.
   example:
@@ -22,6 +23,7 @@ upstream/source:
       hosts: []
 
 upstream/broken:
+  severity: error
   cause: >-
     The inventory of an upstream has errors itself, so its exports cannot be used.
   example:
@@ -41,6 +43,7 @@ upstream/broken:
       exports: {vpc_id: {type: string}}
 
 upstream/cycle:
+  severity: error
   cause: >-
     Inventories take values from each other in a cycle. None of them could be applied first.
   example:
@@ -69,6 +72,7 @@ upstream/cycle:
       hosts: []
 
 upstream/reference:
+  severity: error
   cause: >-
     Text looks like a reference to another inventory, but is not a valid one.
   example:
@@ -89,6 +93,7 @@ upstream/reference:
       hosts: []
 
 upstream/unknown-upstream:
+  severity: error
   cause: >-
     A reference names an upstream that is not declared in `upstreams`.
   example:
@@ -108,6 +113,7 @@ upstream/unknown-upstream:
       hosts: []
 
 upstream/unknown-export:
+  severity: error
   cause: >-
     A reference names a value that the upstream does not export.
   example:
@@ -127,6 +133,7 @@ upstream/unknown-export:
       hosts: []
 
 upstream/unknown-field:
+  severity: error
   cause: >-
     A reference asks for a field, key or item that the value does not have.
   example:
@@ -146,6 +153,7 @@ upstream/unknown-field:
       hosts: []
 
 upstream/wrong-type:
+  severity: error
   cause: >-
     A referenced value does not have the type that is expected where it is used.
   example:
@@ -167,6 +175,7 @@ upstream/wrong-type:
           transport: {port: "${network.ssh_port}"}
 
 upstream/in-text:
+  severity: error
   cause: >-
     A reference inside a string resolves to a list or a map. Only strings, numbers, booleans and null can be embedded in
     a string.
@@ -187,6 +196,7 @@ upstream/in-text:
       hosts: []
 
 upstream/sensitive:
+  severity: error
   cause: >-
     A secret from an upstream is used in a place that is evaluated before the play can decrypt it. This applies to an
     expression, a field of a component or transport, a string that contains templates, or a longer string in an export.
@@ -209,6 +219,7 @@ upstream/sensitive:
       hosts: []
 
 upstream/plain-secret:
+  severity: warning
   cause: >-
     The value of a sensitive export or field is written unencrypted in the inventory. Other inventories also receive it
     unencrypted.
@@ -225,6 +236,7 @@ upstream/plain-secret:
     hosts: []
 
 upstream/reserved-key:
+  severity: error
   cause: >-
     A map from an upstream has a key that starts with `__ansible_`. Ansible marks its own values with such keys, so
     untrusted data could pose as an encrypted or trusted value.
@@ -234,6 +246,7 @@ upstream/reserved-key:
     Rename the key in the upstream, or refer only to the parts of the map that you need.
 
 upstream/template:
+  severity: error
   cause: >-
     Text from an upstream would become a part of a template, and Ansible would run it as code. Values from other
     inventories are never trusted as code.
@@ -256,6 +269,7 @@ upstream/template:
       hosts: []
 
 upstream/export:
+  severity: error
   cause: >-
     An export has neither a type nor a value, or its type cannot be inferred from the value. Without a type, references
     from other inventories cannot be checked.
@@ -271,6 +285,7 @@ upstream/export:
     hosts: []
 
 upstream/state-mismatch:
+  severity: error
   cause: >-
     A value in an upstream's state no longer matches the declared type of its export. The declaration changed after the
     upstream was last applied.
@@ -280,6 +295,7 @@ upstream/state-mismatch:
     Apply the upstream again: `inventory-script -i network apply`. If the new type is a mistake, change it back.
 
 upstream/not-known:
+  severity: error
   cause: >-
     An upstream value is not known yet, and this inventory has `unknown: error`. Without that setting, only plays that
     use the value would fail.
@@ -302,6 +318,7 @@ upstream/not-known:
       hosts: [{name: web1}]
 
 upstream/no-state:
+  severity: warning
   cause: >-
     An upstream has never been applied. Values that come from its state are therefore not known yet.
   example:
@@ -318,6 +335,7 @@ upstream/no-state:
     its state where both machines can read it.
 
 upstream/unused:
+  severity: warning
   cause: >-
     An upstream is declared, but no reference uses it.
   example:

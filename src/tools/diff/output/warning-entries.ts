@@ -1,4 +1,4 @@
-/** The section "Warnings". Those with one code and subject are one entry, with all their places. */
+/** The section "Warnings". Those with one code, subject and description are one entry, with all their places. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { ShownWarning } from '../review.js';
 import { aside, at, keepFirst, nameSome, remark, row, type Entry } from './page.js';
@@ -13,7 +13,7 @@ const howToAccept =
 export function groupWarnings({ warnings }: Pool): readonly Group<Pooled<ShownWarning>>[] {
   const groups = groupedBy(
     warnings,
-    ({ code, subject, place }) => `${code} ${subject ?? place.text}`,
+    ({ code, subject, place, description }) => `${code} ${subject ?? place.text} ${description}`,
   );
   return [...groups.values()];
 }

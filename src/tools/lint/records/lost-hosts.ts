@@ -1,0 +1,106 @@
+/** The codes of mistakes by which a run misses a host, or reaches the wrong one. The most serious comes first. */
+import { findImpossibleAddresses } from '../connection/impossible-addresses.js';
+import { findIgnoredJumpSettings } from '../connection/jump-settings.js';
+import { findMisspelledSettings } from '../connection/misspelled-settings.js';
+import { findWinningAliases } from '../connection/winning-aliases.js';
+import { findDisabledTargets } from '../plays/disabled-targets.js';
+import { findRemoteLocalTasks } from '../plays/local-tasks.js';
+import { findMissingGroups } from '../plays/missing-groups.js';
+import { findPatternRanges } from '../plays/pattern-ranges.js';
+import { findUnloadedVars } from '../plays/unloaded-vars.js';
+import { findUnmatchedNames } from '../plays/unmatched-names.js';
+import { rule } from '../rule.js';
+import { findIgnoredPorts } from '../written/ignored-ports.js';
+import { findImpossibleNames } from '../written/impossible-names.js';
+import { findMisreadLines } from '../written/ini-values.js';
+import { findMergedGroups } from '../written/merged-groups.js';
+import type { LintRecords } from './record.js';
+
+export const lostHosts = {
+  'lint/unloaded-vars': {
+    rules: [rule(['files', 'hosts'], findUnloadedVars)],
+    needs: ['all plays'],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/impossible-name': {
+    rules: [rule(['files'], findImpossibleNames)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/host-in-vars': {
+    rules: [rule(['files'], findMisreadLines)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/ignored-port': {
+    rules: [rule(['files', 'hosts'], findIgnoredPorts)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/merged-group': {
+    rules: [rule(['files'], findMergedGroups)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/range-in-pattern': {
+    rules: [rule(['files', 'hosts'], findPatternRanges)],
+    needs: ['all plays'],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/local-task-on-host': {
+    rules: [rule(['files', 'hosts'], findRemoteLocalTasks)],
+    needs: ['all plays'],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/disabled-host': {
+    rules: [rule(['files', 'hosts'], findDisabledTargets)],
+    needs: ['all plays'],
+    about: 'mistake',
+    subject: 'fold',
+    ifInstalled: { remedy: 'enable the host' },
+  },
+  'lint/impossible-address': {
+    rules: [rule(['hosts'], findImpossibleAddresses)],
+    needs: ['all hosts'],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/misspelled-setting': {
+    rules: [rule(['files'], findMisspelledSettings)],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/alias-wins': {
+    rules: [rule(['files', 'hosts'], findWinningAliases)],
+    needs: ['all hosts'],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/ignored-by-jump': {
+    rules: [rule(['hosts'], findIgnoredJumpSettings)],
+    needs: ['all hosts'],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/unmatched-name': {
+    rules: [rule(['files', 'hosts'], findUnmatchedNames)],
+    needs: ['all plays'],
+    about: 'absence',
+    subject: 'place',
+  },
+  'lint/missing-group': {
+    rules: [rule(['files', 'hosts'], findMissingGroups)],
+    needs: ['all plays'],
+    about: 'absence',
+    subject: 'place',
+    ifInstalled: 'keep the help',
+  },
+} satisfies LintRecords;

@@ -1,0 +1,144 @@
+/** The codes of values that are lost, followed by those of values that are right by chance. The most serious comes first. */
+import { findBrokenConditions } from '../conditions/broken-conditions.js';
+import { findMissingVarsFiles } from '../plays/missing-vars-files.js';
+import { findOverriddenByPlay } from '../plays/overridden-by-play.js';
+import { findPicksByChance } from '../plays/unordered-hosts.js';
+import { findUnmatchedNames } from '../plays/unmatched-names.js';
+import { findUnreadVariables } from '../plays/unread-variables.js';
+import { findLosingValues } from '../precedence/lint-values.js';
+import {
+  findMisplacedPriorities,
+  findOutrankedPriorities,
+  findPrioritiesInVars,
+} from '../precedence/priorities.js';
+import { ofPlaybooks, rule } from '../rule.js';
+import { findDuplicateHosts } from '../written/duplicate-hosts.js';
+import { findDuplicateKeys } from '../written/duplicate-keys.js';
+import { findIneffectiveNames } from '../written/ineffective-names.js';
+import { findMisreadLines } from '../written/ini-values.js';
+import { findLostText } from '../written/lost-text.js';
+import type { LintRecords } from './record.js';
+
+export const lostValues = {
+  'lint/duplicate-host': {
+    rules: [rule(['files'], findDuplicateHosts)],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/duplicate-key': {
+    rules: [rule(['files'], findDuplicateKeys)],
+    needs: [],
+    about: 'mistake',
+    subject: 'top key',
+  },
+  'lint/vault-in-ini': {
+    rules: [rule(['files'], findMisreadLines)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/lost-text': {
+    rules: [rule(['files'], findLostText)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/comment-in-value': {
+    rules: [rule(['files'], findMisreadLines)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/false-as-string': {
+    rules: [rule(['files'], findMisreadLines)],
+    needs: [],
+    about: 'mistake',
+    subject: 'fold',
+  },
+  'lint/missing-vars-file': {
+    rules: [ofPlaybooks(rule(['files'], findMissingVarsFiles))],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/replaced-by-ansible': {
+    rules: [rule(['files'], findIneffectiveNames)],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/missing-prefix': {
+    rules: [rule(['files'], findIneffectiveNames)],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/always-true-condition': {
+    rules: [rule(['files'], findBrokenConditions)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/overridden-by-play': {
+    rules: [rule(['files', 'hosts', 'playbooks'], findOverriddenByPlay)],
+    needs: ['all plays'],
+    about: 'mistake',
+    subject: 'place',
+    namesHosts: true,
+  },
+  'lint/ineffective-priority': {
+    rules: [
+      rule(['typed'], findPrioritiesInVars),
+      rule(['files'], findMisplacedPriorities),
+      rule(['files', 'hosts'], findOutrankedPriorities),
+    ],
+    needs: ['all hosts'],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'import/unused-value': {
+    rules: [rule(['files', 'hosts'], findLosingValues)],
+    needs: ['all hosts'],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/unread-variable': {
+    rules: [rule(['files', 'playbooks'], findUnreadVariables)],
+    needs: ['all plays'],
+    about: 'absence',
+    subject: 'place',
+  },
+  'lint/broken-condition': {
+    rules: [rule(['files'], findBrokenConditions)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'import/unused-vars-file': {
+    rules: [rule(['files', 'hosts'], findUnmatchedNames)],
+    needs: ['all hosts'],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'ansible/unfixed-order': {
+    rules: [rule(['files', 'hosts'], findPicksByChance)],
+    needs: ['all plays'],
+    about: 'mistake',
+    subject: 'fold',
+  },
+  'import/alphabetical-order': {
+    rules: [rule(['files', 'hosts'], findLosingValues)],
+    needs: ['all hosts'],
+    about: 'mistake',
+    subject: 'none',
+    namesHosts: true,
+  },
+  'import/replaced-map': {
+    rules: [rule(['files', 'hosts'], findLosingValues)],
+    needs: ['all hosts'],
+    about: 'mistake',
+    subject: 'none',
+    namesHosts: true,
+  },
+} satisfies LintRecords;

@@ -1,0 +1,101 @@
+/** The codes of mistakes by which a task fails, or gets a wrong value. The most serious comes first. */
+import { findDecimalModes } from '../plays/decimal-modes.js';
+import { findHostlessReads } from '../plays/hostless-reads.js';
+import { findMissingFiles } from '../plays/missing-files.js';
+import { findMissingHandlers } from '../plays/missing-handlers.js';
+import { findMisspelledKeys } from '../plays/misspelled-keys.js';
+import { findNeverSet } from '../plays/never-set.js';
+import { findOverwrittenResults } from '../plays/overwritten-results.js';
+import { findUnlistedHosts } from '../plays/unlisted-hosts.js';
+import { ofPlaybooks, rule } from '../rule.js';
+import { findListsAsText } from '../syntax/lists-as-text.js';
+import { findWrongFactKeys } from '../syntax/wrong-fact-keys.js';
+import { findSelfReferences } from '../templates/self-references.js';
+import { findUndefinedVariables } from '../templates/undefined-variables.js';
+import { findDottedNames } from '../written/dotted-names.js';
+import type { LintRecords } from './record.js';
+
+export const wrongValues = {
+  'lint/self-reference': {
+    rules: [rule(['files', 'hosts'], findSelfReferences)],
+    needs: ['all plays'],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/undefined-variable': {
+    rules: [rule(['files', 'hosts'], findUndefinedVariables)],
+    needs: ['all plays'],
+    about: 'absence',
+    subject: 'place',
+    ifInstalled: { remedy: 'set the missing variable in your inventory' },
+  },
+  'lint/never-set': {
+    rules: [rule(['files'], findNeverSet)],
+    needs: [],
+    about: 'absence',
+    subject: 'place',
+    dependsOnCaller: true,
+  },
+  'lint/missing-file': {
+    rules: [ofPlaybooks(rule(['files'], findMissingFiles))],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/missing-handler': {
+    rules: [ofPlaybooks(rule(['files'], findMissingHandlers))],
+    needs: [],
+    about: 'absence',
+    subject: 'handler',
+    dependsOnCaller: true,
+  },
+  'lint/read-without-host': {
+    rules: [rule(['files'], findHostlessReads)],
+    needs: ['all plays'],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/unlisted-host': {
+    rules: [rule(['files', 'hosts'], findUnlistedHosts)],
+    needs: ['all plays'],
+    about: 'mistake',
+    subject: 'place',
+    ifInstalled: 'keep the help',
+  },
+  'lint/overwritten-result': {
+    rules: [rule(['files'], findOverwrittenResults)],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/misspelled-key': {
+    rules: [rule(['files'], findMisspelledKeys)],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/wrong-fact-key': {
+    rules: [rule(['files'], findWrongFactKeys)],
+    needs: [],
+    about: 'mistake',
+    subject: 'fold',
+  },
+  'lint/list-as-text': {
+    rules: [rule(['files'], findListsAsText)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/decimal-mode': {
+    rules: [rule(['files'], findDecimalModes)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/dotted-name': {
+    rules: [rule(['files'], findDottedNames)],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+} satisfies LintRecords;
