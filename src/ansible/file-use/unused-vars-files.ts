@@ -9,6 +9,7 @@
  */
 import { basename, extname, join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { didYouMean, findMisspelled } from '../../base/text/suggest.js';
 import { fileStart } from '../ask/log-diagnostics.js';
@@ -112,8 +113,11 @@ function checkOwnerless(
       ? `\`${span.source.name}\` is unused: there is no ${kind} \`${name}\`, so no host gets its values`
       : `\`${span.source.name}\` may be unused: there is no ${kind} \`${name}\`, unless ${doubt}`;
   const help = adviseOwner(name, kind, similar, owners);
+  const forGate = {
+    cause: `No host gets the values of this file, because no ${kind} has its name.`,
+  };
   const finding = {
-    ...diagnostic('import/unused-vars-file', span, message, { help }),
+    ...diagnostic('import/unused-vars-file', span, message, { help, forGate }),
     owner: name,
   };
   return [
@@ -151,31 +155,46 @@ function checkSkipped(
     return [];
   if (use.findReader(path) !== undefined) return [];
   const span = fileStart(files.system, path);
-  const first = rival && displayName(files.system, join(folder.path, rival));
-  const [reason, help] =
-    first === undefined
-      ? explainName(path, folder)
-      : [`it reads \`${first}\` in its place`, `move the values to \`${first}\``];
+  const {
+    reason,
+    help,
+    anonymousReason = reason,
+  } = rival === undefined
+    ? explainName(path, folder)
+    : explainRival(files.system, join(folder.path, rival));
   const message = `Ansible skips \`${span.source.name}\`, so no host gets its values: ${reason}`;
-  if (!use.hasVarsPlugins() || first !== undefined)
-    return [diagnostic('import/unused-vars-file', span, message, { help })];
-  const hint = diagnostic(
-    'import/unused-vars-file',
-    span,
-    `unless a vars plugin reads it, ${message}`,
-    { help },
-  );
-  return [{ ...hint, severity: 'hint' }];
+  const forGate = { cause: `Ansible skips this file, because ${anonymousReason}.` };
+  const finding = diagnostic('import/unused-vars-file', span, message, { help, forGate });
+  if (!use.hasVarsPlugins() || rival !== undefined) return [finding];
+  return [{ ...finding, severity: 'hint', message: `unless a vars plugin reads it, ${message}` }];
 }
 
-function explainName(path: string, folder: VarsFolder): readonly [reason: string, help: string] {
+/** Why Ansible skips a file. */
+interface Skip {
+  readonly reason: string;
+  /** The reason without the name of the host or group, if `reason` has that. */
+  readonly anonymousReason?: string;
+  readonly help: string;
+}
+
+function explainRival(system: System, rival: string): Skip {
+  const name = displayName(system, rival);
+  const kind = system.kindOf(rival) === 'folder' ? 'the folder' : 'another file';
+  return {
+    reason: `it reads \`${name}\` in its place`,
+    anonymousReason: `it reads ${kind} of the same name in its place`,
+    help: `move the values to \`${name}\``,
+  };
+}
+
+function explainName(path: string, folder: VarsFolder): Skip {
   const name = basename(path);
   return extname(name) === '' || folder.findOwner(name) !== name
-    ? ['the name of a folder above it has a dot', 'rename that folder']
-    : [
-        `it does not read \`${extname(name)}\` files`,
-        'write it as YAML, with the extension `.yml`',
-      ];
+    ? { reason: 'the name of a folder above it has a dot', help: 'rename that folder' }
+    : {
+        reason: `it does not read \`${extname(name)}\` files`,
+        help: 'write it as YAML, with the extension `.yml`',
+      };
 }
 
 /** Keys, certificates and templates are kept in these folders too. */

@@ -48,6 +48,7 @@ export function checkSerial(files: readonly FileDefinitions[]): Diagnostic[] {
         '`services_serial` has no effect in an inventory: all hosts would change at once',
         {
           help: 'remove it, and pass it to `ansible-playbook` with `-e services_serial=…`',
+          forGate: { cause: '`services_serial` only works with `-e`, and not in an inventory.' },
         },
       ),
     );

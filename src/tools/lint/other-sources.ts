@@ -52,7 +52,13 @@ function reportStillListed(host: Host): Diagnostic {
     'lint/disabled-host',
     locateDisabling(host).span,
     `\`${host.name}\` is disabled, but another source of Ansible lists it too, so plays still run on it, without its values from here`,
-    { help: 'take it out of the other source as well' },
+    {
+      help: 'take it out of the other source as well',
+      forGate: {
+        cause:
+          'A disabled host is also listed by another source of Ansible, so plays still run on it.',
+      },
+    },
   );
 }
 

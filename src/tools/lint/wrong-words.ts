@@ -21,5 +21,20 @@ export function reportWrongWord(wrong: WrongWord, span: Span): Diagnostic {
   const message = `${stateWrongWord(wrong, { showsValue: true })}, so ${effect}${isLate ? ' whenever it has to write the file' : ''}`;
   const text = adviseOnWord(wrong);
   const help = intended ? { ...suggestName(word, intended, { style: asWord }), text } : text;
-  return diagnostic(code, span, message, { help });
+  const cause = explainKnownWord(wrong);
+  return diagnostic(code, span, message, {
+    help,
+    forGate: cause === undefined ? undefined : { cause },
+  });
+}
+
+/** The catalogue says that the word does not exist. That is untrue if Ansible has it in another version, or as another kind. */
+function explainKnownWord(wrong: WrongWord): string | undefined {
+  const { kind, history } = wrong;
+  if ('isOfOtherKind' in wrong && wrong.isOfOtherKind)
+    return kind === 'filter' ? 'A test is used as a filter.' : 'A filter is used as a test.';
+  if (history === 'removed') return `The installed ansible-core no longer has this ${kind}.`;
+  return history === 'later'
+    ? `The installed ansible-core does not yet have this ${kind}.`
+    : undefined;
 }

@@ -310,8 +310,8 @@ import/replaced-map:
 import/unused-vars-file:
   severity: warning
   cause: >-
-    A variables file has no effect: there is no group or host with that name, or Ansible ignores its extension. `import`
-    keeps the file of an unknown group for `group_by` and `add_host`, and reports it only if the name looks misspelt.
+    No host gets the values of a variables file. There is no group or host with its name, Ansible ignores its extension, or
+    Ansible reads a folder or file of the same name in its place. `import` keeps the file of an unknown group for `group_by` and `add_host`, and reports it only if the name looks misspelt.
   example:
     hosts: |
       [webservers]

@@ -467,8 +467,8 @@ lint/undefined-variable:
 lint/duplicate-key:
   severity: warning
   cause: >-
-    A map in a YAML inventory, `group_vars`, `host_vars`, a play or a task has the same key twice, or an INI host line has the
-    same variable twice. Ansible keeps only the last one. It is a hint if nothing is lost.
+    A map in a YAML file has the same key twice, or an INI host line has the same variable twice. It is reported in inventories,
+    `group_vars`, `host_vars`, plays and tasks. Ansible keeps only the last one. It is a hint if nothing is lost.
   example:
     hosts.yml: |
       web: {hosts: {web1: }}
@@ -483,7 +483,7 @@ lint/duplicate-key:
 lint/ignored-port:
   severity: warning
   cause: >-
-    One host is listed twice as `name:port`. Ansible identifies a host by its name, and uses only the port of its first mention.
+    A host is listed again as `name:port`, and that port is ignored. Ansible identifies a host by its name, and uses only the port of its first mention.
   example:
     hosts: |
       127.0.0.1:2223
@@ -569,8 +569,8 @@ lint/host-in-vars:
 lint/impossible-name:
   severity: warning
   cause: >-
-    Ansible takes a text for one name, although it was meant as several hosts or as a variable. In YAML, hosts without colons
-    become one host with spaces in its name. In INI, `ansible_host=…` on a line of its own becomes a host.
+    Ansible takes a text for the name of one host, group or variable, although it was meant as something else. In YAML, hosts
+    without colons become one host with spaces in its name. In INI, `ansible_host=…` on a line of its own becomes a host.
   example:
     hosts.yml: |
       web:
@@ -1392,7 +1392,7 @@ lint/wrong-fact-key:
 lint/dead-setting:
   severity: warning
   cause: >-
-    Ansible ignores a line of `ansible.cfg`. The setting has another name, or its section is called `[default]`.
+    Ansible ignores a setting or a section of `ansible.cfg`. The setting has another name, or its section is called `[default]`.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]

@@ -298,7 +298,7 @@ resolve/compose-and-transport:
 resolve/transport-alias:
   severity: warning
   cause: >-
-    A transport and a variable set the same thing under two names, such as `user` and `ansible_ssh_user`. Ansible would
+    A transport and a variable set the same thing in two ways, such as `user` and `ansible_ssh_user`. Ansible would
     prefer the variable, so it gets the transport's value. An option in `ansible_ssh_args` is not changed, and wins.
   example: |
     vars: {ansible_ssh_user: root}
@@ -334,9 +334,9 @@ resolve/transport-wins:
 resolve/transport-replaced:
   severity: warning
   cause: >-
-    A transport of another kind replaces a lower one whole, and drops something that matters. That is a `proxy_jump`, the address
-    of an amended host, the kind of a tag, or the options of a plugin whose name is spelled differently. It is also reported if a tag
-    without a `type` gives its user or port to a plugin.
+    Two transports of different kinds meet on a host, so a setting is dropped or reaches the wrong connection. The higher one replaces
+    the lower one whole, which may drop a `proxy_jump`, the address of an amended host, the kind of a tag, or the options of a plugin
+    whose name is spelled differently. It is also reported if a tag without a `type` gives its user or port to a plugin.
   example: |
     tags:
       eu: {order: 10, transport: {proxy_jump: gate.example.org}}

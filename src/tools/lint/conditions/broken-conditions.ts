@@ -99,6 +99,10 @@ function reportInnerTemplate(node: Node): Diagnostic {
     'this condition has `{{ }}` inside its expression, which is an error since ansible-core 2.19';
   return diagnostic('lint/broken-condition', node, message, {
     help: 'remove the `{{ }}`; if they give the name of a variable, write `lookup("vars", NAME)`',
+    forGate: {
+      cause:
+        'A condition has `{{ }}` inside its expression, which is an error since ansible-core 2.19.',
+    },
   });
 }
 
@@ -137,8 +141,13 @@ function report(node: Node, keyword: string, broken: readonly Possible[]): RuleF
   if (mistake !== undefined && certain.length > 0) {
     const [what, help] = explainMistake(cause, origin);
     const message = `${what}, which is always true before ansible-core 2.19, and an error since`;
+    // The sentence of the catalogue is about strings.
+    const forGate =
+      type === 'map'
+        ? { cause: 'YAML reads a condition as a map, which is always true.' }
+        : undefined;
     return {
-      diagnostic: diagnostic('lint/always-true-condition', node, message, { help }),
+      diagnostic: diagnostic('lint/always-true-condition', node, message, { help, forGate }),
       // In an INI file, the value has a finding of its own.
       explainedBy: from ? [diagnostic('lint/false-as-string', from.span, '')] : [],
     };

@@ -156,6 +156,10 @@ function advise(
     return {
       help: 'move `register` out of the arguments of the module',
       related: [{ span: misplaced, message: 'this is an argument of the module' }],
+      forGate: {
+        cause:
+          'No task registers this result, because `register` stands among the arguments of a module.',
+      },
     };
   if (meant === undefined || set === undefined) return { help: 'register it, or correct the name' };
   const helps = {

@@ -42,6 +42,7 @@ export function findMisplacedPriorities(
   const report = (span: Span, place: string): Foldable => ({
     diagnostic: diagnostic(code, span, `\`ansible_group_priority\` has no effect ${place}`, {
       help,
+      forGate: { cause: `It has no effect ${place}.` },
     }),
   });
   const inFiles = files.flatMap(({ content, root }) => (content === 'vars' ? root.children : []));
@@ -85,6 +86,10 @@ export function findOutrankedPriorities(
     const finding = diagnostic(code, span, message, {
       related: [{ span: spanOf(high.entry), message: 'this value wins' }],
       help: 'nest the two groups equally deep, or set the value on the hosts',
+      forGate: {
+        cause:
+          'The group loses to a deeper one, because a priority only orders groups of the same depth.',
+      },
     });
     const doubt = doubts.ofWinner(losses[0]);
     return unlessRefuted({ diagnostic: deciding.has(group) ? asHint(finding) : finding }, doubt);

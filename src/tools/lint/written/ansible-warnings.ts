@@ -60,6 +60,7 @@ function nameInvalidGroups(
   const describe = (names: readonly string[]): string =>
     `${agreeing(names, 'the group', 'the groups')} ${someNames(names)} ${agreeing(names, 'has', 'have')} invalid characters, which Ansible ${renamesGroups ? 'replaces with `_`' : 'warns of on every run'}`;
   const help = `use only letters, digits and \`_\`, with no digit first, or set \`force_valid_group_names = ${renamesGroups ? 'silently' : 'ignore'}\` in ansible.cfg`;
+  const forGate = { cause: 'The name of a group has characters that Ansible calls invalid.' };
   const findings = [...groups].flatMap((group) => {
     const { mentions } = outline.of({ kind: 'group', name: group });
     const item = (mentions.find(({ role }) => role !== 'member') ?? mentions[0])?.item;
@@ -67,7 +68,7 @@ function nameInvalidGroups(
     if (!/^\p{Nd}|[^\p{L}\p{N}_]/u.test(name)) return [];
     const span = item ?? warning.span;
     return {
-      diagnostic: diagnostic(warning.code, span, describe([name]), { help }),
+      diagnostic: diagnostic(warning.code, span, describe([name]), { help, forGate }),
       fold: { key: span.source.path, name, describe },
     };
   });

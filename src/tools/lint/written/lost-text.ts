@@ -92,7 +92,10 @@ function reportCutName(line: Item, { tail, rest }: CutText): readonly Foldable[]
   if (rest === 'prose' || !isName.test(tail) || key.includes('=')) return [];
   const message = `the host is named \`${key}\`, because \`#\` starts a comment${rest === 'variables' ? ', and its variables are lost' : ''}`;
   const help = `write \`${quoteForShell(key + tail)}\`, or choose a name without \`#\``;
-  return [{ diagnostic: diagnostic('lint/lost-text', line, message, { help }) }];
+  const forGate = {
+    cause: 'In an INI inventory, `#` starts a comment, so it cuts the name of a host short.',
+  };
+  return [{ diagnostic: diagnostic('lint/lost-text', line, message, { help, forGate }) }];
 }
 
 const quotedOrEscaped = /'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\(?:\{\{|.)/gsu;
@@ -189,7 +192,8 @@ function report(item: Item, loss: Loss | undefined, end = item.valueEnd): readon
   const isSecret = mayHoldSecret(key, corrected);
   const message = `the value of \`${key}\` ${problem}`;
   const help = isSecret || corrected.length > maxQuoted ? remedy : `write \`${key}=${corrected}\``;
-  const finding = diagnostic('lint/lost-text', item, message, { help });
+  const forGate = { cause: `A value in an INI inventory ${problem}.` };
+  const finding = diagnostic('lint/lost-text', item, message, { help, forGate });
   return [
     {
       diagnostic: isSecret ? { ...finding, secrets: [[{ source, start, end }]] } : finding,
