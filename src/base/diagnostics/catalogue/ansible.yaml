@@ -3,7 +3,8 @@
 ansible/host-pattern:
   severity: error
   cause: >-
-    A host pattern is not valid. Ansible would fail on it as well, or select no hosts without an error.
+    A host pattern is not valid, or a `--limit` cannot be read or selects no host. Ansible would fail on it as well, or select
+    no hosts without an error.
   example: |
     tags: {web: {}}
     hosts:
@@ -37,8 +38,9 @@ ansible/name-clash:
 ansible/leaked-variable:
   severity: warning
   cause: >-
-    If Ansible reads two inventories together, a host of one gets a variable of the other. They share `all` and every group of
-    the same name, and with it the `group_vars` beside each inventory and the values that `group_variables` puts on groups.
+    If Ansible reads two inventories together, a host of one gets a variable of the other. The inventories then share `all`
+    and every group that has the same name in both. The hosts of such a group get its `group_vars` from beside both
+    inventories, and also the values that `group_variables` puts on it.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -68,7 +70,8 @@ ansible/shared-socket:
       hosts: [{name: stage1, vars: {ansible_host: 10.0.0.11, ansible_ssh_common_args: -J gate.example.net}}]
   command: validate --recursive
   fix: >-
-    Write the jump as `proxy_jump`, which brings a socket of its own, or give each inventory its own `ansible_control_path`.
+    Write the jump host as the `proxy_jump` of the transport, which gives the host its own control socket. Or give each
+    inventory its own `ansible_control_path`.
   corrected:
     staging/inventory.yaml: |
       plugin: inventory-script
@@ -91,8 +94,8 @@ ansible/no-match:
 ansible/carrier-match:
   severity: warning
   cause: >-
-    With `variables: groups`, a host pattern also matches the groups named `inventory_values_…`. Ansible then selects
-    their hosts too.
+    A host pattern also matches the groups named `inventory_values_…`, which `variables: groups` generates to hold shared
+    values. Ansible then selects their hosts too.
   example: |
     ansible: {variables: groups}
     tags: {web: {}}
@@ -107,8 +110,9 @@ ansible/carrier-match:
 ansible/unfixed-order:
   severity: warning
   cause: >-
-    A subscript, as in `groups.choir[0]` or the pattern `choir[0]`, picks a host from a group whose hosts come from its
-    grandchildren. Ansible does not fix the order of these, so another run may pick another host. In `lint`, it is a hint for `all`.
+    A subscript, as in `groups.choir[0]` or the pattern `choir[0]`, picks a host from a group whose order Ansible does not
+    guarantee. The group gets these hosts from the children of its child groups, so another run may pick another host. For the
+    group `all`, `lint` gives only a hint.
   example: |
     tags:
       choir: {}
@@ -121,8 +125,9 @@ ansible/unfixed-order:
       - {name: bass1, tags: [basses]}
   command: hosts choir[0]
   fix: >-
-    A group's own hosts come first, in a fixed order. So give a tag all its members in `hosts` or `match`, or list the
-    first host in the group itself. In a template, `groups.choir | sort | first` works too.
+    The hosts that a group lists directly come first, in a fixed order. So list the first host in the group itself, or in a
+    typed inventory, give the tag all its members in `hosts` or `match`. In a template, `groups.choir | sort | first` works
+    too.
   corrected: |
     tags:
       choir: {hosts: [alto1, bass1]}
@@ -137,15 +142,17 @@ ansible/unfixed-order:
 ansible/not-on-group:
   severity: warning
   cause: >-
-    `group_variables` leaves a variable off the groups, because a listed host would otherwise get a value that it does
-    not have. `localhost` and hosts that a play adds therefore lack the variable.
+    `group_variables` cannot put a variable on its group, because a host of the inventory would then get a value that it
+    should not have. This happens if the variable has an `!unset` somewhere, or if its tag is the `parent_group` of
+    `keyed_groups`. The implicit `localhost` and the hosts that a play adds therefore lack the variable.
   example: |
     ansible: {group_variables: true}
     vars: {proxy: proxy.example.org}
     hosts:
       - {name: gateway, vars: {proxy: !unset }}
   fix: >-
-    Set another value instead of `!unset`, or set the variable in the play.
+    Set another value instead of `!unset`, or set the variable in the play. For `keyed_groups`, choose a `parent_group` that
+    is not a tag with variables.
   corrected: |
     ansible: {group_variables: true}
     vars: {proxy: proxy.example.org}
@@ -155,8 +162,8 @@ ansible/not-on-group:
 ansible/unread-vars-file:
   severity: warning
   cause: >-
-    A file in `group_vars` or `host_vars` is encrypted or invalid, so its variables are unknown. A play may get other
-    values than those shown.
+    A file in `group_vars` or `host_vars` is encrypted, invalid or unreadable, so its variables are unknown. A play may get
+    other values than those shown.
   example:
     inventory.yaml: |
       hosts:
@@ -210,10 +217,10 @@ ansible/unread-play-file:
 ansible/uncertain-value:
   severity: warning
   cause: >-
-    With `--playbook`, a value depends on the play, on the version of Ansible, or on a task such as `set_fact`
-    whose effect only a run decides. The warning also names a setting such as
-    `playbook_vars_root`, whose effect on values is not followed in full, and a source of the inventory that could not
-    be merged with the others.
+    A play may get other values than those shown. With `--playbook`, a value can depend on the play, on the version of
+    Ansible, or on a task such as `set_fact` whose result is only known during a run. The warning is also given if this
+    program cannot fully follow a setting such as `playbook_vars_root`, or had to leave out an input, such as an inventory
+    source that it could not merge with the others.
   example:
     inventory.yaml: |
       hosts:

@@ -17,8 +17,8 @@ check/state:
 check/duplicate-definition:
   severity: error
   cause: >-
-    The same name is defined twice, usually in two included files. Neither definition takes precedence. Only a tag may be
-    named again: with `amends: true`, or by one other file with nothing but `hosts`.
+    The same name is defined twice, usually in two included files, and neither definition takes precedence. A tag may have a
+    second entry in two cases: if that entry has `amends: true`, or if it is in one other file and has nothing but `hosts`.
   example:
     inventory.yaml: |
       include: [web.yaml]
@@ -76,13 +76,15 @@ check/duplicate-host:
 check/amended-host:
   severity: error
   cause: >-
-    An entry with `amends: true` names a host that is not written in the inventory. An amendment never creates a host.
+    An entry with `amends: true` names a host that no other entry of `hosts` defines by name. Such an entry changes a host
+    that is defined elsewhere, and never creates one.
   example: |
     hosts:
       - {name: "web[01:10]"}
       - {name: web3, amends: true, vars: {channel: canary}}
   fix: >-
-    Correct the name, or remove the amendment. For a host of a source, write the name of that source instead of `true`.
+    Correct the name, or remove the entry. If the host comes from a host source, write the name of that source instead of
+    `true`.
   corrected: |
     hosts:
       - {name: "web[01:10]"}
@@ -92,7 +94,8 @@ check/amended-tag:
   severity: error
   cause: >-
     An entry of `tags` with `amends: true` names a tag that no file defines, or has a field that only the definition can have.
-    An amendment never creates a tag, and can have `vars`, `transport`, `hosts` and `match`.
+    Such an entry changes a tag that is defined elsewhere, and never creates one. It can have `vars`, `transport`, `hosts` and
+    `match`.
   example:
     inventory.yaml: |
       include: [tags.yaml]
@@ -116,7 +119,8 @@ check/amended-tag:
 check/listed-host:
   severity: error
   cause: >-
-    The `hosts` or the `match` of a tag has a name that the inventory does not define. Neither creates a host.
+    The `hosts` or the `match` of a tag has a name that the inventory does not define. Naming a host in these fields does not
+    create it.
   example: |
     tags:
       queue: {hosts: [mq2, mq01]}
@@ -133,8 +137,8 @@ check/listed-host:
 check/match:
   severity: error
   cause: >-
-    The `match` of a tag is not a valid pattern, has a subscript, or names a group that belongs to no tag. A pattern is
-    evaluated before variables and services, so it cannot see their groups.
+    The `match` of a tag is not a valid pattern, has a subscript such as `[0]`, or names a group that is not a tag. The
+    pattern is evaluated before variables and services, so it cannot use the groups that are made from them.
   example: |
     tags:
       web: {}
@@ -143,8 +147,8 @@ check/match:
     hosts:
       - {name: web1, tags: [web, eu]}
   fix: >-
-    Write tags, hosts and wildcards with `:` between them, each with at most one sign. For a condition on variables, use
-    `ansible.groups`.
+    Separate tags, hosts and wildcards with `:`, and start each with at most one `&` or `!`. To select hosts by their
+    variables, use `ansible.groups`.
   corrected: |
     tags:
       web: {}
@@ -156,7 +160,8 @@ check/match:
 check/match-cycle:
   severity: error
   cause: >-
-    The hosts of a tag depend on themselves. Its `match` leads back to it, through other patterns or through `includes`.
+    The `match` of a tag depends on that tag itself, through the patterns of other tags or through `includes`. Its hosts
+    therefore cannot be determined.
   example: |
     tags:
       web: {}
@@ -165,7 +170,8 @@ check/match-cycle:
     hosts:
       - {name: web1, tags: [web, eu]}
   fix: >-
-    Remove a term, or an item of `includes`. A host that `web:&eu` selects has both tags already.
+    Remove a part of the pattern, or an item of `includes`. In the example, `includes: [web]` is not needed, because every
+    host that `web:&eu` selects already has the tag `web`.
   corrected: |
     tags:
       web: {}
@@ -177,8 +183,8 @@ check/match-cycle:
 check/match-wildcard:
   severity: warning
   cause: >-
-    A term with `*` or `~` in `match` fits no host, or fits the name of another tag. Unlike in Ansible, such a term
-    matches only the names of hosts.
+    A wildcard or regular expression in the `match` of a tag matches no host, or matches the name of another tag. Ansible
+    would also compare it with the names of groups, but `match` compares it only with the names of hosts.
   example: |
     tags:
       site_fra: {}
@@ -186,7 +192,7 @@ check/match-wildcard:
     hosts:
       - {name: web1, tags: [site_fra]}
   fix: >-
-    Name the tags that you mean, or write a term that fits only hosts.
+    Name the tags that you mean, or write a pattern that matches only the names of hosts.
   corrected: |
     tags:
       site_fra: {}
@@ -197,13 +203,15 @@ check/match-wildcard:
 check/disabled:
   severity: error
   cause: >-
-    `disabled` would not do what it seems to say. Any text is a reason and disables the host, even `"false"` or a template.
-    Ansible replaces a missing `localhost` with its own, and the records of a source are chosen with `where`.
+    `disabled` has a misleading value, or is on an entry that cannot be disabled. Any text counts as the reason and disables
+    the host, even `"false"` or a template. An entry with `each` cannot be disabled, and neither can `localhost`, because
+    Ansible would use its implicit `localhost` instead.
   example: |
     hosts:
       - {name: web1, disabled: "false"}
   fix: >-
-    Write `true`, `false` or a reason in plain words, on a written host or in an amendment.
+    Write `true`, `false` or a reason in plain words. To leave out hosts of a host source, use `where` in the source, or
+    disable one of them in an entry with `amends`.
   corrected: |
     hosts:
       - {name: web1, disabled: false}
@@ -211,7 +219,7 @@ check/disabled:
 check/host-range:
   severity: error
   cause: >-
-    A range in a host name cannot be expanded.
+    A range in a host name is not valid, or the ranges expand to too many hosts.
   example: |
     hosts:
       - name: web[3:1]
@@ -230,7 +238,8 @@ check/range-in-variable:
     hosts:
       - {name: "web[1:4]", vars: {ansible_host: "192.0.2.[11:14]"}}
   fix: >-
-    Write it as the `host` of the transport, which pairs the addresses with the names.
+    Write the range as the `host` of the `transport`. There it is expanded, and the first name gets the first address, the
+    second name the second, and so on.
   corrected: |
     hosts:
       - {name: "web[1:4]", transport: {host: "192.0.2.[11:14]"}}
@@ -308,8 +317,9 @@ check/include-cycle:
 check/group-variables:
   severity: error
   cause: >-
-    With `variables: groups`, hosts get their values from generated groups. `group_variables` would put other values
-    on the groups of tags, which could override those.
+    The section `ansible` has both `variables: groups` and `group_variables`, which cannot be combined. With `variables:
+    groups`, hosts get their merged values from generated groups. `group_variables` would also put the variables of each tag
+    on its group, where they could override the merged values.
   example: |
     ansible: {variables: groups, group_variables: true}
     hosts:
@@ -361,7 +371,7 @@ check/service-file:
 check/empty-service:
   severity: error
   cause: >-
-    A service has no components, so it would do nothing.
+    A service has no packages, files, processes, roles or tasks, so it would do nothing.
   example: |
     services:
       nginx: {order: 10}
@@ -376,7 +386,8 @@ check/empty-service:
 check/template:
   severity: error
   cause: >-
-    A template has both `file` and `inline`, or neither, or a file has both `template` and `copy`. It needs exactly one source.
+    A file of a service does not have exactly one source for its content. Either its `template` has both `file` and `inline`
+    or neither of them, or the file has both `template` and `copy`.
   example: |
     services:
       motd:
@@ -419,8 +430,9 @@ check/path:
 check/unit:
   severity: error
   cause: >-
-    The `unit` of a process is not the name of a service, timer or socket that systemd can start. Or the process has a field
-    that does not fit its unit: only the owner of a `shared` unit can stop it, disable it or write its unit file.
+    A process of a service has an invalid systemd `unit`, or a setting that is not allowed for its unit. The unit must be a
+    service, timer or socket that systemd can start, and its unit file cannot be marked as absent. A process with `shared:
+    true` uses a unit that belongs to something else, so it cannot stop or disable that unit, or write its unit file.
   example: |
     services:
       nginx:
@@ -441,8 +453,9 @@ check/unit:
 check/foreign-unit:
   severity: warning
   cause: >-
-    An absent service stops and disables its units. This one has no unit file, package or role that brought the unit, so
-    the unit probably belongs to the system.
+    Removing a service would stop and disable a systemd unit that the service did not install. The service has `state:
+    absent`, but no unit file, package or role that could have installed the unit. The unit therefore probably belongs to the
+    system.
   example: |
     tags:
       old: {services: {backup: {state: absent}}}
@@ -467,15 +480,15 @@ check/foreign-unit:
 check/service-task:
   severity: error
   cause: >-
-    A role, a task file, a file to copy or a `validate` command cannot be used as it is written. None of them can come from a
-    reference or a template, a role is named without a leading path, and a command runs without a shell. The names in
-    the `vars` of a role have only letters, digits and `_`.
+    A role, a task file, a file to copy or a `validate` command of a service cannot be used as it is written. None of them can
+    come from a `${…}` reference or a template, a role must be given by its name and not by a path, and a command runs without
+    a shell. The names in the `vars` of a role may only have letters, digits and `_`.
   example: |
     services:
       web: {order: 10, roles: ["{{ web_role }}"]}
     hosts: []
   fix: >-
-    Write the name out. If hosts need different roles, give them different services.
+    Write the name or path as plain text. If hosts need different roles, give them different services.
   corrected: |
     services:
       web: {order: 10, roles: [nginx]}
@@ -598,7 +611,7 @@ check/timeout:
 check/unknown-component:
   severity: error
   cause: >-
-    A process refers to a component that its service does not have.
+    A process refers to a component, such as a package or a file, that its service does not have.
   example: |
     services:
       nginx:
@@ -690,13 +703,15 @@ check/repeated-resource:
 check/transport-host:
   severity: error
   cause: >-
-    The `host` of a transport is not an address. Ansible would connect to the wrong place, or ssh would read it as an option.
-    Or the host has the type `local` from a tag or a default, which uses no address.
+    The address of a host or jump host is not valid, or would not be used. With an invalid address, Ansible would connect to
+    the wrong place, or ssh would read it as an option. An address is not used if a tag or `host_defaults` gives the host a
+    transport with `type: local`.
   example: |
     hosts:
       - {name: web1, transport: {host: ""}}
   fix: >-
-    Write one host name or IP address, or remove the field to use the host's name as its address.
+    Write one host name or IP address, or remove the field to use the host's name as its address. If the host inherits `type:
+    local` but should be reached at its address, add `type: ssh`.
   corrected: |
     hosts:
       - {name: web1, transport: {host: 192.0.2.7}}
@@ -704,8 +719,9 @@ check/transport-host:
 check/jump-host:
   severity: error
   cause: >-
-    The `host` of a `proxy_jump` is not in the inventory, or is not reached by ssh. Or it is disabled, and a play would have to
-    read its address, user or key from `hostvars`.
+    A `proxy_jump` names a host that cannot be used as a jump host. That host is not in the inventory, is not reached by ssh,
+    or is part of a route with too many jumps. A disabled host cannot be used if its address, user or key comes from a
+    template, `!vault` or `compose`, because a play would have to read these from its `hostvars`.
   example: |
     hosts:
       - {name: bastion, transport: {host: 192.0.2.1}}
@@ -748,7 +764,8 @@ check/transport-user:
 check/transport-option:
   severity: error
   cause: >-
-    An option of a transport is not an `ansible_*` variable, so the connection plugin would not see it.
+    The `options` of a transport have a name that is not allowed there. Each option must be an `ansible_*` variable, or the
+    connection plugin would not see it. `ansible_connection` is not allowed, because the field `connection` sets it.
   example: |
     hosts:
       - name: win1
@@ -822,7 +839,7 @@ check/merge-overlap:
 check/reserved-variable:
   severity: error
   cause: >-
-    A variable has a name that this program sets itself, or that Ansible reserves for its own values.
+    A variable, or a key inside one, has a name that this program sets itself, or that Ansible reserves for its own values.
   example: |
     vars: {inventory_tags: [web]}
     hosts: []
@@ -835,8 +852,8 @@ check/reserved-variable:
 check/ignored-variable:
   severity: warning
   cause: >-
-    A variable has a name that Ansible reserves. Plays see Ansible's own value, or Ansible prints a warning on every run.
-    `services_serial` only works with `-e`.
+    A variable has a name that Ansible reserves, or that has no effect in an inventory. For a reserved name, plays see
+    Ansible's own value, or Ansible prints a warning on every run. `services_serial` only works if you pass it with `-e`.
   example: |
     vars: {environment: production}
     hosts: []
@@ -894,8 +911,9 @@ check/undeclared-variable:
 check/similar-variable:
   severity: warning
   cause: >-
-    Two variables, or two keys of one map, have almost the same name. One of them is probably misspelled, and its value is then
-    ignored. A singular and its plural count if one of them is declared.
+    Two variables, or two keys of one map, have almost the same name. One of them is probably misspelled, and its value is
+    then ignored. A singular and its plural, such as `port` and `ports`, are only reported if one of them is declared in
+    `variables`.
   example: |
     tags:
       web: {vars: {cloud_name: a}}

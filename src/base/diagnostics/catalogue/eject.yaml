@@ -3,9 +3,9 @@
 eject/not-written:
   severity: error
   cause: >-
-    The ordinary inventory cannot be written, or a file of `group_vars` or `host_vars` cannot be copied. `eject` only
-    writes to a folder that is new or empty, and replaces no file. With `--keep-files`, it writes one new YAML file,
-    beside which Ansible must find the same `group_vars` and `host_vars` as before.
+    The ordinary inventory cannot be written, or a file of `group_vars` or `host_vars` cannot be copied. `eject` only writes
+    to a folder that is new or empty, and replaces no file. With `--keep-files`, it writes one new YAML file, which must be in
+    a folder where Ansible finds the same `group_vars` and `host_vars` as before.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -19,8 +19,9 @@ eject/not-written:
 eject/mismatch:
   severity: error
   cause: >-
-    Ansible would give a host another value, or a group another order, than with the typed inventory. The usual cause is a
-    value in the `group_vars` beside the playbooks, which the typed inventory overrides, but an ordinary one does not.
+    With the inventory that `eject` would write, a host would get another value, or the hosts of a group would be in another
+    order. The usual cause is a value in the `group_vars` beside the playbooks. The typed inventory overrides that value, but
+    an ordinary inventory does not.
   example:
     inventory.yaml: |
       vars: {port: 8080}
@@ -38,7 +39,7 @@ eject/mismatch:
 eject/unprotected:
   severity: error
   cause: >-
-    Git ignores a file, or git-crypt encrypts it, but its text would be written to a path that Git commits as it is.
+    `eject` would copy text from a file that Git ignores or git-crypt encrypts to a path that Git would commit unencrypted.
   situation: >-
     `.gitignore` has `/group_vars/all/local.yml`, and the copy would be `plain/group_vars/all/local.yml`.
   fix: >-

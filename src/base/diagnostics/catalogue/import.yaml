@@ -12,7 +12,8 @@ import/no-ansible:
 import/ansible-failed:
   severity: error
   cause: >-
-    Ansible cannot read the sources. The message quotes Ansible's error.
+    Ansible cannot read the inventory sources, or fails while it works on them. The message gives the reason, and quotes
+    Ansible's error if there is one.
   example:
     hosts: |
       [web
@@ -29,7 +30,8 @@ import/ansible-failed:
 import/skipped-part:
   severity: error
   cause: >-
-    Ansible skips a part of a source that it cannot use. `import` would lose that part, so it stops; other commands warn.
+    Ansible skips or misreads a part of an inventory source, or a plugin may have returned only some of its hosts. `import`
+    would lose that part, so it stops. Other commands only warn.
   example:
     hosts.yml: |
       web:
@@ -62,9 +64,10 @@ import/skipped-file:
 import/encrypted-file:
   severity: error
   cause: >-
-    A file is encrypted as a whole with Ansible Vault. Either its password is missing, or `import` finds values that inline
-    vault text cannot hold: numbers, booleans, null and templates. With `--keep-encrypted`, Ansible would not load the file
-    beside the new inventory.
+    A file that is encrypted as a whole with Ansible Vault cannot be decrypted, converted or kept in place. It cannot be
+    decrypted if the password is missing or wrong, and cannot be converted to inline `!vault` values if it has numbers,
+    booleans, null or templates. `--keep-encrypted` cannot keep it in place if Ansible would not load it together with the new
+    inventory.
   situation: >-
     The encrypted file `group_vars/web.yml` sets `pin: 1234`.
   fix: >-
@@ -104,7 +107,7 @@ import/name:
 import/variable:
   severity: error
   cause: >-
-    A variable cannot be imported, because its name is reserved by this program or by Ansible.
+    A variable cannot be imported under its name, usually because this program or Ansible reserves that name.
   example:
     hosts: |
       web1 inventory_tags=web
@@ -136,8 +139,9 @@ import/value:
 import/mismatch:
   severity: error
   cause: >-
-    The imported inventory does not give every host exactly what the sources give it. The message lists the differences.
-    With `--keep-files` or `--keep-encrypted`, another definition of a variable would win.
+    The imported inventory does not give every host exactly what the sources give it, or Ansible could not verify that it
+    does. The message lists the differences. With `--keep-files` or `--keep-encrypted`, it is also a difference if another
+    definition of a variable would win, even one with an equal value.
   situation: >-
     A host was added to the sources after the import, and `import --check` compares both.
   fix: >-
@@ -161,9 +165,9 @@ import/not-written:
 import/needs-running:
   severity: error
   cause: >-
-    A source is an inventory script or the configuration of a plugin. Commands that read an ordinary Ansible inventory
-    run nothing from the project by default, and `import --keep-files` converts only static files. Other plugins that Ansible
-    would load get a warning.
+    An inventory script or a plugin was not run, so the hosts and values that it provides are unknown. Commands that read an
+    ordinary Ansible inventory run nothing from the project by default, and `import --keep-files` converts only static files.
+    This is an error for an inventory source, and a warning for other plugins that Ansible would load, such as vars plugins.
   example:
     groups.yml: |
       plugin: constructed
@@ -175,8 +179,8 @@ import/needs-running:
 import/wrong-folder:
   severity: error
   cause: >-
-    With `--keep-files`, Ansible must load the same `group_vars` and `host_vars` as before. It looks for them beside the
-    inventory, and the folder of the new file has others than that of the sources.
+    `import --keep-files` would write the new inventory to a folder where Ansible does not find the same `group_vars` and
+    `host_vars` as before. Ansible looks for them beside the inventory, so the hosts would get other values.
   example:
     production/hosts: |
       web1
@@ -190,8 +194,9 @@ import/wrong-folder:
 import/inline-conflict:
   severity: error
   cause: >-
-    An inventory file sets a variable for a group, and `group_vars` override it on some of the hosts, in some plays, or after a
-    `group_by`. A typed inventory overrides `group_vars`, so with `--keep-files` the value would win there too.
+    An inventory file sets a variable for a group, and a file in `group_vars` overrides it only in some cases. That file wins
+    only on some of the hosts, in some plays, or after a `group_by`. A typed inventory overrides `group_vars`, so after
+    `import --keep-files`, the value of the inventory would win in those cases too.
   example:
     hosts: |
       [web]
@@ -205,8 +210,8 @@ import/inline-conflict:
       http_port: 80
   command: import --keep-files -i hosts -o inventory.yaml
   fix: >-
-    Move the value to `group_vars`. Groups of one depth then rank by `ansible_group_priority` and by name, so let `diff`
-    show that no host changes.
+    Move the value to the file of its group in `group_vars`. Among groups of the same depth, `ansible_group_priority` and then
+    the name decide which file wins, so run `diff` to check that no host changes.
   corrected:
     hosts: |
       [web]
@@ -269,9 +274,9 @@ import/file-over-inline:
 import/unused-value:
   severity: warning
   cause: >-
-    No host ends up with a value, because others override it everywhere. `import` omits such a value if a later definition
-    for the same group or host replaces it, if keeping it would change a host's variables, or with `--drop-losing`.
-    With `--keep-files`, it omits an inline value that `group_vars` override.
+    No host gets a value, usually because other values override it on every host. `import` omits such a value if a later
+    definition for the same group or host replaces it, if keeping it would change a host's variables, or if you pass
+    `--drop-losing`. With `--keep-files`, it omits a value of the inventory file that `group_vars` override.
   example:
     hosts.yml: |
       web:
@@ -284,7 +289,8 @@ import/unused-value:
 import/host-variable:
   severity: warning
   cause: >-
-    A value is set on individual hosts, because no order of tags would give it to exactly the right ones.
+    `import` sets or unsets a variable on individual hosts, because no `order` of the tags would give each host the value that
+    it had.
   situation: >-
     Group `a` wins over group `b` for one variable, and `b` over `a` for another.
   fix: >-
@@ -294,8 +300,9 @@ import/host-variable:
 import/replaced-map:
   severity: warning
   cause: >-
-    A map replaces the map of a lower-precedence group, as Ansible does by default, so keys of the lower map are lost.
-    inventory-script merges maps, so `import` marks it with `!replace`. In `lint`, it is a hint unless the project reads a lost key.
+    A map replaces the map of a lower-precedence group, as Ansible does by default, so keys of the lower map are lost. A typed
+    inventory merges maps, so `import` marks the higher map with `!replace`. `lint` gives a warning if the project reads a
+    lost key, and otherwise a hint.
   example:
     hosts.yml: |
       all:
@@ -310,8 +317,10 @@ import/replaced-map:
 import/unused-vars-file:
   severity: warning
   cause: >-
-    No host gets the values of a variables file. There is no group or host with its name, Ansible ignores its extension, or
-    Ansible reads a folder or file of the same name in its place. `import` keeps the file of an unknown group for `group_by` and `add_host`, and reports it only if the name looks misspelt.
+    Ansible does not load a file of `group_vars` or `host_vars` for any host that the inventory lists. There is no group or
+    host with its name, Ansible ignores its extension, or Ansible reads another folder or file of the same name instead. If
+    the file is for an unknown group, `import` keeps its values in case `group_by` or `add_host` creates that group, and only
+    warns if the name looks misspelled.
   example:
     hosts: |
       [webservers]
@@ -325,18 +334,18 @@ import/unused-vars-file:
 import/printed-differently:
   severity: warning
   cause: >-
-    `ansible-inventory` prints a value differently from the way it is written in its file. The result has the printed
-    value, and plays may have seen the value as written. For example, the key `10` becomes `"10"`.
+    `ansible-inventory` prints a value differently from the way it is written in its file. The imported inventory has the
+    printed value, although plays may have seen the written one. For example, the key `10` becomes `"10"`.
   situation: >-
     `group_vars/web.yml` has a list of maps marked with `!unsafe`, and an old Ansible prints these maps as empty.
   fix: >-
-    Compare the value in the result with what your plays need, and correct it there. Look up a key that was a number
-    with `| string`.
+    Compare the imported value with what your plays need, and correct it in the new inventory. If a key was a number, convert
+    the number when you look it up, as in `vlans[id | string]`.
 
 import/play-differs:
   severity: warning
   cause: >-
-    Every listed host keeps its values, but some plays may behave differently with the new inventory.
+    Every host of the inventory keeps its values, but some plays may behave differently with the imported inventory.
   example:
     hosts: |
       db1 key_file="{{ inventory_dir }}/keys/db1"
@@ -347,8 +356,9 @@ import/play-differs:
 import/host-order:
   severity: warning
   cause: >-
-    The hosts of a group are in a different order than in the sources. A tag keeps the order of its own hosts, but all groups
-    share one order of child groups.
+    After the import, the hosts of a group are in a different order than in the sources. The hosts that a group lists directly
+    keep their order. But a typed inventory has only one order of child groups, so two parents cannot list the same children
+    in different orders.
   situation: >-
     One group has the child `a` before `b`, another one `b` before `a`.
   fix: >-
@@ -357,8 +367,8 @@ import/host-order:
 import/ansible-warning:
   severity: warning
   cause: >-
-    Ansible warns about the sources. The message repeats its warning. For invalid characters in group names, `lint` gives a
-    hint that names the groups.
+    Ansible prints a warning when it reads the inventory sources. The message repeats that warning. If it is about invalid
+    characters in group names, `lint` gives a hint instead, which names the groups.
   example:
     hosts.yml: |
       web:

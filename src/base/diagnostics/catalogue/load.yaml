@@ -3,13 +3,14 @@
 load/not-found:
   severity: error
   cause: >-
-    A referenced file does not exist. Nothing is loaded from it, so definitions that other files rely on may be missing
-    too.
+    No inventory was found, or a file that the command line or the inventory names does not exist. Nothing is loaded from a
+    missing file, so definitions that other files rely on may be missing too.
   example: |
     include: [tgas.yaml]
     hosts: []
   fix: >-
-    Correct the path. Paths are relative to the file that contains them, not to the working directory.
+    Correct the path, or name the inventory with `-i`. A path in an inventory is relative to the file that contains it, not to
+    the working directory.
   corrected:
     inventory.yaml: |
       include: [tags.yaml]

@@ -3,14 +3,15 @@
 report/no-value:
   severity: error
   cause: >-
-    `get` cannot print the value. The host does not have the variable, its upstream has not been applied, or it is sensitive.
+    `get` cannot print the value. The host does not have the variable, the value is sensitive, or it comes from another
+    inventory (an upstream) that has not published it yet.
   example: |
     hosts:
       - {name: web1, vars: {workers: 4}}
   command: get web1 worker
   fix: >-
-    Correct the path, apply the upstream, or add `--reveal` for a sensitive value. `inventory-script explain HOST` lists all
-    variables of a host.
+    Correct the name of the variable, add `--reveal` for a sensitive value, or run `apply` on the upstream. `inventory-script
+    explain HOST` lists all variables of a host.
   correctedCommand: get web1 workers
 
 report/omitted:

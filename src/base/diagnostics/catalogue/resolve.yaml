@@ -3,8 +3,8 @@
 resolve/marker-no-effect:
   severity: warning
   cause: >-
-    A `!replace`, `!append` or `!unset` changes nothing, because no lower layer sets the variable on any host. The order of
-    the tags may be the wrong way round.
+    A `!replace`, `!append` or `!unset` changes nothing, because no host inherits the variable from a place of lower
+    precedence. The order of the tags may be the wrong way round.
   example: |
     tags:
       web: {order: 10, vars: {ports: !append [443]}}
@@ -42,8 +42,8 @@ resolve/equal-order-conflict:
 resolve/vars-conflict:
   severity: error
   cause: >-
-    The `vars` of two files set a variable to different values. Both files belong to the same layer, so neither takes
-    precedence.
+    The top-level `vars` of two files set a variable to different values. The `vars` of all files of an inventory have the
+    same precedence, so neither value wins.
   example:
     inventory.yaml: |
       include: [site.yaml]
@@ -77,7 +77,7 @@ resolve/required-variable:
 resolve/append-to-non-list:
   severity: error
   cause: >-
-    `!append` adds to a list, but the value in the lower layer is not a list.
+    `!append` adds items to an inherited list, but the inherited value is not a list.
   example: |
     vars: {resolvers: 192.0.2.1}
     tags:
@@ -166,8 +166,8 @@ resolve/ownership-conflict:
 resolve/shared-unit-removed:
   severity: warning
   cause: >-
-    A service is absent on a host where a present service shares its unit. Removing it would stop the unit, so the role
-    refuses the run for that host.
+    Removing a service from a host would stop a systemd unit that another service of that host still uses with `shared: true`.
+    The role that applies services therefore refuses to run on that host.
   example: |
     tags:
       web: {services: {nginx: {state: absent}, shop: {}}}
@@ -182,7 +182,7 @@ resolve/shared-unit-removed:
     hosts:
       - {name: web1, tags: [web]}
   fix: >-
-    Make the services that share the unit absent too, or keep its owner.
+    Give `state: absent` to the services that share the unit too, or keep the service that owns the unit.
   corrected: |
     tags:
       web: {services: {nginx: {state: absent}, shop: {state: absent}}}
@@ -200,8 +200,9 @@ resolve/shared-unit-removed:
 resolve/expression:
   severity: error
   cause: >-
-    An expression cannot be evaluated on a host, and the host cannot be skipped: either `strict` is set, or the result
-    could never be used.
+    An expression fails on a host, or gives a result that cannot be used. Most failures are only errors with `strict`, and
+    otherwise just skip the host. It is always an error if the expression uses something that this program does not support,
+    exceeds a limit, or gives a result such as infinity.
   example: |
     ansible:
       strict: true
@@ -298,8 +299,9 @@ resolve/compose-and-transport:
 resolve/transport-alias:
   severity: warning
   cause: >-
-    A transport and a variable set the same thing in two ways, such as `user` and `ansible_ssh_user`. Ansible would
-    prefer the variable, so it gets the transport's value. An option in `ansible_ssh_args` is not changed, and wins.
+    A transport and a variable set the same connection setting under different names, such as `user` and `ansible_ssh_user`.
+    Ansible would prefer the variable, so this program gives the variable the value of the transport. An option inside
+    `ansible_ssh_args` is the exception: it is left as it is, and wins over the transport.
   example: |
     vars: {ansible_ssh_user: root}
     hosts:
@@ -314,8 +316,9 @@ resolve/transport-alias:
 resolve/transport-wins:
   severity: warning
   cause: >-
-    The transport of `host_defaults` or of a tag overrides a connection variable of a tag, whatever its `order`. Or
-    `proxy_jump` replaces other arguments in `ansible_ssh_common_args`.
+    A connection variable has no effect, because a transport overrides it. The transport of `host_defaults` or of any tag
+    overrides the `vars` of every tag, whatever their `order`. A `proxy_jump` also replaces the whole of
+    `ansible_ssh_common_args`, with any other arguments in it.
   example: |
     host_defaults: {transport: {type: ssh}}
     tags:
@@ -323,7 +326,8 @@ resolve/transport-wins:
     hosts:
       - {name: dc1, tags: [windows]}
   fix: >-
-    Write the value in the `transport` of the tag. Move arguments that are needed beside a jump to `ansible_ssh_args`.
+    Write the value in the `transport` of the tag. If you need other ssh arguments together with a `proxy_jump`, move them to
+    `ansible_ssh_args`.
   corrected: |
     host_defaults: {transport: {type: ssh}}
     tags:
@@ -334,9 +338,10 @@ resolve/transport-wins:
 resolve/transport-replaced:
   severity: warning
   cause: >-
-    Two transports of different kinds meet on a host, so a setting is dropped or reaches the wrong connection. The higher one replaces
-    the lower one whole, which may drop a `proxy_jump`, the address of an amended host, the kind of a tag, or the options of a plugin
-    whose name is spelled differently. It is also reported if a tag without a `type` gives its user or port to a plugin.
+    A host gets transports for different kinds of connection, so a setting is dropped or goes to the wrong connection. The
+    transport of higher precedence replaces the other one entirely, which can drop a `proxy_jump`, the host's address, the
+    connection that a tag chose, or the options of a plugin whose name is spelled differently in the two. The warning is also
+    given if a tag's transport has no `type`, and its user or port goes to a connection plugin that was chosen elsewhere.
   example: |
     tags:
       eu: {order: 10, transport: {proxy_jump: gate.example.org}}
@@ -344,8 +349,9 @@ resolve/transport-replaced:
     hosts:
       - {name: dc1, tags: [eu, windows]}
   fix: >-
-    If the jump is not needed, confirm that with `proxy_jump: null`. Repeat the address in the amendment. On a host, omit
-    `type`, so that its address joins the transport of the tag. Give the tag of a plugin a higher order than that of a site.
+    If the jump host is not needed, confirm that with `proxy_jump: null`. If an entry with `amends` drops the address, repeat
+    the address in that entry. To keep the transport of a tag, omit `type` on the host. Give a tag that chooses a connection
+    plugin a higher `order` than a tag that sets the ssh user or port.
   corrected: |
     tags:
       eu: {order: 10, transport: {proxy_jump: gate.example.org}}
@@ -356,14 +362,14 @@ resolve/transport-replaced:
 resolve/jump-setting:
   severity: warning
   cause: >-
-    Ansible reaches a jump host in a way that ssh cannot use for a jump: with a password, a key that is not in a file,
-    or another connection plugin.
+    Ansible connects to a jump host with a password, a key that is not in a file, or a plugin other than ssh. When ssh jumps
+    through that host, it cannot use any of these.
   example: |
     hosts:
       - {name: gw, vars: {ansible_password: "{{ gw_password }}"}}
       - {name: web1, transport: {proxy_jump: {host: gw}}}
   fix: >-
-    Give the jump host an ssh transport with an `identity_file`, or write its address as a string.
+    Give the jump host an ssh transport with an `identity_file`, or write `proxy_jump` as a string, such as `admin@192.0.2.1`.
   corrected: |
     hosts:
       - {name: gw, transport: {identity_file: ~/.ssh/gw}}
@@ -388,8 +394,8 @@ resolve/shared-socket:
 resolve/keyed-group:
   severity: error
   cause: >-
-    The key of a keyed group gives a value that cannot name a group: a number, true or false, an empty string or a
-    secret.
+    The `key` or `parent_group` of a keyed group gives a value that cannot name a group: a number, true or false, an empty
+    string or a secret.
   example: |
     ansible:
       keyed_groups: [{key: rack, prefix: rack}]
@@ -446,7 +452,7 @@ resolve/group-cycle:
 resolve/unknown-selection:
   severity: error
   cause: >-
-    The command line names a host, tag, service or variable that does not exist.
+    The command line names a host, tag, service, variable or position in a file that the inventory does not have.
   example: |
     tags: {web: {}}
     hosts:
@@ -459,7 +465,7 @@ resolve/unknown-selection:
 resolve/disabled-host:
   severity: error
   cause: >-
-    The command line names a host that is disabled, so Ansible does not get it.
+    The command line names a host that is disabled. A disabled host is left out of the inventory that Ansible receives.
   example: |
     hosts:
       - {name: web1, disabled: new disk}

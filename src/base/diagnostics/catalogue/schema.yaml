@@ -66,7 +66,7 @@ schema/invalid-value:
 schema/invalid-name:
   severity: error
   cause: >-
-    A name contains invalid characters. Names become parts of Ansible groups, variables and file paths.
+    A name is empty or contains invalid characters. Names become parts of Ansible groups, variables and file paths.
   example: |
     hosts:
       - name: web 1

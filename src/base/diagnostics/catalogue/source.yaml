@@ -3,8 +3,8 @@
 source/declaration:
   severity: error
   cause: >-
-    A host source lacks an option that its type needs, has options that exclude each other, has no usable
-    `fields`, or has a condition that cannot work.
+    The declaration of a host source is incomplete or not valid. It lacks an option that its type needs, has options that
+    exclude each other, has no usable `fields`, or has a `where` or `filter` that cannot work.
   example:
     inventory.yaml: |
       host_sources:
@@ -60,7 +60,7 @@ source/unknown:
 source/unused:
   severity: warning
   cause: >-
-    No entry of `hosts` has `each` with this source, so it gives no hosts.
+    A host source creates no hosts, because no entry of `hosts` names it in `each`.
   example:
     inventory.yaml: |
       host_sources:
@@ -87,7 +87,8 @@ source/unused:
 source/entry:
   severity: error
   cause: >-
-    An entry with `each` or `amends` has a field that cannot work there, such as a name without a reference.
+    An entry of `hosts` with `each` or `amends` has a field that cannot work there. For example, its `name` refers to no field
+    of the source, so every record would get the same name.
   example:
     inventory.yaml: |
       host_sources:
@@ -101,7 +102,8 @@ source/entry:
       name,ip
       web1,192.0.2.1
   fix: >-
-    Take the name from a field of the record, and write the names of variables yourself.
+    Take the host's name from a field, as in `${racks.name}`. Write the names of variables and settings in the entry, and use
+    references only for their values.
   corrected:
     inventory.yaml: |
       host_sources:
@@ -143,7 +145,8 @@ source/reference:
 source/misplaced-reference:
   severity: warning
   cause: >-
-    A reference to a host source is outside an `each` entry, where it is plain text.
+    A reference to a host source, such as `${racks.ip}`, is outside an entry with `each`. It is not replaced there, and stays
+    plain text.
   example:
     inventory.yaml: |
       host_sources:
@@ -203,7 +206,7 @@ source/free-tag:
 source/unreadable:
   severity: error
   cause: >-
-    The file or the output of a source is not a table, a list of records or a state.
+    The file or output of a host source cannot be read as a table, a list of records or a Terraform state.
   example:
     inventory.yaml: |
       host_sources:
@@ -226,7 +229,8 @@ source/unreadable:
 source/missing-key:
   severity: error
   cause: >-
-    A field or `where` reads a column that does not exist, or a required field reads a key that no record has.
+    A host source lacks a column or key that is needed. A field or `where` reads a column that does not exist, a required
+    field reads a key that no record has, or `refresh --suggest` finds no key with the names of the hosts.
   example:
     inventory.yaml: |
       host_sources:
@@ -254,7 +258,7 @@ source/missing-key:
 source/similar-key:
   severity: warning
   cause: >-
-    No record has a key that an optional field or `where` reads, but the records have a similar one.
+    An optional field or `where` reads a key that no record has, although the records have a key with a similar name.
   example:
     inventory.yaml: |
       host_sources:
@@ -269,8 +273,8 @@ source/similar-key:
 source/comparison:
   severity: warning
   cause: >-
-    A comparison in `where` or `from` misses records that it seems to mean. Their value has another letter case or
-    another type, or it is a text such as `FALSE`, which counts as true.
+    A comparison in `where` or `from` does not match records that it probably should match. Their value differs only in letter
+    case or in type, or it is a string such as `FALSE`, which counts as true because it is not empty.
   example:
     inventory.yaml: |
       host_sources:
@@ -301,7 +305,8 @@ source/comparison:
 source/no-effect:
   severity: warning
   cause: >-
-    `max_loss` is set for a CSV or JSON `file`. Such a file is read directly, so there is no snapshot to compare it with.
+    `max_loss` has no effect on a source that reads a CSV or JSON `file`. It limits how many hosts a source may lose compared
+    with its snapshot, the copy of its records that `refresh` saves. Such a file is read directly, and has no snapshot.
   example:
     inventory.yaml: |
       host_sources:
@@ -332,8 +337,8 @@ source/no-effect:
 source/numeric-name:
   severity: warning
   cause: >-
-    A field of the type `hostname` has a number such as `198051100200`, which is what a spreadsheet makes of the address
-    `198.51.100.200`.
+    A field of the type `hostname` has a number as its value. A spreadsheet may have turned an address such as
+    `198.51.100.200` into the number `198051100200`.
   example:
     inventory.yaml: |
       host_sources:
@@ -355,8 +360,8 @@ source/numeric-name:
 source/null-field:
   severity: warning
   cause: >-
-    The `from` of an optional field gives null for every record. A `-` or `/` in a key is read as arithmetic, unless the key
-    is in brackets. Without a sign of that mistake, this is a hint.
+    The `from` of an optional field gives null for every record. A common cause is a key with `-` or `/`, which is read as
+    arithmetic unless the key is in brackets. If nothing points to missing brackets, this is only a hint.
   example:
     inventory.yaml: |
       host_sources:
@@ -403,8 +408,8 @@ source/split-at-spaces:
 source/merge-conflict:
   severity: warning
   cause: >-
-    The file of a CSV source has the markers of an unfinished merge. They cause no error here, because `where` or
-    `invalid: skip` drops them, but the rows of both sides become hosts.
+    The file of a CSV source has the conflict markers of an unfinished Git merge. The lines with the markers cause no error,
+    because `where` or `invalid: skip` drops them, but the rows of both sides become hosts.
   example:
     inventory.yaml: |
       host_sources:
@@ -422,8 +427,9 @@ source/merge-conflict:
 source/newer-state:
   severity: warning
   cause: >-
-    The Terraform state in a source's `file` has a higher serial than the snapshot, and gives other records. Plays go on with the
-    hosts of the snapshot, although Ansible labels the warning of a script as an error.
+    The Terraform state in a source's `file` is newer than the snapshot that `refresh` saved, and has other records. Plays
+    still run, with the hosts of the snapshot. Ansible prints this warning as an error, because it labels every message of an
+    inventory script that way.
   situation: >-
     `terraform apply` has replaced a machine, and nobody has run `refresh` since.
   fix: >-
@@ -432,7 +438,8 @@ source/newer-state:
 source/invalid-record:
   severity: error
   cause: >-
-    A record does not fit the type of a field, or cannot be used as a host's name or connection.
+    A record of a host source has a value that does not fit the type of its field, or cannot be used as a host's name or
+    connection setting.
   example:
     inventory.yaml: |
       host_sources:
@@ -455,8 +462,9 @@ source/invalid-record:
 source/duplicate-name:
   severity: error
   cause: >-
-    A record has the host name of another record, of a written host, of a group, or of the controller. Ansible would
-    merge them without a message.
+    A record of a host source gives a host a name that is already taken. The name belongs to another record, to a host that is
+    written in the inventory, to a group, or to the controller, as `localhost` does. Ansible would merge the two without a
+    message.
   example:
     inventory.yaml: |
       host_sources:
@@ -471,7 +479,8 @@ source/duplicate-name:
       web1,192.0.2.1
       web1,192.0.2.2
   fix: >-
-    Rename the record, or take the name from a unique field; to add to a host of a source, use `amends`.
+    Rename the record, or take the name from a field that is unique. If an entry should only add tags or variables to a host
+    of the source, give that entry `amends`.
   corrected:
     hosts.csv: |
       name,ip
@@ -481,7 +490,8 @@ source/duplicate-name:
 source/skipped-record:
   severity: warning
   cause: >-
-    A record does not fit or has a name that is taken, and its source has `invalid: skip`. It gives no host.
+    A record of a host source is skipped, because it is invalid or its name is already taken. This is not an error, because
+    the source has `invalid: skip`.
   example:
     inventory.yaml: |
       host_sources:
@@ -506,8 +516,8 @@ source/skipped-record:
 source/too-few:
   severity: error
   cause: >-
-    A source has fewer usable records than `expect.min`, which is 1 by default. An empty answer is more often a
-    fault than an empty fleet.
+    A host source has fewer usable records than `expect.min`, which is 1 by default. If a source returns nothing, it is more
+    likely to have failed than to have no machines.
   example:
     inventory.yaml: |
       host_sources:
@@ -529,7 +539,8 @@ source/too-few:
 source/host-gone:
   severity: warning
   cause: >-
-    An amendment names a host that its source does not have, or the `hosts` or `match` of a tag names one that no source has. Neither creates a host.
+    An entry with `amends`, or the `hosts` or `match` of a tag, names a host that the host sources do not have. Naming a host
+    in these places does not create it. This is only a warning, because a source can lose or rename a host at any time.
   example:
     inventory.yaml: |
       host_sources:
@@ -544,7 +555,7 @@ source/host-gone:
       name,ip
       web1,192.0.2.1
   fix: >-
-    Correct the name, or remove the amendment, the item or the term.
+    Correct the name, or remove the entry with `amends`, or remove the name from the tag.
   corrected:
     hosts.csv: |
       name,ip
@@ -585,8 +596,8 @@ source/amendment-conflict:
 source/no-snapshot:
   severity: error
   cause: >-
-    A source has no snapshot, or its declaration has changed since the snapshot was written. This is never taken as
-    an empty source.
+    A host source has no snapshot, the copy of its records that `refresh` saves, or its declaration has changed since that
+    copy was saved. The program stops, and does not treat the source as empty.
   example:
     inventory.yaml: |
       host_sources:
@@ -600,7 +611,8 @@ source/no-snapshot:
 source/not-checked:
   severity: warning
   cause: >-
-    A source has no current snapshot, so only its declaration and its entries were checked.
+    The records of a host source were not checked, because `refresh` has not saved a current snapshot of them. Only the
+    declaration of the source and the entries of `hosts` that use it were checked.
   example:
     inventory.yaml: |
       host_sources:
@@ -613,7 +625,8 @@ source/not-checked:
 source/damaged-snapshot:
   severity: error
   cause: >-
-    A snapshot is not valid, for example because it was cut off or has a merge conflict.
+    The snapshot of a host source, the copy of its records that `refresh` saves, is not valid. For example, it was cut off or
+    has a merge conflict.
   example:
     inventory.yaml: |
       host_sources:
@@ -628,7 +641,7 @@ source/damaged-snapshot:
 source/snapshot-format:
   severity: error
   cause: >-
-    A snapshot was written by a later version, in a format that this one cannot read.
+    The snapshot of a host source was written by a later version of this program, in a format that this version cannot read.
   example:
     inventory.yaml: |
       host_sources:
@@ -643,7 +656,8 @@ source/snapshot-format:
 source/fetch-failed:
   severity: error
   cause: >-
-    The command or plugin of a source failed, warned, took too long or printed too much. The old snapshot stays.
+    The records of a host source could not be fetched. For example, its command or plugin failed, printed a warning, took too
+    long or printed too much. The old snapshot is kept.
   situation: >-
     The credentials for a cloud have expired.
   fix: >-
@@ -652,7 +666,8 @@ source/fetch-failed:
 source/plugin-warning:
   severity: warning
   cause: >-
-    Ansible warned while it read a source, and `allow_warnings` allows that.
+    Ansible printed a warning while it read a host source. That does not stop the refresh, because the source has
+    `allow_warnings`.
   situation: >-
     A plugin warns that one of its options is deprecated.
   fix: >-
@@ -661,16 +676,18 @@ source/plugin-warning:
 source/sensitive:
   severity: error
   cause: >-
-    A field or `where` reads a value that Terraform marks as sensitive, or a copy of one. A snapshot is not encrypted.
+    A field or `where` reads a value that Terraform marks as sensitive, or a copy of one. This is refused, because the
+    snapshot in which `refresh` saves the records is not encrypted.
   situation: >-
     A field reads the attribute `password` of a resource.
   fix: >-
-    Remove the field, and pass the secret as a `!vault` value or a sensitive export.
+    Remove the field. Pass the secret as a `!vault` value, or as a sensitive export of another inventory.
 
 source/tainted:
   severity: warning
   cause: >-
-    Terraform has marked an instance as tainted, and will replace it. It is still a record.
+    Terraform has marked an instance as tainted, and will replace it. Until then, the host source still includes that
+    instance.
   situation: >-
     A provisioner of the instance failed.
   fix: >-
@@ -679,28 +696,31 @@ source/tainted:
 source/not-suggested:
   severity: warning
   cause: >-
-    The inventory from `refresh --suggest` lacks something. Either the Terraform state has resources of an Ansible provider,
-    such as `ansible_group`, that the source does not read, or a declared field fails or gives no value.
+    The inventory that `refresh --suggest` prints leaves out a resource or a field. Either the Terraform state has resources
+    of an Ansible provider, such as `ansible_group`, that the source does not read, or a declared field fails or gives no
+    value.
   situation: >-
     An `ansible_group` sets the port of the hosts in its child groups.
   fix: >-
-    Write each group as a tag with its variables, and let the tags of its children include it. Correct a field, and run the
-    command again.
+    For an `ansible_group`, write a tag with its variables, and add that tag to the `includes` of the tags of its child
+    groups. For a field, correct it and run the command again.
 
 source/loss:
   severity: error
   cause: >-
-    A refresh would lose at least three hosts, and a larger share than `expect.max_loss`, in total or of one tag,
-    or the snapshot is too damaged to compare. The old snapshot stays.
+    `refresh` refuses the new records of a host source, because too many hosts are missing or the old snapshot is too damaged
+    to compare. Too many means at least three hosts and a larger share than `expect.max_loss`, either of all its hosts or of
+    those with one tag. The old snapshot is kept.
   situation: >-
-    A token may no longer read one of two regions.
+    An API token has lost access to one of two regions.
   fix: >-
     If the hosts have really gone, run `inventory-script refresh --accept-loss`.
 
 source/all-lost:
   severity: warning
   cause: >-
-    A source has lost all its hosts with a tag. They are only one or two, so `max_loss` does not refuse the snapshot.
+    A host source has lost all its hosts, or all those with a certain tag. The new snapshot is still written, because
+    `max_loss` only applies if at least three hosts are lost.
   situation: >-
     The label of the only database server was removed.
   fix: >-
@@ -709,7 +729,8 @@ source/all-lost:
 source/other-state:
   severity: error
   cause: >-
-    The Terraform state has another lineage or a lower serial than the one in the snapshot. The old snapshot stays.
+    The Terraform state is older than the one that the snapshot was made from, or is not related to it. In Terraform's terms,
+    it has a lower serial or another lineage. The old snapshot is kept.
   situation: >-
     Another workspace is selected.
   fix: >-
@@ -719,16 +740,18 @@ source/other-state:
 source/not-compared:
   severity: warning
   cause: >-
-    `refresh` replaces a damaged snapshot, so it cannot notice lost hosts.
+    Lost hosts cannot be noticed, because there is no usable earlier snapshot to compare the new records with. Either
+    `refresh` replaces a damaged snapshot, or the snapshots of live sources cannot be kept in the cache folder.
   situation: >-
-    The snapshot of a source without a limit on losses was cut off.
+    A source has `max_loss: 100%`, and its snapshot was cut off.
   fix: >-
-    Review the change of the snapshot before you commit it.
+    Review the change of the snapshot before you commit it. For live sources, set `INVENTORY_SCRIPT_CACHE_DIR` to a private
+    folder.
 
 source/not-written:
   severity: error
   cause: >-
-    A snapshot could not be written. The old one stays.
+    The snapshot of a host source could not be written. The old snapshot is kept.
   situation: >-
     The folder of the inventory is read-only.
   fix: >-

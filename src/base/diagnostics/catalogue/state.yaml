@@ -3,8 +3,8 @@
 state/unreadable:
   severity: error
   cause: >-
-    A state or its lock exists but cannot be read. Its values are therefore unavailable, even though they may have been
-    applied.
+    A state, the file in which `apply` publishes an inventory's exports, cannot be read, or its lock cannot be read. Its
+    values are therefore unavailable, even though they may have been applied.
   situation: >-
     `.inventory.state.json` belongs to root after a user ran `sudo inventory-script apply`.
   fix: >-
@@ -42,8 +42,8 @@ state/newer-format:
 state/settings:
   severity: error
   cause: >-
-    A state cannot be reached with the current settings: credentials are missing, the bucket does not exist, or the region
-    or address of the service is wrong.
+    A state in S3 cannot be used with the current settings. Credentials are missing, the bucket does not exist, the region or
+    address of the service is wrong, or the service lacks the conditional writes that the lock needs.
   situation: >-
     The inventory has `state: {type: s3, …}`, and neither the environment nor `~/.aws` has credentials.
   fix: >-
@@ -53,7 +53,8 @@ state/settings:
 state/forbidden:
   severity: error
   cause: >-
-    The service that keeps the state refuses access. The credentials were accepted, but lack a permission.
+    The storage service that keeps the state refuses access. It rejects the credentials, or they lack a permission for the
+    bucket or its KMS key.
   situation: >-
     The policy of the bucket allows `s3:GetObject`, but not `s3:PutObject`.
   fix: >-
@@ -63,7 +64,7 @@ state/forbidden:
 state/unreachable:
   severity: error
   cause: >-
-    The service that keeps the state does not respond, or its response is invalid. The request was retried several
+    The storage service that keeps the state does not respond, or its response is invalid. The request was retried several
     times.
   situation: >-
     The S3 endpoint is only reachable through a VPN that is not connected.
@@ -73,7 +74,7 @@ state/unreachable:
 state/unwritable:
   severity: error
   cause: >-
-    A state or its lock cannot be written. The previous state is unchanged.
+    A state, its lock or a copy of it cannot be written or removed. The message says whether the previous state is unchanged.
   situation: >-
     The disk is full, or the folder of the inventory is read-only.
   fix: >-
@@ -82,7 +83,8 @@ state/unwritable:
 state/locked:
   severity: error
   cause: >-
-    Another run holds the state lock. Two runs at the same time would overwrite each other's values.
+    Another run holds the lock of the state, or has changed the state or its lock in the meantime. Two runs at the same time
+    would overwrite each other's values.
   situation: >-
     A CI job is running `inventory-script apply` on the same inventory, or was killed while doing so.
   fix: >-
@@ -117,12 +119,13 @@ state/copies-kept:
   situation: >-
     `state purge` is run after a secret has leaked, and the state is in a versioned bucket.
   fix: >-
-    Delete the noncurrent versions of the state and of its earlier versions with the tools of the service.
+    Use the tools of the storage service to delete the noncurrent versions of the state's object, and of the objects that hold
+    its history.
 
 state/read-only:
   severity: error
   cause: >-
-    The state belongs to Terraform or OpenTofu. This program only reads it.
+    The command would change a state that belongs to Terraform or OpenTofu. This program only reads such a state.
   example: |
     state: {type: terraform, file: terraform.tfstate}
     exports: {vpc_id: {type: string}}
@@ -144,7 +147,8 @@ state/type-mismatch:
 state/unresolved:
   severity: error
   cause: >-
-    An export cannot be published, because its value depends on an upstream that has not been applied yet.
+    An export cannot be published, because it needs a value that another inventory (an upstream) has not published with
+    `apply` yet.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}
@@ -170,8 +174,8 @@ state/no-version:
 state/lineage:
   severity: error
   cause: >-
-    A state would be replaced by one with a different lineage, that is, one that is not derived from it. The two states
-    may belong to unrelated inventories.
+    A state would be replaced by one with a different lineage, the ID that all versions of one state share. The two states may
+    belong to unrelated inventories.
   situation: >-
     `inventory-script state push` was run on an inventory that was already applied at its new location.
   fix: >-
@@ -190,8 +194,9 @@ state/older:
 state/sensitive:
   severity: error
   cause: >-
-    A secret would be stored unencrypted, because no vault password is available or because it is not a string. This is
-    also reported if a secret would end up in an export that is not marked as sensitive.
+    A secret would be stored or printed unencrypted. It cannot be encrypted if no vault password is available, or if it is not
+    a string. This is also reported if a secret would end up in an export that is not marked as sensitive, or if `state pull`
+    would print it to a terminal.
   example: |
     exports:
       token: {type: string, sensitive: true}
@@ -248,7 +253,7 @@ state/unknown-export:
 state/set-twice:
   severity: error
   cause: >-
-    The command line gives two values for one export.
+    The command line gives two values for one export, or both sets and unsets it.
   example: |
     exports: {vpc_id: {type: string}}
     hosts: []
@@ -260,7 +265,7 @@ state/set-twice:
 state/set-literal:
   severity: error
   cause: >-
-    The command line gives a value for an export whose value is written in the inventory.
+    The command line sets or unsets an export whose value is written in the inventory.
   example: |
     exports: {zone: {value: example.org}}
     hosts: []
@@ -274,7 +279,8 @@ state/set-literal:
 state/set-value:
   severity: error
   cause: >-
-    A list or map on the command line is not valid JSON, or has a key that is reserved for Ansible's own values.
+    A value that was given to `apply` cannot be used. A list or map is not valid JSON or has a key that Ansible reserves, the
+    text is not UTF-8, or the environment variable or input that should hold the value is empty.
   example: |
     exports: {peers: {type: list<ip>}}
     hosts: []
@@ -303,7 +309,7 @@ state/set-file:
 state/not-applied:
   severity: error
   cause: >-
-    The value of an export was requested, but this inventory has not been applied yet.
+    The command needs a value or a state that `apply` has not published yet.
   example: |
     exports: {vpc_id: {type: string}}
     hosts: []

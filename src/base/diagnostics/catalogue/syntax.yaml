@@ -123,7 +123,7 @@ syntax/key-not-string:
     vars:
       ports: {80: http}
   fix: >-
-    Quote the key. A number no longer finds it then, so write `ports[port | string]` in templates.
+    Quote the key. Looking it up with a number then finds nothing, so write `ports[port | string]` in templates.
   corrected: |
     hosts: []
     vars:

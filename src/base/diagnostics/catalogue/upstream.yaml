@@ -3,7 +3,7 @@
 upstream/source:
   severity: error
   cause: >-
-    The `source` of an upstream is not a folder that contains an inventory.
+    The `source` of an upstream, another inventory whose values this one uses, is not a folder that contains an inventory.
   example:
     inventory.yaml: |
       upstreams:
@@ -198,9 +198,9 @@ upstream/in-text:
 upstream/sensitive:
   severity: error
   cause: >-
-    A secret from an upstream is used in a place that is evaluated before the play can decrypt it. This applies to an
-    expression, a field of a component or transport, a string that contains templates, or a longer string in an export.
-    Sensitive Terraform outputs are refused too, because they are not encrypted.
+    A secret is used in a place that is evaluated before a play can decrypt it, or would reach Ansible unencrypted. A secret
+    cannot be used in an expression, in a field of a service or transport, in a string that contains templates, or as a part
+    of a longer string in an export. Sensitive Terraform outputs are refused too, because they are not encrypted.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}
@@ -297,8 +297,8 @@ upstream/state-mismatch:
 upstream/not-known:
   severity: error
   cause: >-
-    An upstream value is not known yet, and this inventory has `unknown: error`. Without that setting, only plays that
-    use the value would fail.
+    A value of an upstream has not been published yet, and this inventory has `unknown: error`. Without that setting, only
+    plays that use the value would fail.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}
@@ -320,7 +320,8 @@ upstream/not-known:
 upstream/no-state:
   severity: warning
   cause: >-
-    An upstream has never been applied. Values that come from its state are therefore not known yet.
+    An upstream has no state, because `apply` has never published its exports there. Values that come from its state are
+    therefore not known yet.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}
