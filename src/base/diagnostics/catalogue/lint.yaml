@@ -467,8 +467,8 @@ lint/undefined-variable:
 lint/duplicate-key:
   severity: warning
   cause: >-
-    A map in a YAML file has the same key twice, or an INI host line has the same variable twice. It is reported in inventories,
-    `group_vars`, `host_vars`, plays and tasks. Ansible keeps only the last one. It is a hint if nothing is lost.
+    A map in a YAML file has the same key twice, or an INI host line has the same variable twice. Ansible keeps only the last one,
+    in inventories, `group_vars`, `host_vars`, plays and tasks alike. It is a hint if nothing is lost.
   example:
     hosts.yml: |
       web: {hosts: {web1: }}
