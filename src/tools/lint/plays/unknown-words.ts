@@ -1,9 +1,9 @@
 /** Finds the modules that do not exist, and the arguments and choices that a builtin module lacks. */
-import { itemsOf, mapsOf, stringsIn, textOf } from '../../../ansible/playbooks/fields.js';
+import { itemsOf, stringsIn, textOf } from '../../../ansible/playbooks/fields.js';
 import { isTaskKeyword } from '../../../ansible/playbooks/keywords.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import type { Task } from '../../../ansible/playbooks/tasks.js';
-import { readCall, type WrittenCall } from '../../../ansible/playbooks/written-call.js';
+import { readCall } from '../../../ansible/playbooks/written-call.js';
 import { checkCall, type Literal } from '../../../ansible/vocabulary/check-call.js';
 import { openVocabulary, type Vocabulary } from '../../../ansible/vocabulary/check-name.js';
 import type { WrongWord } from '../../../ansible/vocabulary/model.js';
@@ -17,6 +17,7 @@ import { findInstalledVersion } from '../installed-version.js';
 import { reportWrongWord } from '../wrong-words.js';
 import { listCheckedTasks, type TaskList } from './checked-tasks.js';
 import { listSearched } from './searched-collections.js';
+import { listArguments } from './written-arguments.js';
 
 export function findUnknownWords(
   { use: { project } }: LintedFiles,
@@ -51,23 +52,6 @@ function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly
   return words.map((wrong) => ({
     diagnostic: reportWrongWord(wrong, locateWord(wrong, name, entries)),
   }));
-}
-
-/** The arguments that certainly reach the module. The task's own beat those of the keyword `args`. */
-function listArguments(task: Task, { entries, freeForm }: WrittenCall): ReadonlyMap<string, Entry> {
-  const written = [
-    ...mapsOf(nodeAt(task.node, 'args')).flatMap((map) => map.entries),
-    ...entries,
-    ...(freeForm ? [{ ...spanOf(freeForm), key: '_raw_params', value: freeForm }] : []),
-  ];
-  const args = new Map(written.map((entry) => [entry.key, entry]));
-  for (const [key, { value }] of args)
-    if (isTemplated(key) || mayBeOmitted(value)) args.delete(key);
-  return args;
-}
-
-function mayBeOmitted(value: Node): boolean {
-  return value.kind === 'string' && isTemplated(value.value) && /\bomit\b/.test(value.value);
 }
 
 function listLiterals(value: Node | undefined): readonly Literal[] {

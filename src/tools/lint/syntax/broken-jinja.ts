@@ -8,6 +8,7 @@ import { settings } from '../../../formats/ansible-config/settings.js';
 import type { SyntaxCheck, TemplateForm } from '../../../inventory/expr/template-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { isThirdParty } from '../plays/third-party.js';
+import { checkMerge } from './damaged-templates.js';
 import type { JinjaText } from './jinja-texts.js';
 import { listParsedJinja } from './parsed-jinja.js';
 
@@ -19,13 +20,14 @@ export function findBrokenJinja(
   const extensions =
     project.files.all.config().get(settings.DEFAULT_JINJA2_EXTENSIONS)?.value ?? [];
   const findings = new Map<string, Foldable>();
-  for (const { text, error } of listParsedJinja(files, hosts)) {
+  for (const parsed of listParsedJinja(files, hosts)) {
+    const { text, error } = parsed;
     if (error === undefined) continue;
     const { source, start } = text.span;
     const key = `${project.files.system.realPath(source.path)}:${start}`;
     if (findings.has(key) || (error.isUnknownStatement && extensions.length > 0)) continue;
     if (!isThirdParty(project, source.path) && text.usage.isReached())
-      findings.set(key, { diagnostic: report(text, error) });
+      findings.set(key, { diagnostic: report(text, error), yieldsTo: checkMerge(parsed) });
   }
   return [...findings.values()];
 }

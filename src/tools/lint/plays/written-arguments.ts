@@ -1,0 +1,28 @@
+/** The arguments that a task gives its module, in any of the ways to write them. */
+import { mapsOf } from '../../../ansible/playbooks/fields.js';
+import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
+import type { Task } from '../../../ansible/playbooks/tasks.js';
+import type { WrittenCall } from '../../../ansible/playbooks/written-call.js';
+import { spanOf } from '../../../base/source/source.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Entry, Node } from '../../../formats/yaml/node.js';
+
+/** The arguments that certainly reach the module. The task's own beat those of the keyword `args`. */
+export function listArguments(
+  task: Task,
+  { entries, freeForm }: WrittenCall,
+): ReadonlyMap<string, Entry> {
+  const written = [
+    ...mapsOf(nodeAt(task.node, 'args')).flatMap((map) => map.entries),
+    ...entries,
+    ...(freeForm ? [{ ...spanOf(freeForm), key: '_raw_params', value: freeForm }] : []),
+  ];
+  const args = new Map(written.map((entry) => [entry.key, entry]));
+  for (const [key, { value }] of args)
+    if (isTemplated(key) || mayBeOmitted(value)) args.delete(key);
+  return args;
+}
+
+function mayBeOmitted(value: Node): boolean {
+  return value.kind === 'string' && isTemplated(value.value) && /\bomit\b/.test(value.value);
+}
