@@ -161,7 +161,9 @@ function report(node: Node, keyword: string, broken: readonly Possible[]): RuleF
   const finding = diagnostic('lint/broken-condition', node, message, {
     help: advise(node, broken),
   });
-  return { diagnostic: certain.length === 0 ? asHint(finding) : finding, needsNewCore: true };
+  // A whole result is always true, which is a mistake on older cores too.
+  const needsNewCore = !certain.some(({ isResult }) => isResult);
+  return { diagnostic: certain.length === 0 ? asHint(finding) : finding, needsNewCore };
 }
 
 const testsOfResult: Partial<Record<string, string>> = {
@@ -176,6 +178,10 @@ function reportResult(node: Node, keyword: string, origin = 'of a task'): Diagno
   const name = textAt(node);
   return diagnostic('lint/broken-condition', node, message, {
     help: /^\w+$/.test(name) ? writeText(name + test) : `test a part of it, as in \`X${test}\``,
+    forGate: {
+      cause:
+        'A condition gives the whole result of a task, which is always true before ansible-core 2.19, and an error since.',
+    },
   });
 }
 

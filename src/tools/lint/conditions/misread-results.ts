@@ -128,7 +128,12 @@ function report(
       diagnostic: diagnostic('lint/misread-result', span, message, {
         help: `test a part of it, as in \`${name} is changed\``,
         related: [{ span: spanOf(register), message: 'it is registered here' }],
+        forGate: {
+          cause: 'An operand of `or` is the whole result of a task, which is always true.',
+          subject: name,
+        },
       }),
+      fold: { key: `${condition.start} ${condition.source.path}`, name, describe: () => message },
       yieldsTo: [diagnostic('lint/broken-condition', condition, '')],
     };
   }
@@ -138,6 +143,10 @@ function report(
     diagnostic: diagnostic('lint/misread-result', span, message, {
       help: helpOf[asks],
       related: [{ span: spanOf(keyword), message: 'the task decides that here' }],
+      forGate: {
+        cause: `A condition asks whether a task has ${asks}, which \`${asks}_when: false\` rules out.`,
+        subject: name,
+      },
     }),
     fold: { key: `${keyword.start} ${keyword.source.path}`, name, describe: () => message },
   };

@@ -84,17 +84,14 @@ function checkCommand(args: Arguments): readonly RuleFinding[] {
 
 function checkValidate(args: Arguments): readonly RuleFinding[] {
   const entry = args.get('validate');
-  const text = textOf(entry?.value);
+  // Ansible makes a command even of `validate: no`.
+  const text = entry?.value.kind === 'bool' ? String(entry.value.value) : textOf(entry?.value);
   if (entry === undefined || text === undefined || text === '') return [];
   if (text.includes('%s') || isTemplated(text))
     return checkOperator('validate', entry, "run a shell, as in `sh -c '… %s …'`");
-  return [
-    report(
-      spanOf(entry),
-      '`validate` lacks `%s`, so the task fails whenever it has to write the file',
-      'write `%s` where the command takes the file to check',
-    ),
-  ];
+  const message = '`validate` lacks `%s`, so the task fails whenever it has to write the file';
+  const help = 'write `%s` where the command takes the file to check';
+  return [report(spanOf(entry), message, help)];
 }
 
 function checkOperator(subject: string, { value }: Entry, help: string): readonly RuleFinding[] {
@@ -120,6 +117,8 @@ function checkPaths(module: string, args: Arguments): readonly RuleFinding[] {
   });
 }
 
+/** The message has only words of Ansible and of the shell, so the gate may print it. */
 function report(span: Span, message: string, help: string): RuleFinding {
-  return { diagnostic: diagnostic('lint/unusable-argument', span, message, { help }) };
+  const forGate = { cause: `${message}.` };
+  return { diagnostic: diagnostic('lint/unusable-argument', span, message, { help, forGate }) };
 }

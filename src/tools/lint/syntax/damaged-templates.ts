@@ -14,7 +14,6 @@ import { looksLikeFact } from '../../../ansible/templates/run-time-names.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { wordSpan } from '../../../base/source/word-span.js';
 import { listOuterMarkers } from '../../../base/text/conflict-marker.js';
-import { counted } from '../../../base/text/counted.js';
 import {
   checkSyntax,
   hasFilter,
@@ -67,8 +66,9 @@ export function checkMerge({ text, statements }: ParsedJinja): readonly Diagnost
     isWritten ||= statement.type === 'text' && listOuterMarkers(statement.text).length > 0;
   });
   const { message, help } = first;
+  const forGate = { cause: 'A template has a conflict marker from an unfinished merge.' };
   return isWritten
-    ? [diagnostic('lint/damaged-template', wordSpan(text, first), message, { help })]
+    ? [diagnostic('lint/damaged-template', wordSpan(text, first), message, { help, forGate })]
     : [];
 }
 
@@ -83,16 +83,17 @@ function checkBraces(
   const suspects = [...text.value.matchAll(splitTag)].filter(
     ([, expression]) => expression === undefined || isJinja(expression, isVariable),
   );
+  // These texts quote nothing, because a quotation is redacted in a line that may hold a secret.
+  const message = 'the braces of this tag are split, so Ansible writes it as plain text';
+  const describe = (): string =>
+    'the braces of several tags are split, so Ansible writes them as plain text';
+  const help = 'join the braces, and keep formatters away from the template';
+  const forGate = { cause: 'The braces of a tag are split, so Ansible writes it as plain text.' };
   return keepEvaluated(parsed, suspects).map(({ 0: tag, 1: expression, index }) => {
-    const joined = expression === undefined ? '{% … %}' : '{{ … }}';
     const span = wordSpan(text, { start: index, end: index + tag.length });
-    const message = `the braces of this \`${joined}\` are split, so Ansible writes it as plain text`;
-    const help = `write \`${joined}\`, and keep formatters away from the template`;
-    const describe = ({ length }: readonly string[]): string =>
-      `the braces of ${counted(length, 'tag')} are split, so Ansible writes them as plain text`;
     return {
-      diagnostic: diagnostic('lint/damaged-template', span, message, { help }),
-      fold: { key: span.source.path, name: joined, describe },
+      diagnostic: diagnostic('lint/damaged-template', span, message, { help, forGate }),
+      fold: { key: span.source.path, name: expression === undefined ? '{ %' : '{ {', describe },
     };
   });
 }

@@ -4,7 +4,11 @@
  */
 
 /** The tasks, a part of the only finding, and the text of `app.j2` if they render it. */
-export type SlipRow = readonly [tasks: readonly string[], finding?: string, template?: string];
+export type SlipRow = readonly [
+  tasks: readonly string[],
+  finding?: string | undefined,
+  template?: string,
+];
 
 const write = (more: string): string =>
   `copy: {content: "{{ 1e9 | int | random }}", dest: out, ${more}}`;
@@ -14,6 +18,7 @@ const gets = (operator: string): string => `the program gets \`${operator}\` as 
 export const argumentRows: readonly SlipRow[] = [
   [[write('validate: cat')], lacks],
   [[write('validate: "cat %s"')]],
+  [[write('validate: no')], lacks],
   [[write('validate: ""')]],
   [[write('validate: ~')]],
   [[write(`validate: "{{ 'cat %' ~ 's' }}"`)]],
@@ -116,6 +121,14 @@ export const resultRows: readonly SlipRow[] = [
   [[`{block: [${ignored}], rescue: [${forgiven}]}`, holds('probe is failed')]],
   [[quiet, holds('not (probe or probe.rc > 0)')], isWhole],
   [[quiet, '{fail: {}, when: (probe.rc > 0 or probe) and true}'], isWhole],
+  [
+    [
+      quiet,
+      '{ping: {}, register: pong}',
+      holds('(probe or pong) is changed or not (probe or pong)'),
+    ],
+    isWhole,
+  ],
   [[quiet, holds('(probe and probe.rc) == 0')]],
   [[quiet, holds('probe and probe.rc == 0')]],
   [[quiet, holds('not probe or probe.rc == 0')]],
@@ -139,8 +152,8 @@ export const templateRows: readonly SlipRow[] = [
   [render(), isSplit, 'port { { other_port | default(80) } }\n'],
   [render(), isSplit, '{% for port in [80] %}\nport { { port } }\n{% endfor %}\n'],
   [render(), isSplit, '#jinja2: trim_blocks: False\nport { { app_port } }\n'],
-  [render(), 'the braces of 2 tags', 'port { % if true % }80{ % endif % }\n'],
-  [render(), 'the braces of 2 tags', 'port { { app_port } } { { inventory_hostname } }\n'],
+  [render(), 'the braces of several tags', 'port { % if true % }80{ % endif % }\n'],
+  [render(), 'the braces of several tags', 'port { { app_port } } { { inventory_hostname } }\n'],
   [render(), undefined, `${valid}a = { { 1, 2 }, { 3 } } { { app_port, 1 } } { { b = 1 } }\n`],
   [render(), undefined, `${valid}rows = { { row } } { { "app_port" } } { {{ app_port }} }\n`],
   [render(), undefined, `${valid}{% raw %}{ { app_port } }{% endraw %}{# { { app_port } } #}\n`],
