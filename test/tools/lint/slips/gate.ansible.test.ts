@@ -28,15 +28,15 @@ const rows: readonly (readonly [warning: string, edit: Files, old?: Files])[] = 
   ],
   ['lint/unusable-argument: `path` is null', tasks('file: {path: ~, state: directory}')],
   [
-    'lint/misread-result probe: A condition asks whether a task has failed',
+    'lint/misread-result: probe: A condition asks whether a task has failed',
     probe('failed_when: false', 'probe is failed'),
     probe('ignore_errors: true', 'probe is failed'),
   ],
   [
-    'lint/misread-result probe: A condition asks whether a task has changed',
+    'lint/misread-result: probe: A condition asks whether a task has changed',
     probe('changed_when: false', 'probe is changed'),
   ],
-  ['lint/misread-result probe: An operand of `or`', probe('', 'not (probe or probe.rc > 0)')],
+  ['lint/misread-result: probe: An operand of `or`', probe('', 'not (probe or probe.rc > 0)')],
   ['lint/broken-condition: A condition gives the whole result', probe('', 'probe or probe.rc > 0')],
   ['lint/broken-condition: A condition gives', probe('', 'probe or probe.stdout')],
   [
@@ -60,9 +60,8 @@ describe('slips at the gate', () => {
       const { warnings } = JSON.parse(stdout) as {
         warnings: readonly { code: string; subject?: string | null; description: string }[];
       };
-      const described = warnings.map(
-        ({ code, subject, description }) =>
-          `${code}${subject ? ` ${subject}` : ''}: ${description}`,
+      const described = warnings.map(({ code, subject, description }) =>
+        [code, subject, description].filter(Boolean).join(': '),
       );
       expect(described.map((line) => line.slice(0, warning.length))).to.deep.equal([warning]);
       expect(JSON.stringify(warnings)).not.to.match(/Tr0ub4dor|web1/);
