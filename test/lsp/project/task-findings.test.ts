@@ -57,13 +57,25 @@ describe('findings about tasks in the editor', () => {
     ['decimal-mode', main, '- file: {path: a, mode: 644}'],
     ['dotted-name', 'group_vars/all.yml', '{shop: {port: 1}, shop.port: 2}'],
     ['wrong-fact-key', main, '- debug: {msg: "{{ ansible_facts.ansible_lsb }}"}'],
+    ['unusable-argument', main, '- command: ls | wc'],
+    [
+      'misread-result',
+      main,
+      '- {ping: {}, register: up, failed_when: false, until: up is success}',
+    ],
+    ['damaged-template', 'roles/app/templates/etc/app.conf', '{ { app_port } }'],
     ['list-as-text', main, '- {ping: {}, loop: "[{% for n in [1] %}{{ n }},{% endfor %}]"}'],
     ['injected-fact', main, '- debug: {msg: "{{ ansible_hostname }}"}'],
     ['deprecated', main, '- debug: {msg: "{{ play_hosts }}"}'],
     ['dead-setting', 'ansible.cfg', '[default]\nforks = 9'],
   ] as const)
     it(`include lint/${code}`, async () => {
-      const editor = await start({ ...project, 'group_vars/all.yml': '{}\n', 'ansible.cfg': '' });
+      const editor = await start({
+        ...project,
+        [main]: lines('template: src=etc/app.conf dest=/app'),
+        'group_vars/all.yml': '{}\n',
+        'ansible.cfg': '',
+      });
       await editor.type(file, text);
       await editor.finding(`${file}:1 lint/${code}`);
     });

@@ -1369,6 +1369,68 @@ lint/list-as-text:
             vars:
               ports: "[{% for n in [1, 2] %}{{ 8080 + n }},{% endfor %}]"
 
+lint/unusable-argument:
+  severity: warning
+  cause: >-
+    An argument of a builtin module cannot work. `validate` lacks the `%s` that stands for the file to check, or a path is null, as an
+    unquoted `~` is. In `command` and `validate`, no shell reads an operator such as `|` or `>`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - command: ls /srv | wc -l
+  fix: >-
+    Add `%s`, use the module `shell`, or write the path. Put an operator in quotes if the program is meant to get it.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - shell: ls /srv | wc -l
+
+lint/misread-result:
+  severity: warning
+  cause: >-
+    A part of a condition reads a registered result, but cannot depend on what the task did. After `failed_when: false`, a result never
+    counts as failed, and after `changed_when: false` never as changed. A whole result is always true, also as an operand of `or`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - {command: which git, register: probe, failed_when: false}
+          - {package: {name: git}, when: probe is failed}
+  fix: >-
+    Test a key of the result, such as `rc`. After `ignore_errors: true`, `is failed` works too.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks:
+          - {command: which git, register: probe, failed_when: false}
+          - {package: {name: git}, when: probe.rc != 0}
+
+lint/damaged-template:
+  severity: warning
+  cause: >-
+    A template file has split braces, as a formatter leaves them, or the markers of an unfinished merge. Ansible writes both to the
+    host as they are.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - hosts: all
+        tasks:
+          - template: {src: motd.j2, dest: /etc/motd}
+    templates/motd.j2: |
+      Welcome to { { inventory_hostname } }
+  fix: >-
+    Join the braces, or finish the merge. If the braces are meant, put them between `{% raw %}` and `{% endraw %}`.
+  corrected:
+    templates/motd.j2: |
+      Welcome to {{ inventory_hostname }}
+
 lint/wrong-fact-key:
   severity: warning
   cause: >-

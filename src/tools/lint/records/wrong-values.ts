@@ -1,4 +1,5 @@
 /** The codes of mistakes by which a task fails, or gets a wrong value. The most serious comes first. */
+import { findMisreadResults } from '../conditions/misread-results.js';
 import { findDecimalModes } from '../plays/decimal-modes.js';
 import { findHostlessReads } from '../plays/hostless-reads.js';
 import { findMissingFiles } from '../plays/missing-files.js';
@@ -7,7 +8,9 @@ import { findMisspelledKeys } from '../plays/misspelled-keys.js';
 import { findNeverSet } from '../plays/never-set.js';
 import { findOverwrittenResults } from '../plays/overwritten-results.js';
 import { findUnlistedHosts } from '../plays/unlisted-hosts.js';
+import { findUnusableArguments } from '../plays/unusable-arguments.js';
 import { ofPlaybooks, rule } from '../rule.js';
+import { findDamagedTemplates } from '../syntax/damaged-templates.js';
 import { findListsAsText } from '../syntax/lists-as-text.js';
 import { findWrongFactKeys } from '../syntax/wrong-fact-keys.js';
 import { findSelfReferences } from '../templates/self-references.js';
@@ -61,6 +64,24 @@ export const wrongValues = {
     about: 'mistake',
     subject: 'place',
     ifInstalled: 'keep the help',
+  },
+  'lint/unusable-argument': {
+    rules: [ofPlaybooks(rule(['files'], findUnusableArguments))],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/damaged-template': {
+    rules: [rule(['files'], findDamagedTemplates)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/misread-result': {
+    rules: [rule(['files'], findMisreadResults)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
   },
   'lint/overwritten-result': {
     rules: [rule(['files'], findOverwrittenResults)],
