@@ -9,7 +9,7 @@ import { mapsOf } from './fields.js';
 import { listRoleFolders } from './locations.js';
 import type { Project, Role } from './model.js';
 import { walkProject } from './project-walk.js';
-import { findRoleFiles } from './roles.js';
+import { findRoleFiles, listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
 
 export interface ProjectRoles {
@@ -46,6 +46,13 @@ export function readDefaults({ files }: Project, role: Role): readonly Entry[] {
   return findRoleFiles(files, role, 'defaults')
     .flatMap((path) => mapsOf(files.parseIf(path).root))
     .flatMap(({ entries }) => entries);
+}
+
+/** The YAML files in `defaults/` and `vars/` of all roles, whether or not a play loads them. */
+export function listRoleVarsFiles(project: Project): readonly string[] {
+  return listRoles(project)
+    .installed.flatMap((role) => listPart(project.files, role, 'defaults', 'vars'))
+    .filter((path) => /\.ya?ml$|[/\\]main$/.test(path));
 }
 
 const binary =

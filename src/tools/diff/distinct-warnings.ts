@@ -19,7 +19,17 @@ export function keepDistinct(
   linter: SideLinter,
 ): readonly GateWarning[] {
   const isFailure = createFailureTest(failures, linter);
-  const remaining = warnings.filter((warning) => !isFailure(warning));
+  // A role with a slip in its name is not in Git either.
+  const misspelled = new Set(
+    warnings.flatMap(({ code, subject }) =>
+      code === 'lint/misspelled-path' ? (subject ?? []) : [],
+    ),
+  );
+  const remaining = warnings
+    .filter(
+      ({ code, subject = '' }) => code !== 'lint/uncommitted-role' || !misspelled.has(subject),
+    )
+    .filter((warning) => !isFailure(warning));
   let kept = remaining.filter(({ code }) => !ofEffects.includes(code));
   for (const code of ofEffects) {
     const isListed = createListedTest(

@@ -68,7 +68,7 @@ export function isVersionName(name: string): boolean {
 /**
  * Reports versions such as `1.10`, which YAML reads as the number 1.1, including those in lists.
  */
-function versionFaults({ key, value }: Entry): Diagnostic[] {
+export function versionFaults({ key, value }: Entry): Diagnostic[] {
   if (!isVersionName(key)) return [];
   return (value.kind === 'list' ? value.items : [value]).flatMap((item) => {
     const sourceText = textAt(item);

@@ -68,15 +68,17 @@ export function findLookup(node: JinjaNode): string | undefined {
 
 const lookupFunctions: ReadonlySet<string> = new Set(['lookup', 'query', 'q']);
 
+/** Whether a lookup has `errors='ignore'` or `errors='warn'`. */
+export function ignoresErrors({ args }: NodeOf<'call'>): boolean {
+  return args.named.some(({ name, value }) => name === 'errors' && stringOf(value) !== 'strict');
+}
+
 /** One access for each name in `lookup('vars', 'a', 'b')`. */
 export function listLookedUp(node: NodeOf<'call'>): readonly Access[] {
   if (findLookup(node) !== 'vars') return [];
   const { positional, named } = node.args;
   const fallbacks = named.filter(({ name }) => name === 'default').map(({ value }) => value);
-  const ignoresErrors = named.some(
-    ({ name, value }) => name === 'errors' && stringOf(value) !== 'strict',
-  );
-  const isAllowed = fallbacks.length > 0 || ignoresErrors;
+  const isAllowed = fallbacks.length > 0 || ignoresErrors(node);
   return positional.slice(1).map((term, index) => ({
     through: 'name',
     root: 'lookup',

@@ -3,19 +3,16 @@
  * Its author has probably forgotten `git add`, or misspelled it. A project that had such a role before gets
  * its roles in a way that we cannot see, and so gets no warning.
  */
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
-import { listProjectFiles, listRoles } from '../../../ansible/playbooks/all-files.js';
+import { listRoles } from '../../../ansible/playbooks/all-files.js';
 import { listRoleFolders } from '../../../ansible/playbooks/locations.js';
 import type { Play, Project } from '../../../ansible/playbooks/model.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
-import { isRequirements, listRequirements } from '../../../ansible/playbooks/requirements.js';
+import { mayBeSupplied } from '../../../ansible/playbooks/role-supply.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
-import { listNamesakes } from '../../../ansible/playbooks/tracked-roles.js';
-import { oncePerObject } from '../../../base/data/memo.js';
 import { spanOf } from '../../../base/source/source.js';
 import { nearest } from '../../../base/text/suggest.js';
-import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Both } from '../both.js';
 import type { GateWarning } from '../gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
@@ -47,7 +44,7 @@ function listUnsupplied(side: PlaySide, project: Project): readonly Gap[] {
   for (const play of project.plays)
     for (const gap of contentsOf(project, play).gaps) {
       if (gap.kind !== 'missing-role' || byName.has(gap.name)) continue;
-      if (!mayBeSupplied(side, project, play, gap)) byName.set(gap.name, gap);
+      if (!mayExistElsewhere(side, project, play, gap)) byName.set(gap.name, gap);
     }
   return [...byName.values()];
 }
@@ -55,33 +52,12 @@ function listUnsupplied(side: PlaySide, project: Project): readonly Gap[] {
 /** A name with a dot is one of Galaxy or of a collection, and an absolute path is outside the project. */
 const plainName = /^\w[\w/-]*$/;
 
-function mayBeSupplied({ tree }: PlaySide, project: Project, play: Play, gap: Gap): boolean {
-  const { files } = project;
-  const { name, span, submodule } = gap;
-  if (!plainName.test(name) || submodule !== undefined) return true;
-  const searchesCollections =
-    nodeAt(play.node, 'collections') !== undefined || /^[ -]*collections:/m.test(span.source.text);
-  // Also as a part of `src`, such as `https://example.org/ansible-role-NAME.git`.
-  const asWord = new RegExp(`(?<![a-z\\d])${basename(name)}(?![a-z\\d])`, 'i');
+function mayExistElsewhere({ tree }: PlaySide, project: Project, play: Play, gap: Gap): boolean {
   return (
-    searchesCollections ||
-    readSupplyLists(project).some((text) => asWord.test(text)) ||
-    listNamesakes(files, gap, play.folder).length > 0 ||
-    listRoleFolders(files.system, play.folder).some(
-      (folder) => tree?.findAbsentSubmodule?.(join(folder, name)) !== undefined,
+    !plainName.test(gap.name) ||
+    mayBeSupplied(project, play, gap) ||
+    listRoleFolders(project.files.system, play.folder).some(
+      (folder) => tree?.findAbsentSubmodule?.(join(folder, gap.name)) !== undefined,
     )
   );
 }
-
-/** The texts of the files of requirements and of `.gitmodules`, without their comments. */
-const readSupplyLists = oncePerObject((project: Project): readonly string[] => {
-  const { files, root, plays } = project;
-  const paths = new Set([
-    ...plays.flatMap(({ folder }) => listRequirements(files, folder)),
-    ...listProjectFiles(project).filter((path) => isRequirements(files, root, path)),
-    join(root, '.gitmodules'),
-  ]);
-  return [...paths].flatMap(
-    (path) => files.readIf(path, () => true)?.text.replaceAll(/^[ \t]*#.*/gm, '') ?? [],
-  );
-});

@@ -2,16 +2,21 @@
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { listProjectFiles, listRoles } from '../../../ansible/playbooks/all-files.js';
+import { flagOf, itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { walkProject } from '../../../ansible/playbooks/project-walk.js';
+import { keywordOf, type Task } from '../../../ansible/playbooks/tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject, memo } from '../../../base/data/memo.js';
+import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import type { Explainable } from '../../../base/diagnostics/folding.js';
 import { workTreeOf } from '../../../base/git/work-tree.js';
 import type { System } from '../../../base/platform/system.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { isIgnoredByGit } from '../../../ansible/playbooks/ignore-files.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
 
@@ -22,6 +27,38 @@ export interface NamedFile {
   /** The value that has the name, and the task around it. */
   readonly span: Span;
   readonly owner: Span;
+}
+
+/** Whether the file is on the host, or the task is prepared for its absence. */
+export function mayBeAbsent(task: Task): boolean {
+  const flags = [nodeAt(task.args, 'remote_src'), keywordOf(task, 'ignore_errors')];
+  return (
+    flags.some((flag) => flagOf(flag) === true) ||
+    flagOf(keywordOf(task, 'failed_when')) === false ||
+    stringsIn(itemsOf(keywordOf(task, 'when'))).some(testsExistence)
+  );
+}
+
+export function testsExistence(jinja: string): boolean {
+  return /\bis (?:exists|file)\b/.test(jinja);
+}
+
+/** The place of the name of a file or role within a value or task, or the whole span if it is not written that way. */
+export function spanOfName(span: Span, name: string): Span {
+  const text = textAt(span);
+  const isWhole = (index: number): boolean =>
+    !/[\w./-]/.test(text.charAt(index - 1) + text.charAt(index + name.length));
+  // The title of a task comes first, and may have the name too.
+  const title = /^name:.*\n(?=[^]*_role:)/.exec(text)?.[0] ?? '';
+  let index = name === '' ? -1 : text.indexOf(name, title.length);
+  while (index >= 0 && !isWhole(index)) index = text.indexOf(name, index + 1);
+  const start = span.start + index;
+  return index < 0 ? span : { source: span.source, start, end: start + name.length };
+}
+
+/** Makes the hint on a missing file or role needless if `lint/misspelled-path` is printed for it. */
+export function yieldToSlip(span: Span, name: string): Pick<Explainable, 'yieldsTo'> {
+  return { yieldsTo: [diagnostic('lint/misspelled-path', spanOfName(span, name), '')] };
 }
 
 /** The user is meant to copy a sample. */
@@ -40,6 +77,12 @@ export function listCandidates(
     resolve(base, subfolder, name),
     resolve(base, name),
   ]);
+}
+
+/** The folders in which Ansible looks for a name: those of the role and the file that have it, and those of the playbooks. */
+export function listSearchedFolders(project: Project, named: NamedFile): readonly string[] {
+  const { home = [] } = classifyPath(project, named.span.source.path);
+  return listCandidates(project, { ...named, name: '' }, [home, listFolders(project)].flat());
 }
 
 /**

@@ -1,19 +1,27 @@
 /** Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere in the project, and the templates that lie in `files/`. */
 import { dirname, join } from 'node:path';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
-import { flagOf, itemsOf, stringsIn, textOf } from '../../../ansible/playbooks/fields.js';
+import { textOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
-import { includesTasks, keywordOf, type Task } from '../../../ansible/playbooks/tasks.js';
+import { includesTasks, type Task } from '../../../ansible/playbooks/tasks.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { displayName } from '../../../base/source/display-name.js';
-import { textAt, type Span } from '../../../base/source/source.js';
+import type { Span } from '../../../base/source/source.js';
 import { asWord, nearestName } from '../../../formats/yaml/advice.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { isMissing, listCandidates, listMisplaced, type NamedFile } from './absent-files.js';
+import {
+  isMissing,
+  listCandidates,
+  listMisplaced,
+  mayBeAbsent,
+  spanOfName,
+  yieldToSlip,
+  type NamedFile,
+} from './absent-files.js';
 import { listWrittenTasks } from './written-tasks.js';
 
 const nouns: Record<NamedFile['subfolder'], string> = {
@@ -37,10 +45,15 @@ export function findMissingFiles({ use }: LintedFiles): readonly Foldable[] {
   const playbooks = project.gaps
     .filter(({ kind, name }) => kind === 'missing-playbook' && /\.ya?ml$/.test(name))
     .map(({ name, span }): NamedFile => ({ name, subfolder: '', span, owner: span }));
-  return [...playbooks, ...listWrittenTasks(project, namesFile).flat().flatMap(readName)]
+  return [...playbooks, ...listNamedByTasks(project)]
     .filter((named) => isMissing(use, named))
     .map((named) => report(project, named));
 }
+
+/** The files that the project's own tasks need. */
+export const listNamedByTasks = oncePerObject((project: Project): readonly NamedFile[] =>
+  listWrittenTasks(project, namesFile).flat().flatMap(readName),
+);
 
 function readName(task: Task): NamedFile | readonly NamedFile[] {
   const { action, args, operand, node } = task;
@@ -53,16 +66,6 @@ function readName(task: Task): NamedFile | readonly NamedFile[] {
   return name === undefined ? [] : { name, subfolder, span, owner: node };
 }
 
-/** Whether the file is on the host, or the task is prepared for its absence. */
-function mayBeAbsent(task: Task): boolean {
-  const flags = [nodeAt(task.args, 'remote_src'), keywordOf(task, 'ignore_errors')];
-  return (
-    flags.some((flag) => flagOf(flag) === true) ||
-    flagOf(keywordOf(task, 'failed_when')) === false ||
-    stringsIn(itemsOf(keywordOf(task, 'when'))).some((text) => /\bis (?:exists|file)\b/.test(text))
-  );
-}
-
 /** `nearestName` indexes a list that it gets again and again. */
 const neighbours = oncePerObject(
   (_files: Project['files']) => new Map<string, readonly string[]>(),
@@ -71,9 +74,7 @@ const neighbours = oncePerObject(
 function report(project: Project, named: NamedFile): Foldable {
   const { files } = project;
   const { name, subfolder, span } = named;
-  const start = span.start + textAt(span).indexOf(name);
-  const place =
-    start < span.start ? span : { source: span.source, start, end: start + name.length };
+  const place = spanOfName(span, name);
   const misplaced = reportMisplaced(project, named, place);
   if (misplaced !== undefined) return misplaced;
   const folder = dirname(listCandidates(project, named)[0] ?? '');
@@ -90,7 +91,8 @@ function report(project: Project, named: NamedFile): Foldable {
         'correct the path; if the file is private or generated, add it to `.gitignore`',
     },
   );
-  return { diagnostic: subfolder === 'files' ? asHint(finding) : finding };
+  if (subfolder !== 'files') return { diagnostic: finding };
+  return { diagnostic: asHint(finding), ...yieldToSlip(span, name) };
 }
 
 /** Reports a template that lies in `files/` of its own role, or beside a playbook. One in another role may be unrelated. */

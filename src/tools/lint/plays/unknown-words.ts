@@ -1,5 +1,5 @@
 /** Finds the modules that do not exist, and the arguments and choices that a builtin module lacks. */
-import { itemsOf, stringsIn, textOf } from '../../../ansible/playbooks/fields.js';
+import { itemsOf, textOf } from '../../../ansible/playbooks/fields.js';
 import { isTaskKeyword } from '../../../ansible/playbooks/keywords.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import type { Task } from '../../../ansible/playbooks/tasks.js';
@@ -7,6 +7,7 @@ import { readCall } from '../../../ansible/playbooks/written-call.js';
 import { checkCall, type Literal } from '../../../ansible/vocabulary/check-call.js';
 import { openVocabulary, type Vocabulary } from '../../../ansible/vocabulary/check-name.js';
 import type { WrongWord } from '../../../ansible/vocabulary/model.js';
+import { isForOtherVersion } from '../../../ansible/vocabulary/version-guards.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { spanOf, textAt, type Span } from '../../../base/source/source.js';
@@ -45,8 +46,8 @@ function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly
     args: { keys: [...entries.keys()], listValues: (key) => listLiterals(entries.get(key)?.value) },
     listSearched: () => listSearched(project, list, task),
     folder: project.plays[0]?.folder ?? project.openFolder(project.root),
-  });
-  if (words.length === 0 || dependsOnVersion(task)) return [];
+  }).filter((wrong) => !isForOtherVersion(project, wrong, task.node));
+  if (words.length === 0) return [];
   const action = nodeAt(task.node, 'action') ?? nodeAt(task.node, 'local_action');
   const name = module ?? nodeAt(action, 'module') ?? action ?? task.node;
   return words.map((wrong) => ({
@@ -60,12 +61,6 @@ function listLiterals(value: Node | undefined): readonly Literal[] {
     const text = isSensitive(item) ? undefined : textOf(item);
     return text === undefined || isTemplated(text) ? [] : text.trim();
   });
-}
-
-/** A role that supports several versions of Ansible may have a task for each. */
-function dependsOnVersion({ blocks, node }: Task): boolean {
-  const conditions = [...blocks, node].flatMap((owner) => nodeAt(owner, 'when') ?? []);
-  return stringsIn(conditions).some((condition) => condition.includes('ansible_version'));
 }
 
 /** `name` is the key or the text that names the module. */

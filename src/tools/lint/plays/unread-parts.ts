@@ -14,6 +14,7 @@ import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { someNames } from '../../../base/text/some-names.js';
 import type { LintedFiles } from '../inputs.js';
+import { yieldToSlip } from './absent-files.js';
 import { listGaps } from './play-gaps.js';
 import { isThirdParty } from './third-party.js';
 import { listUnloadableFiles } from './unloadable-files.js';
@@ -77,6 +78,7 @@ function reportGaps(use: LintedFiles['use']): readonly Foldable[] {
     return {
       diagnostic: diagnostic('lint/not-checked', span, message, { help }),
       fold: { key: plural, name, describe, isBrief: true },
+      ...(kind === 'missing-role' && yieldToSlip(span, name)),
     };
   });
 }

@@ -2,6 +2,7 @@
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { codeOfFile, noOptions } from '../../../ansible/analysis/names/read-text.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
+import type { Task } from '../../../ansible/playbooks/tasks.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Spanned } from '../../../base/source/source.js';
@@ -15,6 +16,8 @@ export interface Usage {
   readonly listPlaces: () => readonly Place[];
   /** Whether a play gets to it. This is costly, so ask only about a text with an error. */
   readonly isReached: () => boolean;
+  /** The task that has the text, or that renders its file. */
+  readonly task?: Task;
 }
 
 export interface JinjaText extends Spanned<string> {

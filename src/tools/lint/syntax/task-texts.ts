@@ -69,7 +69,11 @@ export function listTaskTexts(project: Project): TaskTexts {
           (each) => indexPossibleSteps(project, each, task.place.file).get(task.node) ?? [],
         ),
       );
-      const usage = { listPlaces: () => [task.place], isReached: () => listSteps().length > 0 };
+      const usage = {
+        listPlaces: () => [task.place],
+        isReached: () => listSteps().length > 0,
+        task,
+      };
       for (const owner of [...task.blocks, task.node].filter((node) => !seen.has(node))) {
         seen.add(owner);
         pushAll(texts, listInOwner(owner, usage));
@@ -148,7 +152,11 @@ function listRendered(
       const isReached = (): boolean =>
         !listSteps().some(hasDefaultDelimiters) &&
         (isTemplated(written) ? listNames().some(leadsHere) : listSteps().length > 0);
-      return readTemplate(place.project, path, options, { listPlaces: () => [place], isReached });
+      return readTemplate(place.project, path, options, {
+        listPlaces: () => [place],
+        isReached,
+        task,
+      });
     });
   });
 }

@@ -2,6 +2,7 @@
 import { itemsOf } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { checkName, openVocabulary } from '../../../ansible/vocabulary/check-name.js';
+import { isForOtherVersion } from '../../../ansible/vocabulary/version-guards.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { shortPluginName } from '../../../base/text/ansible-names.js';
@@ -45,6 +46,8 @@ export function findUnknownFilters(
       // A file that no task certainly renders may only be copied.
       if (text.form === 'file' && !text.usage.isReached()) continue;
       const span = spanOfPart(parsed, plugin);
+      const place = text.form === 'file' ? text.usage.task?.node : span;
+      if (place !== undefined && isForOtherVersion(project, wrong, place)) continue;
       const key = `${project.files.system.realPath(span.source.path)}:${span.start} ${wrong.word}`;
       memo(findings, key, () => ({ diagnostic: reportWrongWord(wrong, span) }));
     }

@@ -16,6 +16,7 @@ import { listTaskSources } from '../conditions/written-conditions.js';
 import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import { listRoleVarsFiles } from '../../../ansible/playbooks/all-files.js';
 import { listPossibleVars } from '../../../ansible/analysis/plays/written-scopes.js';
 import { findVarsParent } from '../../../ansible/files/path-kind.js';
 
@@ -65,8 +66,12 @@ export function scanTaskFiles(
   const ofVars = [...below, ...above]
     .map(({ vars }) => vars.source)
     .filter(({ path }) => findVarsParent(project, path) === undefined);
-  const byPath = groupedBy([...listTaskSources(project), ...ofVars, ...others], ({ path }) =>
-    project.files.system.realPath(path),
+  const ofRoles = listRoleVarsFiles(project).flatMap(
+    (path) => project.files.readIf(path, () => true) ?? [],
+  );
+  const byPath = groupedBy(
+    [...listTaskSources(project), ...ofVars, ...ofRoles, ...others],
+    ({ path }) => project.files.system.realPath(path),
   );
   return [...byPath.values()].map(([source]) =>
     source.text.includes('inventory-script:')

@@ -12,6 +12,7 @@ import { checkCall, type CheckedCall } from '../../../vocabulary/check-call.js';
 import { openVocabulary } from '../../../vocabulary/check-name.js';
 import { findWrongPlugin } from '../../../vocabulary/check-text.js';
 import type { WrongWord } from '../../../vocabulary/model.js';
+import { isForOtherVersion } from '../../../vocabulary/version-guards.js';
 import { listLeaves, textOfArgument } from '../../host-files/arguments.js';
 import { holdsSecret, type Argument } from '../../host-files/model.js';
 import { callOf, resultKeywords } from '../keywords.js';
@@ -36,7 +37,7 @@ export function listWrongWords(step: TaskStep, call: Call): readonly Fault[] {
     }),
   ];
   return words.flatMap((word) => {
-    if (word === undefined) return [];
+    if (!isWrongAt(step, word)) return [];
     const givesResult = 'module' in word && !pureActions.test(word.module);
     return toFault({ kind: 'wrong word', word }, step.node, {
       isCertain: isCertain(word),
@@ -48,13 +49,18 @@ export function listWrongWords(step: TaskStep, call: Call): readonly Fault[] {
 /** Ansible resolves a module when it loads the task, so no condition or tag spares it. */
 export const findUnknownModule = oncePerObject((step: TaskStep): Fault | undefined => {
   const word = checkAt(step, { keys: [], listValues: () => [] }).find(isCertain);
-  return word && toFault({ kind: 'wrong word', word }, step.node);
+  return isWrongAt(step, word) ? toFault({ kind: 'wrong word', word }, step.node) : undefined;
 });
 
 /** The first condition of a task that Ansible evaluates may name a filter that it lacks. */
 export function findWrongInCondition(step: TaskStep, condition: Node): Fault | undefined {
   const word = findWrongInText(step, condition, 'expression');
-  return word && toFault({ kind: 'wrong word', word }, step.node, { isCertain: isCertain(word) });
+  if (!isWrongAt(step, word)) return undefined;
+  return toFault({ kind: 'wrong word', word }, step.node, { isCertain: isCertain(word) });
+}
+
+function isWrongAt({ run, node }: TaskStep, word: WrongWord | undefined): word is WrongWord {
+  return word !== undefined && !isForOtherVersion(run.interpreter.project, word, node);
 }
 
 /**

@@ -1,0 +1,42 @@
+/** Whether something that the project declares may bring a role that is missing here. */
+import { basename, join } from 'node:path';
+import { oncePerObject } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { listProjectFiles } from './all-files.js';
+import type { Play, Project } from './model.js';
+import type { Gap } from './project-files.js';
+import { isRequirements, listRequirements } from './requirements.js';
+import { listNamesakes } from './tracked-roles.js';
+
+/** The role may come from a submodule, a searched collection, the requirements or another search path. */
+export function mayBeSupplied(project: Project, play: Play, gap: Gap): boolean {
+  const { name, span, submodule } = gap;
+  const searchesCollections =
+    nodeAt(play.node, 'collections') !== undefined || /^[ -]*collections:/m.test(span.source.text);
+  return (
+    submodule !== undefined ||
+    searchesCollections ||
+    isInSupplyLists(project, name) ||
+    listNamesakes(project.files, gap, play.folder).length > 0
+  );
+}
+
+/** Whether the requirements or `.gitmodules` name a role, also within a `src` such as `https://example.org/ansible-role-NAME.git`. */
+export function isInSupplyLists(project: Project, role: string): boolean {
+  const escaped = basename(role).replaceAll(/\W/g, String.raw`\$&`);
+  const asWord = new RegExp(`(?<![a-z\\d])${escaped}(?![a-z\\d])`, 'i');
+  return readSupplyLists(project).some((text) => asWord.test(text));
+}
+
+/** The texts of the files of requirements and of `.gitmodules`, without their comments. */
+const readSupplyLists = oncePerObject((project: Project): readonly string[] => {
+  const { files, root, plays } = project;
+  const paths = new Set([
+    ...plays.flatMap(({ folder }) => listRequirements(files, folder)),
+    ...listProjectFiles(project).filter((path) => isRequirements(files, root, path)),
+    join(root, '.gitmodules'),
+  ]);
+  return [...paths].flatMap(
+    (path) => files.readIf(path, () => true)?.text.replaceAll(/^[ \t]*#.*/gm, '') ?? [],
+  );
+});

@@ -1,0 +1,134 @@
+/**
+ * Finds the missing roles, sources of `copy` and files of lookups that are one slip from one that exists:
+ *
+ *     copy: {src: recpies/celadon.txt, dest: /recipe}     # the role has files/recipes/celadon.txt
+ *
+ * Without such a neighbour, the role may only not be installed and the file may be private. These get a hint from
+ * `unread-parts.ts` and `missing-files.ts`.
+ */
+import { basename, dirname, extname, join } from 'node:path';
+import { classifyPath } from '../../../ansible/files/path-kind.js';
+import { findCollection } from '../../../ansible/playbooks/collections.js';
+import { hasRoleFiles, listRoleFolders } from '../../../ansible/playbooks/locations.js';
+import type { Play, Project } from '../../../ansible/playbooks/model.js';
+import type { Gap } from '../../../ansible/playbooks/project-files.js';
+import { isInSupplyLists, mayBeSupplied } from '../../../ansible/playbooks/role-supply.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { once, oncePerObject } from '../../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
+import { textAt, type Span } from '../../../base/source/source.js';
+import { asWord, suggestName } from '../../../formats/yaml/advice.js';
+import type { RuleFinding } from '../finding.js';
+import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
+import { listLookedUpFiles } from '../syntax/looked-up-files.js';
+import { checkoutTester, isMissing, listSearchedFolders, spanOfName } from './absent-files.js';
+import { listNamedByTasks } from './missing-files.js';
+import { findNearPath, type NearPath } from './near-paths.js';
+import { listGaps } from './play-gaps.js';
+import { isThirdParty } from './third-party.js';
+
+export function findMisspelledPaths(
+  files: LintedFiles,
+  { hosts }: Partial<ProjectInputs>,
+): readonly RuleFinding[] {
+  return [...findMisspelledRoles(files.use.project), ...findMisspelledFiles(files, hosts)];
+}
+
+/** Like the hint, the finding is at the first use of a name. */
+function findMisspelledRoles(project: Project): readonly RuleFinding[] {
+  const unchecked = new Set(listGaps(project).filter(({ kind }) => kind === 'missing-role'));
+  return project.plays.flatMap((play) =>
+    contentsOf(project, play).gaps.flatMap((gap) => {
+      const meant = unchecked.delete(gap) ? findMeantRole(project, play, gap) : undefined;
+      if (meant === undefined) return [];
+      const { name, span } = gap;
+      const finding = formerlyAs(report('role', name, span, meant), [
+        { code: 'lint/not-checked', span },
+        { code: 'lint/uncommitted-role', span },
+      ]);
+      return { diagnostic: finding, meant };
+    }),
+  );
+}
+
+function findMeantRole(project: Project, play: Play, gap: Gap): string | undefined {
+  const { files } = project;
+  const { folder } = play;
+  const { path } = gap.span.source;
+  const [, collection, shortName = gap.name] = /^(\w+\.\w+)\.(\w+)$/.exec(gap.name) ?? [];
+  const installed = collection && findCollection(files.system, folder, collection);
+  const caller = classifyPath(project, path).role;
+  const bases = installed
+    ? [join(installed, 'roles')]
+    : [...listRoleFolders(files.system, folder), ...(caller ? [dirname(caller)] : []), folder.path];
+  const near = findNearPath(files, bases, installed ? shortName : gap.name, (candidate) =>
+    hasRoleFiles(files.system, candidate),
+  );
+  if (near === undefined || isThirdParty(project, path) || mayBeSupplied(project, play, gap))
+    return undefined;
+  // Git ignores the whole folder into which the requirements are installed.
+  if (mayBeElsewhere(project, near) && !isInSupplyLists(project, near.name)) return undefined;
+  return installed ? `${collection}.${near.name}` : near.name;
+}
+
+function findMisspelledFiles(
+  files: LintedFiles,
+  hosts: LintedHosts | undefined,
+): readonly RuleFinding[] {
+  const { use } = files;
+  const { project } = use;
+  const copied = new Set(
+    listNamedByTasks(project).filter(({ subfolder }) => subfolder === 'files'),
+  );
+  const isOfHost = createHostTest(files, hosts);
+  const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
+  return [...copied, ...listLookedUpFiles(files, hosts)].flatMap((named) => {
+    if (!isMissing(use, named)) return [];
+    const { name, span, subfolder } = named;
+    const near = findNearPath(project.files, listSearchedFolders(project, named), name, exists);
+    if (near === undefined || mayBeElsewhere(project, near) || isOfHost(near)) return [];
+    if (listPreparedNames(use).has(basename(name))) return [];
+    const finding = report(subfolder === 'files' ? 'file' : 'template', name, span, near.name);
+    const former = copied.has(named)
+      ? [{ code: 'lint/missing-file', span: finding.span } as const]
+      : [];
+    return { diagnostic: formerlyAs(finding, former), meant: near.name };
+  });
+}
+
+function mayBeElsewhere(project: Project, { missingPath }: NearPath): boolean {
+  return checkoutTester(project, project.root)(missingPath);
+}
+
+/** Returns a test for a file that is named after another host than its neighbour, as `webb.key` is beside `weba.key`. */
+function createHostTest(
+  { use }: LintedFiles,
+  hosts: LintedHosts | undefined,
+): (near: NearPath) => boolean {
+  const wordsOfHosts = once(
+    () => new Set(hosts?.inventory.listHosts().flatMap((host) => host.split(/[._-]/))),
+  );
+  const hostVars = join(use.project.root, 'host_vars');
+  return ({ segment, word }) =>
+    wordsOfHosts().has(word) ||
+    [word, segment, basename(segment, extname(segment))].some(
+      (name) => use.findInOthers(hostVars, name)?.isCertain,
+    );
+}
+
+/** The names of the files that the lookup `password` or a module with a `path` may create, or that a task tests for. */
+const listPreparedNames = oncePerObject(({ text }: LintedFiles['use']): ReadonlySet<string> => {
+  const prepares = /(?<![\w-])path(?::\s|=)|\(["'](?:ansible\.builtin\.)?password["']/;
+  return new Set(
+    text.findLines(prepares, /\.ya?ml$/).flatMap((line) => textAt(line).match(/[\w.-]+/g) ?? []),
+  );
+});
+
+function report(noun: string, name: string, span: Span, meant: string): Diagnostic {
+  const message = `the ${noun} \`${name}\` does not exist`;
+  return diagnostic('lint/misspelled-path', spanOfName(span, name), message, {
+    help: suggestName(name, meant, { style: asWord }),
+    forGate: { cause: `The ${noun} does not exist, and its name is one slip from one that does.` },
+  });
+}

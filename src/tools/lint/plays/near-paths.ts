@@ -1,0 +1,54 @@
+/** Finds the existing path that a missing one is a slip for. The slip may be in the name of the file or of a folder. */
+import { resolve } from 'node:path';
+import type { ProjectFiles } from '../../../ansible/playbooks/project-files.js';
+import { findMisspelled, likelyNames } from '../../../base/text/suggest.js';
+import { areTwins, differInLetters } from '../../../base/text/twins.js';
+
+export interface NearPath {
+  /** The corrected name, as it would be written. */
+  readonly name: string;
+  /** Where the missing file would lie, if it were in the same base folder. */
+  readonly missingPath: string;
+  /** The part of the written name between two slashes that has the slip, and the word in it that has the slip. */
+  readonly segment: string;
+  readonly word: string;
+}
+
+/** `bases` are the folders in which Ansible looks for `name`, in order. `fits` says whether a path is of the wanted kind. */
+export function findNearPath(
+  files: ProjectFiles,
+  bases: readonly string[],
+  name: string,
+  fits: (path: string) => boolean,
+): NearPath | undefined {
+  const segments = name.split('/');
+  for (const base of bases)
+    for (const [index, segment] of segments.entries()) {
+      const folder = resolve(base, segments.slice(0, index).join('/'));
+      if (!files.admits(folder)) continue;
+      // `listNames` omits hidden files such as `.bashrc`.
+      const names = segment.startsWith('.')
+        ? files.system.listFolder(folder)
+        : files.listNames(folder);
+      const meant = findMisspelled(segment, names ?? []);
+      if (meant === undefined || !isSlip(segment, meant)) continue;
+      const corrected = segments.with(index, meant).join('/');
+      if (!fits(resolve(base, corrected))) continue;
+      const word = findChangedWord(segment, meant);
+      return { name: corrected, missingPath: resolve(base, name), segment, word };
+    }
+  return undefined;
+}
+
+/** Siblings are alike on purpose. They differ in a number, or in a letter of an abbreviation, as `id_rsa` and `id_dsa` do. */
+function isSlip(written: string, existing: string): boolean {
+  if (!areTwins(written, existing) || !differInLetters(written, existing)) return false;
+  if (written.length !== existing.length) return true;
+  const isSwapOrRespelling = likelyNames(written, [existing])?.isCertain === true;
+  return isSwapOrRespelling || findChangedWord(written, existing).length > 3;
+}
+
+function findChangedWord(written: string, existing: string): string {
+  const existingWords = existing.split(/[._-]/);
+  return written.split(/[._-]/).find((word, index) => word !== existingWords[index]) ?? '';
+}
