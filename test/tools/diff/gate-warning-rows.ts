@@ -200,7 +200,8 @@ const addsRole = (name: string): Record<string, string> => ({
 
 export const roleRows: readonly WarningRow[] = [
   { title: 'a role of a play', files: addsRole('ports'), warns: ['ports site.yml:1'] },
-  { title: 'a misspelled role', files: addsRole('guage'), warns: ['guage site.yml:1 gauge'] },
+  { title: 'a role with two slips', files: addsRole('guages'), warns: ['guages site.yml:1 gauge'] },
+  quiet('a role that is reported as misspelled', addsRole('guage')),
   {
     title: 'a dependency that the requirements lack',
     files: {

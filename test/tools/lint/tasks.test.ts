@@ -7,6 +7,7 @@ import { missingGroups } from './group-rows.js';
 import * as ofHosts from './host-rows.js';
 import { brokenJinja, literalJinja } from './jinja-rows.js';
 import * as ofNames from './name-rows.js';
+import { numericVersions } from './path-rows.js';
 import * as ofTasks from './task-rows.js';
 
 const { base, play, site } = ofTasks;
@@ -17,6 +18,7 @@ const rowsByCode = {
   'lint/missing-handler': ofTasks.missingHandlers,
   'lint/overwritten-result': ofTasks.overwrittenResults,
   'lint/missing-file': missingFiles,
+  'lint/version-as-number': numericVersions,
   'lint/missing-group': missingGroups,
   'lint/never-set': ofNames.neverSet,
   'lint/misspelled-key': ofNames.misspelledKeys,

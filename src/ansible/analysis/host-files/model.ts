@@ -53,6 +53,8 @@ export type Content =
   | {
       readonly kind: 'fails' | 'missing';
       readonly message: string;
+      /** The existing source that a missing one is a slip for. */
+      readonly meant?: string | undefined;
       readonly span?: Span | undefined;
       /** True if it only exceeds our limits. */
       readonly isLimited?: boolean;

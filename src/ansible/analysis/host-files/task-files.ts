@@ -10,8 +10,9 @@ import {
   isTemplateOption,
 } from '../../../inventory/expr/template-files.js';
 import { textOf } from '../../playbooks/fields.js';
-import { locate } from '../../playbooks/locate-files.js';
+import { listBases, locate } from '../../playbooks/locate-files.js';
 import { hasFixedText, mayNamePath, toPattern } from '../../playbooks/name-pattern.js';
+import { findNearPath } from '../../playbooks/near-paths.js';
 import { readsOnlyFacts } from '../../playbooks/resolve-name.js';
 import { placeOf } from '../../plays/find-files.js';
 import { listPossibleSources } from '../../plays/possible-sources.js';
@@ -182,7 +183,12 @@ function listOrigins(
     const reason = isKnown ? notReadable : 'only a run knows its source';
     const read = (): Content =>
       isMissing
-        ? { kind: 'missing', message: `\`${name}\` does not exist`, inputs: [] }
+        ? {
+            kind: 'missing',
+            message: `\`${name}\` does not exist`,
+            meant: findMeantSource(step, name),
+            inputs: [],
+          }
         : notRendered(reason, inputsOf(src), isTemplate ? anything : anyPlainFile);
     return [{ path: inFolder(nameOf(src)), read }];
   }
@@ -221,8 +227,19 @@ function locateSource(
   if (possible !== undefined)
     return possible.filter((path) => mayNamePath(name, path, (folder) => folder));
   return isKnown || isWorthSearching(src, name)
-    ? locate(placeOf(step), step.task.action === 'template' ? 'templates' : 'files', name).paths
+    ? locate(placeOf(step), subfolderOf(step), name).paths
     : [];
+}
+
+function subfolderOf({ task }: TaskStep): string {
+  return task.action === 'template' ? 'templates' : 'files';
+}
+
+/** Only for a name that is written out. A computed one, such as that of a host, has neighbours on purpose. */
+function findMeantSource(step: TaskStep, name: string): string | undefined {
+  if (textOf(nodeAt(step.task.args, 'src')) !== name) return undefined;
+  const place = placeOf(step);
+  return findNearPath(place.project.files, listBases(place, subfolderOf(step), name), name)?.name;
 }
 
 /** The files that fit a name are its candidates only if it has fixed text, or if a fact is all that it lacks. */

@@ -82,5 +82,7 @@ const listCommonFaults = oncePerObject(
 
 /** Equal for faults that are alike. */
 function keyOfFault(fault: Fault): string {
+  // A new file with a similar name changes the advice, but not the fault.
+  if (fault.kind === 'missing source') return fault.message;
   return fault.missingNames.length > 0 ? fault.missingNames.join() : describeFault(fault);
 }

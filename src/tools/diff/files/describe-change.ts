@@ -1,4 +1,5 @@
 /** What changes between two writes of one destination. */
+import { describeSourceFault } from '../../../ansible/analysis/catalog/faults/describe-fault.js';
 import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { listSome } from '../change-line.js';
 import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
@@ -43,7 +44,7 @@ export function describeChange(
   if (!('segments' in content) && (old === undefined || 'segments' in old.content))
     return {
       status: 'fails',
-      remarks: [`${formatLocation(content.span ?? current.span)}: ${content.message}`],
+      remarks: [`${formatLocation(content.span ?? current.span)}: ${describeSourceFault(content)}`],
       lines: [],
     };
   // `pairFiles` has left these failing, so the new side lacks a name that the old one does not.

@@ -11,6 +11,7 @@ import { classifyPath } from '../../../ansible/files/path-kind.js';
 import { findCollection } from '../../../ansible/playbooks/collections.js';
 import { hasRoleFiles, listRoleFolders } from '../../../ansible/playbooks/locations.js';
 import type { Play, Project } from '../../../ansible/playbooks/model.js';
+import { findNearPath, type NearPath } from '../../../ansible/playbooks/near-paths.js';
 import type { Gap } from '../../../ansible/playbooks/project-files.js';
 import { isInSupplyLists, mayBeSupplied } from '../../../ansible/playbooks/role-supply.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
@@ -24,7 +25,6 @@ import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { listLookedUpFiles } from '../syntax/looked-up-files.js';
 import { checkoutTester, isMissing, listSearchedFolders, spanOfName } from './absent-files.js';
 import { listNamedByTasks } from './missing-files.js';
-import { findNearPath, type NearPath } from './near-paths.js';
 import { listGaps } from './play-gaps.js';
 import { isThirdParty } from './third-party.js';
 
@@ -82,11 +82,10 @@ function findMisspelledFiles(
     listNamedByTasks(project).filter(({ subfolder }) => subfolder === 'files'),
   );
   const isOfHost = createHostTest(files, hosts);
-  const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
   return [...copied, ...listLookedUpFiles(files, hosts)].flatMap((named) => {
     if (!isMissing(use, named)) return [];
     const { name, span, subfolder } = named;
-    const near = findNearPath(project.files, listSearchedFolders(project, named), name, exists);
+    const near = findNearPath(project.files, listSearchedFolders(project, named), name);
     if (near === undefined || mayBeElsewhere(project, near) || isOfHost(near)) return [];
     if (listPreparedNames(use).has(basename(name))) return [];
     const finding = report(subfolder === 'files' ? 'file' : 'template', name, span, near.name);

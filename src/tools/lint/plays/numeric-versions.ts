@@ -23,7 +23,9 @@ export function findVersionsInPlays({ use, listLayers }: LintedFiles): readonly 
     ...plays.flatMap((play) => listVarsFiles(project, play)),
   ]);
   const inFiles = [...paths].flatMap((path) =>
-    files.readIf(path, mayLoseZero) && !ofInventory().has(path) ? (files.parseIf(files.system.realPath(path)).root ?? []) : [],
+    files.readIf(path, mayLoseZero) && !ofInventory().has(path)
+      ? (files.parseIf(files.system.realPath(path)).root ?? [])
+      : [],
   );
   return collectFromNodes([...plays.flatMap(listWrittenVars), ...inFiles], (value, entry) =>
     entry && !isSensitive(value) ? versionFaults(entry) : undefined,

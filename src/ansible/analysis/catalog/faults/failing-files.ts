@@ -20,7 +20,11 @@ export function findFailingFile(
   if (content.kind === 'missing') {
     // A build or an earlier task often creates what `copy` sends, but hardly ever a template.
     const isTemplate = module !== 'copy';
-    const cause = { kind: 'missing source', message: content.message } as const;
+    const cause = {
+      kind: 'missing source',
+      message: content.message,
+      meant: content.meant,
+    } as const;
     return toFault(cause, span, { isCertain: isTemplate, givesResult: givesResult || isTemplate });
   }
   if (!files.every((write) => write.content.kind === 'fails' && write.content.isLimited !== true))

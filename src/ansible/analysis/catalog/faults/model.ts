@@ -16,7 +16,11 @@ export type Cause =
   | { readonly kind: 'needed name' }
   /** A condition gives this type, which ansible-core 2.19 and later refuse. */
   | { readonly kind: 'no boolean'; readonly type: string }
-  | { readonly kind: 'missing source'; readonly message: string }
+  | {
+      readonly kind: 'missing source';
+      readonly message: string;
+      readonly meant: string | undefined;
+    }
   /** The conditions of `assert` that are false, as they are written. */
   | { readonly kind: 'false assertion'; readonly assertions: readonly string[] }
   | { readonly kind: 'wrong word'; readonly word: WrongWord }

@@ -1,8 +1,8 @@
 /** Finds the existing path that a missing one is a slip for. The slip may be in the name of the file or of a folder. */
 import { resolve } from 'node:path';
-import type { ProjectFiles } from '../../../ansible/playbooks/project-files.js';
-import { findMisspelled, likelyNames } from '../../../base/text/suggest.js';
-import { areTwins, differInLetters } from '../../../base/text/twins.js';
+import type { ProjectFiles } from './project-files.js';
+import { findMisspelled, likelyNames } from '../../base/text/suggest.js';
+import { areTwins, differInLetters } from '../../base/text/twins.js';
 
 export interface NearPath {
   /** The corrected name, as it would be written. */
@@ -19,7 +19,7 @@ export function findNearPath(
   files: ProjectFiles,
   bases: readonly string[],
   name: string,
-  fits: (path: string) => boolean,
+  fits = (path: string): boolean => files.system.kindOf(path) !== undefined,
 ): NearPath | undefined {
   const segments = name.split('/');
   for (const base of bases)
