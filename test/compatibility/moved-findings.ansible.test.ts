@@ -85,6 +85,11 @@ const sshRole = {
   'site.yml': '- {hosts: web, roles: [ssh]}\n',
   'roles/ssh/defaults/main.yml': 'ssh_a: 1\nssh_b: 1\nssh_c: 1\n',
 };
+const misspelledRole = {
+  ...web,
+  ...sshRole,
+  'site.yml': '- hosts: web\n  tasks:\n    #!\n    - include_role:\n        name: shs\n',
+};
 
 const moved: readonly Row[] = [
   [
@@ -124,6 +129,17 @@ const moved: readonly Row[] = [
       'site.yml': '- {hosts: web, tasks: [{ping: , when: tls}]}\n',
     },
   ],
+  [
+    'lint/misspelled-path',
+    'lint/missing-file',
+    {
+      ...web,
+      'files/banner.txt': '',
+      'site.yml': '#!\n- {hosts: web, tasks: [copy: {src: bannre.txt, dest: /a}]}\n',
+    },
+  ],
+  ['lint/misspelled-path', 'lint/not-checked', misspelledRole],
+  ['lint/misspelled-path', 'lint/uncommitted-role', misspelledRole],
   [
     'lint/range-in-pattern',
     'lint/unmatched-name',
