@@ -200,7 +200,11 @@ const addsRole = (name: string): Record<string, string> => ({
 
 export const roleRows: readonly WarningRow[] = [
   { title: 'a role of a play', files: addsRole('ports'), warns: ['ports site.yml:1'] },
-  { title: 'a role with two slips', files: addsRole('guages'), warns: ['guages site.yml:1 gauge'] },
+  {
+    title: 'a role with two slips',
+    files: addsRole('gaugers'),
+    warns: ['gaugers site.yml:1 gauge'],
+  },
   quiet('a role that is reported as misspelled', addsRole('guage')),
   {
     title: 'a dependency that the requirements lack',
