@@ -18,6 +18,7 @@ export const takenOver: Readonly<Partial<Record<Code, readonly Code[]>>> = {
   'lint/duplicate-host': ['import/unused-value', 'lint/duplicate-key'],
   'lint/local-task-on-host': ['lint/lost-keyword'],
   'lint/missing-prefix': ['import/ansible-warning', 'lint/unread-variable'],
+  'lint/misspelled-path': ['lint/missing-file', 'lint/not-checked', 'lint/uncommitted-role'],
   'lint/range-in-pattern': ['lint/unmatched-name'],
   'lint/replaced-by-ansible': ['import/ansible-warning'],
   'lint/unknown-name': ['lint/empty-group', 'resolve/expression-skipped'],

@@ -7,6 +7,8 @@ const project = {
   ...base,
   'roles/app/handlers/main.yml': lines('{name: Reload proxy, ping: {}}'),
   'roles/app/defaults/main.yml': 'app_port: 1\n',
+  'roles/app/files/banner.txt': '',
+  'roles/proxy/tasks/main.yml': lines('ping:'),
   'roles/app/templates/etc/app.conf': '{{ app_port }}\n',
 };
 
@@ -16,6 +18,15 @@ const edits = [
   ['never-set', main, '- debug: {msg: "on {{ |>app_prot }}"}', 'app_prot', 'app_port'],
   ['missing-file', main, '- template: src=|>etc/app.cnf dest=/app', 'app.cnf', 'app.conf'],
   ['missing-file', main, '- import_tasks: "|>mian.yml"', 'mian', 'main'],
+  ['misspelled-path', main, '- copy: src=|>bannre.txt dest=/app', 'bannre', 'banner'],
+  [
+    'misspelled-path',
+    main,
+    `- debug: {msg: "{{ q('file', '|>bannre.txt') }}"}`,
+    'bannre',
+    'banner',
+  ],
+  ['misspelled-path', main, '- include_role: {name: |>prxoy}', 'prxoy', 'proxy'],
   [
     'broken-condition',
     main,

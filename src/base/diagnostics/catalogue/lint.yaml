@@ -328,7 +328,8 @@ lint/option-like-value:
 lint/version-as-number:
   severity: hint
   cause: >-
-    A version such as `1.10` is a number in YAML, and its trailing zero is lost: Ansible gets 1.1.
+    A version such as `1.10` is a number in YAML, and its trailing zero is lost: Ansible gets 1.1. The variables of
+    the inventory, of plays and of roles are checked.
   example: |
     hosts: [{name: web1, vars: {app_version: 1.10}}]
   fix: >-
@@ -963,6 +964,26 @@ lint/unloaded-vars:
     A project has `group_vars/web.yml`, `inventory/hosts.ini` and `playbooks/site.yml`.
   fix: >-
     Move the folder beside the inventory, or beside the playbooks.
+
+lint/misspelled-path:
+  severity: warning
+  cause: >-
+    A role or file does not exist, and its name is one slip from one that does. This covers roles, the source of `copy`,
+    and the paths that are written out in the lookups `file` and `template`.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    files/banner.txt: |
+      Welcome
+    site.yml: |
+      - hosts: all
+        tasks: [{copy: {src: bannre.txt, dest: /etc/motd}}]
+  fix: >-
+    Correct the name. If it is right, add the role to the requirements, or the private file to `.gitignore`.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks: [{copy: {src: banner.txt, dest: /etc/motd}}]
 
 lint/misspelled-key:
   severity: warning

@@ -8,6 +8,7 @@ import { findReversedVaults } from '../precedence/vault-order.js';
 import { findRetiredWords } from '../retired/retired-words.js';
 import { rule } from '../rule.js';
 import { findDoubtfulSettings } from '../written/doubtful-settings.js';
+import { findVersionsInPlays } from '../plays/numeric-versions.js';
 import { findMisreadLines } from '../written/ini-values.js';
 import { findUnreadFiles } from '../written/vars-files.js';
 import type { LintRecords } from './record.js';
@@ -32,7 +33,11 @@ export const unranked = {
     subject: 'none',
   },
   'lint/version-as-number': {
-    rules: [rule(['typed'], findDoubtfulValues), rule(['files'], findMisreadLines)],
+    rules: [
+      rule(['typed'], findDoubtfulValues),
+      rule(['files'], findMisreadLines),
+      rule(['files'], findVersionsInPlays),
+    ],
     needs: [],
     about: 'mistake',
     subject: 'none',

@@ -5,6 +5,7 @@ import { findHostlessReads } from '../plays/hostless-reads.js';
 import { findMissingFiles } from '../plays/missing-files.js';
 import { findMissingHandlers } from '../plays/missing-handlers.js';
 import { findMisspelledKeys } from '../plays/misspelled-keys.js';
+import { findMisspelledPaths } from '../plays/misspelled-paths.js';
 import { findNeverSet } from '../plays/never-set.js';
 import { findOverwrittenResults } from '../plays/overwritten-results.js';
 import { findUnlistedHosts } from '../plays/unlisted-hosts.js';
@@ -41,6 +42,12 @@ export const wrongValues = {
   },
   'lint/missing-file': {
     rules: [ofPlaybooks(rule(['files'], findMissingFiles))],
+    needs: [],
+    about: 'mistake',
+    subject: 'place',
+  },
+  'lint/misspelled-path': {
+    rules: [rule(['files'], findMisspelledPaths)],
     needs: [],
     about: 'mistake',
     subject: 'place',
