@@ -896,7 +896,7 @@ lint/overwritten-result:
 lint/missing-file:
   severity: warning
   cause: >-
-    A task file, playbook, template or file of `include_vars` is nowhere in the project. A template that lies in
+    Ansible does not find a task file, playbook, template or file of `include_vars`. A template that lies in
     `files/` is missing too, since `template` does not search there. For the source of `copy`, it is a hint.
   example:
     inventory.yaml: |

@@ -36,6 +36,7 @@ export const unranked = {
     rules: [
       rule(['typed'], findDoubtfulValues),
       rule(['files'], findMisreadLines),
+      rule(['files'], findDoubtfulSettings),
       rule(['files'], findVersionsInPlays),
     ],
     needs: [],
