@@ -382,8 +382,8 @@ lint/unread-variable:
   severity: warning
   cause: >-
     Nothing in the project reads a variable, although it is named like those of a role, or almost like one that is read. If
-    it is misspelled, or the role has renamed it, the default stays in force. One pair of names gives one finding, at the
-    rarer name.
+    it is misspelled, or the role has renamed it, the default stays in force. Of two similar names, the finding points at the one
+    that fewer places use.
   example:
     inventory.yaml: |
       hosts: [{name: web1, vars: {app_prot: 8080}}]
@@ -642,8 +642,8 @@ lint/vault-order:
 lint/duplicate-host:
   severity: warning
   cause: >-
-    A group lists a host twice, and Ansible makes one host of both. It is a warning if the copies have different variables, or
-    if they are neighbours and the host with the next number is missing. Otherwise it is a hint.
+    A group lists a host twice, and Ansible makes one host of both. It is a warning if the copies have different variables, or if a numbered list has `web2` twice in a row and
+    lacks `web3`. Otherwise it is a hint.
   example:
     hosts: |
       [web]
@@ -988,7 +988,8 @@ lint/misspelled-path:
 lint/misspelled-key:
   severity: warning
   cause: >-
-    One of several alike maps has a key that nothing mentions, and lacks a similar key that the others have.
+    A key of a map is probably misspelled: the maps beside it have a similar key instead, and nothing in the project mentions this
+    one. An example is `shel` in one entry of a list of users, where the others have `shell`.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1175,7 +1176,7 @@ lint/broken-condition:
   severity: warning
   cause: >-
     A condition gives a list, a string or another value that is not a boolean, which is an error since ansible-core 2.19. It is
-    a hint if that happens only on the left of `and` or `or`, with a value that the project does not show.
+    a hint if only the left side of `and` or `or` is no boolean, and the project does not show whether that side becomes the result.
   example:
     inventory.yaml: |
       hosts: [{name: web1, vars: {packages: [git]}}]
@@ -1574,7 +1575,8 @@ lint/not-checked:
   severity: hint
   cause: >-
     `lint` could not read a part of the project, such as a role that is not installed. It does not report variables that this
-    part may read. A role that Ansible's search path lacks, and that was guessed, gets this hint too.
+    part may read. You also get this hint if a role is not on Ansible's search path, and `lint`
+    has read a folder of that name elsewhere in the project.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
