@@ -34,7 +34,7 @@ spec:
       description: set to failure to fail the job if a playbook, task or file newly and certainly fails, or if a request cannot be compared; set to warning to also fail it for what is new and probably a mistake
       default: ""
     without-hosts:
-      description: set to "true" to accept a review of any host of each group, where the hosts are not in Git; there is then no warning, and no comment without changes
+      description: set to "true" where the hosts are not in Git; lint then checks all else, and the comment and the gate accept a review of any host of each group, with no warning, and no comment without changes
       default: "false"
     extra-vars:
       description: the values of -e for lint and the comment, one on each line, as KEY=VALUE, JSON, YAML or @FILE

@@ -27,15 +27,16 @@ const extraVars = linesOf('EXTRA_VARS').map(
 const onHosts = ['files', 'tasks'].flatMap((name) =>
   input(name.toUpperCase()) === 'true' ? `--${name}` : [],
 );
+const withoutHosts = input('WITHOUT_HOSTS') === 'true' ? ['--without-hosts'] : [];
 const playFlags = new Map([
-  ['lint', [...playbooks, ...extraVars]],
+  ['lint', [...playbooks, ...extraVars, ...withoutHosts]],
   [
     'diff',
     [
       ...(input('ALL_PLAYBOOKS') === 'true' ? ['--all-playbooks'] : playbooks),
       ...extraVars,
       ...onHosts,
-      ...(input('WITHOUT_HOSTS') === 'true' ? ['--without-hosts'] : []),
+      ...withoutHosts,
     ],
   ],
 ]);

@@ -5,6 +5,7 @@
  */
 import { dirname, join, resolve } from 'node:path';
 import { readBytes } from '../../base/platform/read-bytes.js';
+import { runFolder } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { findConfiguredInventories } from './configured-sources.js';
@@ -103,7 +104,7 @@ function defaultFolders(system: System, scriptPath: string): ReadonlyMap<string,
   const real = dirname(system.realPath(resolve(system.cwd, scriptPath)));
   if (!real.split(/[/\\]/).includes('node_modules'))
     add(real, 'next to the file that the script links to');
-  add(system.cwd, 'the working directory');
+  add(runFolder(system), system.project === undefined ? 'the working directory' : 'the project');
   return folders;
 }
 

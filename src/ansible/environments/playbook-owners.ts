@@ -7,6 +7,8 @@ import { basename, dirname, join } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
 import { findFormat, readLeniently } from './source-format.js';
 import type { Files } from '../files/files.js';
 import { findKind } from '../files/file-kind.js';
@@ -45,6 +47,23 @@ export function createOwnerTest(
   };
   return (playbook) =>
     pathAndParents(dirname(playbook)).some((folder) => memo(verdicts, folder, isOther));
+}
+
+/** Whether the `ansible.cfg` in `folder` names a source in one of `ownFolders`, or the folder has no inventory at all. */
+export function mayUseInventory(
+  all: Files,
+  folder: string,
+  ownFolders: readonly string[],
+): boolean {
+  const { system } = all;
+  const config = readSettingsFile(system, join(folder, 'ansible.cfg'));
+  const sources = config.get(settings.DEFAULT_HOST_LIST)?.value;
+  if (sources === undefined) return !hasOwnInventory(all, folder);
+  return sources.some((source) =>
+    ownFolders.includes(
+      system.realPath(system.kindOf(source) === 'folder' ? source : dirname(source)),
+    ),
+  );
 }
 
 /** Released programs run the playbooks of such a folder with the typed inventories beside it. */

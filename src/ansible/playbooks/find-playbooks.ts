@@ -2,36 +2,67 @@
  * Finds the folder of a project, and the files in it that look like playbooks.
  * A playbook is a `.yml`, `.yaml` or `.yml.sample` file with a list whose items have `hosts` or
  * `import_playbook`. Beside playbooks or `ansible.cfg`, `tasks` or `roles` is enough, unless the list is data.
- * If the inventory is a repository of its own
- * inside the project of `ansible.cfg`, such as a submodule, the outer project counts.
  */
 import { dirname, join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
-import { displayName } from '../../base/source/display-name.js';
+import { displayName, runFolder } from '../../base/source/display-name.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
 import { findHome, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { maxEntries, maxLength, type ProjectFiles } from './project-files.js';
-import { walkProject } from './project-walk.js';
+import { isNestedProject, walkProject } from './project-walk.js';
 import type { Files } from '../files/files.js';
 import { hasPlaySections, looksLikePlaybook } from '../files/file-kind.js';
-import { createOwnerTest } from '../environments/playbook-owners.js';
+import { holdsPlaybook } from '../environments/find-environments.js';
+import { createOwnerTest, mayUseInventory } from '../environments/playbook-owners.js';
 import type { Project } from './model.js';
 import { isEvidentPlaybook } from './play-signs.js';
 
 /**
- * The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working
- * directory. A repository inside the project of `ansible.cfg` is a part of that project.
+ * The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working directory. An inventory
+ * that is kept apart from the playbooks, inside or outside their repository, belongs to the project that uses it.
  */
 export function findRoot(system: System, folder: string, config: AnsibleConfig): string {
-  const home = findHome(config);
   const tree = workTreeOf(system, folder);
-  if (tree === undefined || home === undefined) return system.realPath(tree ?? home ?? system.cwd);
-  const [own, outer] = [system.realPath(tree), system.realPath(workTreeOf(system, home) ?? home)];
-  const isPart = isWithin(outer, own) && system.kindOf(join(own, 'ansible.cfg')) === undefined;
-  return isPart ? outer : own;
+  if (tree === undefined) return system.realPath(findRootOfSettings(system, config));
+  const home = findHome(config);
+  const start = home ?? runFolder(system);
+  const inventoryRoot = system.realPath(tree);
+  const userRoot = system.realPath(workTreeOf(system, start) ?? start);
+  const hasConfig = (path: string): boolean =>
+    system.kindOf(join(path, 'ansible.cfg')) !== undefined;
+  if (inventoryRoot === userRoot || hasConfig(inventoryRoot)) return inventoryRoot;
+  if (home !== undefined && isWithin(userRoot, inventoryRoot)) return userRoot;
+  const hasProject = pathAndParents(folder).some(
+    (parent) => isWithin(tree, parent) && (hasConfig(parent) || startsPlaybooks(system, parent)),
+  );
+  if (hasProject) return inventoryRoot;
+  return home !== undefined || startsPlaybooks(system, start) ? userRoot : inventoryRoot;
+}
+
+/**
+ * The root for an inventory that is in no repository. The folder of `ansible.cfg` is only a part of the project if it
+ * has no playbooks, or if a search has come across it from above:
+ *
+ *     site.yml
+ *     lab/ansible.cfg    inventory = /srv/lab/hosts
+ */
+function findRootOfSettings(system: System, config: AnsibleConfig): string {
+  const home = findHome(config);
+  const here = runFolder(system);
+  if (home === undefined) return here;
+  const isNested = config.start === home && home !== here && isWithin(here, home);
+  const tree = workTreeOf(system, home);
+  if (tree === undefined) return isNested && startsPlaybooks(system, here) ? here : home;
+  return tree === home || isNested || !startsPlaybooks(system, home) ? tree : home;
+}
+
+/** Whether a playbook lies in this folder, or in its `playbooks`. */
+function startsPlaybooks(system: System, folder: string): boolean {
+  return holdsPlaybook(system, folder) || holdsPlaybook(system, join(folder, 'playbooks'));
 }
 
 export interface Search {
@@ -43,12 +74,34 @@ export interface Search {
   readonly openFolder: Project['openFolder'];
 }
 
+/** A subfolder with an `ansible.cfg` is another project. Its playbooks count if we have none, and it may use our inventory. */
 export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly string[] {
+  const isOurs = (folder: string): boolean =>
+    search.ownFolders.some((inUse) => isWithin(folder, inUse));
+  const playbooks = searchFolders(files, search, isOurs);
+  if (playbooks.length > 0) return playbooks;
+  const borrowers = new Set<string>();
+  const enters = (folder: string): boolean => {
+    if (isOurs(folder)) return true;
+    if (
+      isNestedProject(files.system, folder) &&
+      mayUseInventory(files.all, folder, search.ownFolders)
+    )
+      borrowers.add(folder);
+    return borrowers.has(folder);
+  };
+  walkProject(files.all, search.root, enters);
+  return borrowers.size === 0 ? [] : searchFolders(files, search, enters);
+}
+
+/** `enters` is asked for each folder that a search would skip. */
+function searchFolders(
+  files: ProjectFiles,
+  { root, ownFolders, otherFiles, openFolder }: Search,
+  enters: (folder: string) => boolean,
+): readonly string[] {
   const { system } = files;
-  const { root, ownFolders, otherFiles, openFolder } = search;
-  const walk = walkProject(files.all, root, (folder) =>
-    ownFolders.some((own) => isWithin(folder, own)),
-  );
+  const walk = walkProject(files.all, root, enters);
   if (!walk.isComplete) {
     const name = displayName(system, root);
     const message = `the search for playbooks in \`${name}\` stopped after ${maxEntries} entries`;

@@ -85,6 +85,15 @@ export function isSkippedFolder(system: System, folder: string): boolean {
   );
 }
 
+/** Whether a folder is skipped only because it has an `ansible.cfg`. */
+export function isNestedProject(system: System, folder: string): boolean {
+  return (
+    !skippedNames.has(basename(folder)) &&
+    findKindIn(system, folder, 'ansible.cfg') === 'file' &&
+    findKindIn(system, folder, '.git') === undefined
+  );
+}
+
 /** The walk lists the folder anyway, so a name that it lacks costs no request. */
 function findKindIn(system: System, folder: string, name: string): ReturnType<System['kindOf']> {
   return system.listFolder(folder)?.includes(name) ? system.kindOf(join(folder, name)) : undefined;

@@ -5,6 +5,7 @@
 import { dirname, resolve } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
+import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { listExtraVars } from '../vars-files/extra-vars.js';
 import { findSourceFolders } from '../vars-files/play-settings.js';
@@ -59,7 +60,7 @@ function readProject(all: Files, request: ProjectRequest): Project {
   const { system } = all;
   const config = all.config();
   const inventoryFolders = findSourceFolders(system, request.inventories);
-  const root = request.root ?? findRoot(system, inventoryFolders[0] ?? system.cwd, config);
+  const root = request.root ?? findRoot(system, inventoryFolders[0] ?? runFolder(system), config);
   const named = (request.playbooks ?? []).map((path) => resolve(system.cwd, path));
   const otherRoots = named
     .map((path) => dirname(system.realPath(path)))

@@ -4,7 +4,7 @@ import { isWithin, relativePath } from './relative-path.js';
 /** Where the user is. */
 export interface Viewpoint {
   readonly cwd: string;
-  /** Set if a command has looked upward, and found its project in this folder above `cwd`. */
+  /** Set if the project is in this folder instead of `cwd`: a command has looked upward, or an operand names it. */
   readonly project?: string | undefined;
   /** Set in text for people: the files in this folder above `cwd` get relative names too. */
   readonly nearby?: string | undefined;

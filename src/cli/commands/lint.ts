@@ -22,7 +22,7 @@ export const lintCommand = defineCommand({
     FILE: {
       ...filesOperand,
       description:
-        'inventories, typed or ordinary; or playbooks, roles and collections, to see only their findings',
+        'inventories, typed or ordinary; folders of projects; or playbooks, roles and collections, to see only their findings',
     },
   },
   flags: {

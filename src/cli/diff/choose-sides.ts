@@ -26,13 +26,20 @@ import { findProject, type FoundProject } from '../../ansible/environments/find-
 import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
 import { isPublished, type Choice, type DiffRequest } from './choice.js';
-import { completePair, dropEmptyFolders } from './complete-pair.js';
+import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
+import { findProjectSides } from './project-sides.js';
+import { isProjectFolder } from '../../tools/discover/project-folder.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
 import { chooseRepository, purposeOf } from './choose-repository.js';
 
 export async function chooseSides(machine: Machine, request: DiffRequest): Promise<Choice> {
   const { options } = request;
   const sorted = await sortOperands(machine.system, options);
+  const areProjects =
+    sorted.areSides &&
+    !sorted.areSeveral &&
+    sorted.paths.some((path) => isProjectFolder(machine.system, path));
+  if (areProjects) return await chooseProjects(machine, request, sorted);
   if (!sorted.areSeveral) return await chooseOne(machine, request, options);
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;
@@ -44,6 +51,26 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
   if ('kind' in pairs) return pairs;
   const mainSources = main?.filter(isAbsolute).map((path) => followFolders(machine.system, path));
   return { kind: 'several', pairs, mainSources, isImplied: false };
+}
+
+/** Compares the inventory that a command reads in each folder. If there is no such one, both folders are searched. */
+async function chooseProjects(
+  machine: Machine,
+  request: DiffRequest,
+  sorted: SortedOperands,
+): Promise<Choice> {
+  const [old = '', current = ''] = sorted.paths;
+  const origins = findProjectSides(machine, { old, new: current }, request);
+  if (origins !== undefined) return { kind: 'one', origins, onDisk: undefined };
+  if (forbidsSearch(request)) return await chooseOne(machine, request, request.options);
+  const recursive = { ...request, options: { ...request.options, recursive: true } };
+  const listed = await findPairs(machine, recursive, sorted, request);
+  if ('kind' in listed) return listed;
+  const pairs = listed.map(dropEmptyFolders);
+  const [only, other] = pairs;
+  return only !== undefined && other === undefined
+    ? { kind: 'one', origins: withMissingSources(only), onDisk: undefined }
+    : { kind: 'several', pairs, mainSources: undefined, isImplied: true };
 }
 
 /** Ordinary sources are merged, except folders that are searched, and operands in different folders. */

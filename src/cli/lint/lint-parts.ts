@@ -5,7 +5,6 @@
  */
 import { join } from 'node:path';
 import { openFiles, type Files } from '../../ansible/files/files.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
@@ -15,7 +14,7 @@ import type { ProjectPart } from '../../tools/discover/project-parts.js';
 import { lintLoneRoles, lintWithoutHosts } from '../../tools/lint/lint-project.js';
 import type { PlaybookChoice } from '../../tools/lint/plays/open-project.js';
 import type { CheckReport } from '../terminal/check-result.js';
-import { applyStrict, summarize } from './lint-report.js';
+import { applyStrict, distinctFindings, summarize } from './lint-report.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { readSource } from '../../inventory/load/read-source.js';
 
@@ -45,7 +44,7 @@ export function reportOnParts(
   const brokenPaths = new Set(broken.map(({ span }) => system.realPath(span.source.path)));
   const isRepeated = ({ code, span }: Diagnostic): boolean =>
     code === 'lint/broken-file' && brokenPaths.has(system.realPath(span.source.path));
-  const inParts = distinct(
+  const inParts = distinctFindings(
     [
       ...broken,
       ...all.filter(({ code }) => code !== 'lint/broken-playbook'),
@@ -86,10 +85,4 @@ function findSyntaxErrors(
     const parsed = isVaultText(read.value.text) ? undefined : files.parse(read.value);
     return parsed?.ok === false ? parsed.error : [];
   });
-}
-
-function distinct(findings: readonly Diagnostic[]): readonly Diagnostic[] {
-  const identify = ({ code, span, message }: Diagnostic): string =>
-    [code, span.source.path, span.start, message].join('\n');
-  return [...groupedBy(findings, identify).values()].map(([first]) => first);
 }

@@ -1,4 +1,5 @@
 /** What `lint` has found in one inventory, and the words for it. */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { counted } from '../../base/text/counted.js';
 import { withSeverity, type InventoryReport } from '../terminal/check-result.js';
@@ -36,4 +37,10 @@ export function applyStrict(
       ? { ...diagnostic, severity: 'error' }
       : diagnostic,
   );
+}
+
+export function distinctFindings(findings: readonly Diagnostic[]): readonly Diagnostic[] {
+  const identify = ({ code, span, message }: Diagnostic): string =>
+    [code, span.source.path, span.start, message].join('\n');
+  return [...groupedBy(findings, identify).values()].map(([first]) => first);
 }

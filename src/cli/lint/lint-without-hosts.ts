@@ -11,6 +11,7 @@ import { listUnusualInventories } from '../../ansible/environments/find-environm
 import type { Files } from '../../ansible/files/files.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
+import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
 import { shellWord } from '../../base/text/shell-word.js';
@@ -18,7 +19,7 @@ import { lintWithoutHosts } from '../../tools/lint/lint-project.js';
 import type { PlaybookChoice } from '../../tools/lint/plays/open-project.js';
 import { asHint } from '../../tools/lint/seriousness.js';
 import type { CheckReport } from '../terminal/check-result.js';
-import { applyStrict, summarize } from './lint-report.js';
+import { applyStrict, distinctFindings, summarize } from './lint-report.js';
 
 export interface Settings extends PlaybookChoice {
   readonly strict: boolean;
@@ -31,12 +32,12 @@ const offer = 'pass `--without-hosts` to accept a check without hosts';
 /** `failure` says that there is no inventory. */
 export function lintOnlyPlaybooks(
   files: Files,
-  folder: string,
+  folders: readonly string[],
   failure: CheckReport,
   settings: Settings,
 ): CheckReport {
-  const findings = applyStrict(lintWithoutHosts(files, folder, settings), settings.strict);
-  const errors = settings.acceptsNoHosts ? [] : explainAbsence(files, folder, failure.diagnostics);
+  const findings = lintFolders(files, folders, settings);
+  const errors = settings.acceptsNoHosts ? [] : explainAbsence(files, failure.diagnostics);
   return {
     ...failure,
     diagnostics: [...errors, ...findings],
@@ -48,12 +49,9 @@ export function lintOnlyPlaybooks(
 }
 
 /** The flag is offered only if there is no inventory to name. */
-function explainAbsence(
-  files: Files,
-  folder: string,
-  errors: readonly Diagnostic[],
-): readonly Diagnostic[] {
+function explainAbsence(files: Files, errors: readonly Diagnostic[]): readonly Diagnostic[] {
   const { system } = files;
+  const folder = runFolder(system);
   if (hasReadableInventory(system)) return errors;
   const [unusual, other] = listUnusualInventories(files, folder);
   const example = unusual && `\`-i ${shellWord(describeSource(system, unusual))}\``;
@@ -121,14 +119,21 @@ export function addFindingsWithoutHosts(
   report: CheckReport,
   settings: Settings,
 ): CheckReport {
-  const findings = applyStrict(
-    folders.flatMap((folder) => lintWithoutHosts(files, folder, settings)),
-    settings.strict,
-  );
+  const findings = lintFolders(files, folders, settings);
   if (findings.length === 0) return report;
   return {
     ...report,
     diagnostics: [...report.diagnostics, ...findings],
     lines: [...report.lines, `the rules that need no hosts found ${summarize(true, findings)}`],
   };
+}
+
+/** Folders of one repository share their project, so a finding may come from several. */
+function lintFolders(
+  files: Files,
+  folders: readonly string[],
+  settings: Settings,
+): readonly Diagnostic[] {
+  const findings = folders.flatMap((folder) => lintWithoutHosts(files, folder, settings));
+  return applyStrict(distinctFindings(findings), settings.strict);
 }

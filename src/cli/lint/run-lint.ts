@@ -153,12 +153,17 @@ function lintWithoutInventory(
     findProject(system).environments.length === 0
   )
     return reportOnParts(system, parts, undefined, request);
-  // What `-i` names must exist, and a folder without playbooks is probably the wrong one.
-  const [folder] = folders;
-  const isPlain =
-    !isNamed && !request.hasInventoryFlag && !request.fix && failure.diagnostics.length === 1;
-  return isPlain && folder === runFolder(system) && hasPlaybooks(files, system.realPath(folder))
-    ? lintOnlyPlaybooks(files, folder, failure, request)
+  // What `-i` names must be an inventory, unless it is searched. A folder without playbooks is probably the wrong one.
+  const isAcceptedSearch = request.acceptsNoHosts && request.targets?.isRecursive === true;
+  const isHere = !request.hasInventoryFlag && folders.every((path) => path === runFolder(system));
+  const areProjects =
+    !isNamed &&
+    !request.fix &&
+    (isHere || isAcceptedSearch) &&
+    failure.diagnostics.length === folders.length &&
+    folders.every((folder) => hasPlaybooks(files, system.realPath(folder)));
+  return areProjects
+    ? lintOnlyPlaybooks(files, folders, failure, request)
     : addFindingsWithoutHosts(files, folders, failure, request);
 }
 

@@ -1,0 +1,50 @@
+/** Finds the sides of `diff OLD NEW`, if at least one of them is the folder of a project. */
+import { join, resolve } from 'node:path';
+import { openAnalysis } from '../../ansible/analysis/analysis.js';
+import { findEnvironment } from '../../ansible/environments/find-environment.js';
+import { findProject } from '../../ansible/environments/find-project.js';
+import { overlay } from '../../base/platform/system.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { mapBoth, type Both } from '../../tools/diff/both.js';
+import { dropMissingSources, type Origins } from '../../tools/diff/sides/side-environments.js';
+import type { SideOrigin } from '../../tools/diff/sides/side.js';
+import { snapshotOfDisk, type Machine } from '../../tools/diff/sides/snapshots.js';
+import { isProjectFolder } from '../../tools/discover/project-folder.js';
+import type { DiffRequest } from './choice.js';
+
+/** Undefined if a side has no inventory, or several and no default. */
+export function findProjectSides(
+  machine: Machine,
+  words: Both<string>,
+  request: DiffRequest,
+): Origins | undefined {
+  const { old, new: current } = mapBoth(words, (word) => findSide(machine, word, request));
+  return old && current && dropMissingSources({ old, new: current });
+}
+
+/** A project has the inventory that a command reads there. Any other path is itself an inventory. */
+function findSide(
+  machine: Machine,
+  word: string,
+  { command, options }: DiffRequest,
+): SideOrigin | undefined {
+  const { system } = machine;
+  const path = resolve(system.cwd, word);
+  const isProject = isProjectFolder(system, word);
+  const inProject = system.kindOf(path) === 'folder' ? overlay(system, { project: path }) : system;
+  const located = findEnvironment(inProject, {
+    files: isProject ? [] : [path],
+    scriptPath: command.scriptPath,
+    hasPassword: options.hasPassword,
+  });
+  const searches =
+    !located.ok && located.error.cause === 'nothing-named' && !options.open.runsSources;
+  const searched = searches ? findProject(overlay(system, { cwd: path })) : undefined;
+  const environment = located.ok ? located.value : searched?.meant;
+  if (environment === undefined) return undefined;
+  const target = environment.typed[0] ?? environment.sources[0] ?? path;
+  const project = searched?.system.project;
+  const analysis = openAnalysis(project === undefined ? inProject : overlay(system, { project }));
+  const name = join(word, relativePath(path, target));
+  return { ...snapshotOfDisk({ system, analysis }, 'path', name), target, environment };
+}

@@ -1,0 +1,34 @@
+/**
+ * Lets `lint FOLDER` work as if `lint` were typed in that project. The paths of flags and of messages still start in
+ * the working directory.
+ * Loads late: most runs name no folder.
+ */
+import { join, resolve } from 'node:path';
+import { findEnvironment } from '../../ansible/environments/find-environment.js';
+import { findProject } from '../../ansible/environments/find-project.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import type { Context } from '../arguments/context.js';
+import { useMeant } from '../inventory/use-environment.js';
+
+/** `searches` is false for a run that may read only the inventory in the usual places. */
+export function enterProject(context: Context, word: string, searches: boolean): Context {
+  const { system } = context;
+  const folder = resolve(system.cwd, word);
+  if (folder === system.cwd) return context;
+  const inProject = (project: string): System =>
+    project === system.cwd ? system : overlay(system, { project });
+  const usual = findEnvironment(inProject(folder), context);
+  if (!searches || usual.ok || usual.error.cause !== 'nothing-named')
+    return { ...context, system: inProject(folder) };
+  const searched = findProject(overlay(system, { cwd: folder }));
+  const entered = { ...context, system: inProject(searched.system.project ?? folder) };
+  return useMeant(entered, { ...searched, system: entered.system }) ?? entered;
+}
+
+/** For a folder that is read as an inventory: its `ansible.cfg` counts, if it has one. */
+export function withSettingsOf(system: System, word: string): System {
+  const project = resolve(system.cwd, word);
+  if (project === system.cwd || system.kindOf(project) !== 'folder') return system;
+  const hasConfig = system.kindOf(join(project, 'ansible.cfg')) === 'file';
+  return hasConfig ? overlay(system, { project }) : system;
+}

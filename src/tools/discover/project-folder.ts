@@ -1,0 +1,31 @@
+/**
+ * Tells the projects among the folders of a command line from the folders that are an inventory.
+ * Loads late: most runs name no folder.
+ */
+import { join, resolve } from 'node:path';
+import { listConfiguredFiles } from '../../ansible/environments/configured-files.js';
+import { findInventory } from '../../ansible/environments/find-inventory.js';
+import { findFormat, formatOf, readLeniently } from '../../ansible/environments/source-format.js';
+import { findKindOfSource, type FileKind } from '../../ansible/files/file-kind.js';
+import type { System } from '../../base/platform/system.js';
+
+/**
+ * Whether a word names a folder with playbooks or an `ansible.cfg` that cannot be read as one inventory. It can if it
+ * has a typed `inventory.yaml`, or if all that Ansible reads in it are sources.
+ */
+export function isProjectFolder(system: System, word: string): boolean {
+  const folder = resolve(system.cwd, word);
+  if (system.kindOf(folder) !== 'folder' || standsForTyped(system, folder)) return false;
+  const paths = listConfiguredFiles(system, folder);
+  const kindOf = (path: string): FileKind => findKindOfSource(readLeniently(system, path));
+  if (system.kindOf(join(folder, 'ansible.cfg')) !== 'file')
+    return paths.some((path) => /\.ya?ml$/.test(path) && kindOf(path) === 'playbook');
+  return paths.length === 0 || paths.some((path) => formatOf(kindOf(path)) !== 'unconverted');
+}
+
+function standsForTyped(system: System, folder: string): boolean {
+  const located = findInventory(system, { file: folder, scriptPath: '' });
+  if ('cause' in located) return located.cause === 'ambiguous';
+  if (findKindOfSource(readLeniently(system, located.path)) === 'playbook') return false;
+  return findFormat(system, [located.path]) !== 'unconverted';
+}
