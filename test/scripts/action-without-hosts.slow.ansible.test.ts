@@ -54,6 +54,23 @@ describe('without hosts in Git,', function () {
         .and.not.include('--without-hosts');
     });
 
+  const absent = { 'lab/ansible.cfg': '[defaults]\ninventory = /absent/hosts\n' };
+  for (const [title, files] of Object.entries({
+    'a plugin': cloud,
+    'an absent inventory': absent,
+    'no inventory': {},
+  }))
+    it(`GitHub passes --without-hosts to lint, for ${title}`, async () => {
+      const machine = await editTaskIn(files);
+      const inputs = { base: 'HEAD~1', checks: 'lint', strict: 'true', 'without-hosts': 'true' };
+      const accepted = await runAction(inputs, machine);
+      expect(accepted.exitCode, accepted.log).to.equal(0);
+      repository.commit({ 'site.yml': '- {hosts: web, tasks: [{command: "{{ 1 + }}"}]}\n' });
+      const { exitCode, log } = await runAction(inputs, machine);
+      expect(exitCode, log).to.equal(1);
+      expect(log).to.include('lint/broken-jinja');
+    });
+
   it('GitHub publishes nothing of an inventory that is kept out of Git', async () => {
     const machine = await editTaskIn({
       '.gitignore': 'private/\n',

@@ -7,12 +7,12 @@ import type { System } from '../../base/platform/system.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
-import { runLint, type LintRequest } from '../lint/run-lint.js';
+import { lintProjects, runLint, type LintRequest } from '../lint/run-lint.js';
 import { filesOperand, targetFlags } from '../several/targets.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
 import { readPlayFlags, extraVarsFlag, playbooksFlag } from '../inventory/play-flags.js';
-import { sortOperands } from '../lint/sort-operands.js';
+import { sortOperands, splitProjects } from '../lint/sort-operands.js';
 
 export const lintCommand = defineCommand({
   name: 'lint',
@@ -69,27 +69,43 @@ export const lintCommand = defineCommand({
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   prose: {},
   run(given, options) {
-    const { context, ...linted } = sortOperands(given, options);
-    const { playbooks, playbookDir, openKeyring } = readPlayFlags(context.system, options);
-    const reading = readOpenOptions(context.system, options);
-    const request: LintRequest = {
-      ...context,
-      ...linted,
-      reading,
-      keyring: reading.vault.length === 0 ? undefined : openKeyring(),
-      playbooks,
-      playbookDir,
-      fix: options.fix,
-      dryRun: options['dry-run'],
-      consumers: options.consumers.map((argument) => folderAt(context.system, argument)),
-      strict: options.strict,
-      hasInventoryFlag: given.files.length > options.FILE.length,
-      acceptsNoHosts: options['without-hosts'],
-      format: options.format,
+    const flagged = given.files.slice(0, given.files.length - options.FILE.length);
+    const toRequest = (system: System, FILE: readonly string[]): LintRequest => {
+      const ofRun = { ...given, system, files: [...flagged, ...FILE] };
+      const { context, ...linted } = sortOperands(ofRun, { ...options, FILE });
+      const { playbooks, playbookDir, openKeyring } = readPlayFlags(context.system, options);
+      const reading = readOpenOptions(context.system, options);
+      return {
+        ...context,
+        ...linted,
+        reading,
+        keyring: reading.vault.length === 0 ? undefined : openKeyring(),
+        playbooks,
+        playbookDir,
+        fix: options.fix,
+        dryRun: options['dry-run'],
+        consumers: options.consumers.map((argument) => folderAt(context.system, argument)),
+        strict: options.strict,
+        hasInventoryFlag: flagged.length > 0,
+        acceptsNoHosts: options['without-hosts'],
+        format: options.format,
+      };
     };
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');
     if (options.fix && options.watch) throw new Misuse('--fix and --watch cannot be used together');
-    return watchedOrOnce(context.system, options.watch, (system) => runLint(system, request));
+    const runs = splitProjects(given.system, options);
+    if (runs.length > 1) {
+      if (options.fix) throw new Misuse('--fix takes one project at a time');
+      return watchedOrOnce(given.system, options.watch, (system) =>
+        lintProjects(
+          system,
+          { format: options.format, colour: given.colour },
+          runs.map((FILE) => ({ name: FILE.join(', '), request: toRequest(system, FILE) })),
+        ),
+      );
+    }
+    const request = toRequest(given.system, runs[0] ?? []);
+    return watchedOrOnce(request.system, options.watch, (system) => runLint(system, request));
   },
 });
 

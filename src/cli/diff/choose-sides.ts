@@ -63,7 +63,10 @@ async function chooseProjects(
   const origins = findProjectSides(machine, { old, new: current }, request);
   if (origins !== undefined) return { kind: 'one', origins, onDisk: undefined };
   if (forbidsSearch(request)) return await chooseOne(machine, request, request.options);
-  const recursive = { ...request, options: { ...request.options, recursive: true } };
+  const recursive = {
+    ...request,
+    options: { ...request.options, recursive: true, areProjects: true },
+  };
   const listed = await findPairs(machine, recursive, sorted, request);
   if ('kind' in listed) return listed;
   const pairs = listed.map(dropEmptyFolders);

@@ -1,14 +1,13 @@
 /** Finds the sides of `diff OLD NEW`, if at least one of them is the folder of a project. */
 import { join, resolve } from 'node:path';
-import { openAnalysis } from '../../ansible/analysis/analysis.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import { findProject } from '../../ansible/environments/find-project.js';
 import { overlay } from '../../base/platform/system.js';
-import { relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, type Both } from '../../tools/diff/both.js';
 import { dropMissingSources, type Origins } from '../../tools/diff/sides/side-environments.js';
+import { nameSide } from '../../tools/diff/sides/pair-inventories.js';
 import type { SideOrigin } from '../../tools/diff/sides/side.js';
-import { snapshotOfDisk, type Machine } from '../../tools/diff/sides/snapshots.js';
+import { inProject, snapshotOfDisk, type Machine } from '../../tools/diff/sides/snapshots.js';
 import { isProjectFolder } from '../../tools/discover/project-folder.js';
 import type { DiffRequest } from './choice.js';
 
@@ -31,8 +30,7 @@ function findSide(
   const { system } = machine;
   const path = resolve(system.cwd, word);
   const isProject = isProjectFolder(system, word);
-  const inProject = system.kindOf(path) === 'folder' ? overlay(system, { project: path }) : system;
-  const located = findEnvironment(inProject, {
+  const located = findEnvironment(isProject ? overlay(system, { project: path }) : system, {
     files: isProject ? [] : [path],
     scriptPath: command.scriptPath,
     hasPassword: options.hasPassword,
@@ -43,8 +41,7 @@ function findSide(
   const environment = located.ok ? located.value : searched?.meant;
   if (environment === undefined) return undefined;
   const target = environment.typed[0] ?? environment.sources[0] ?? path;
-  const project = searched?.system.project;
-  const analysis = openAnalysis(project === undefined ? inProject : overlay(system, { project }));
-  const name = join(word, relativePath(path, target));
-  return { ...snapshotOfDisk({ system, analysis }, 'path', name), target, environment };
+  const hasSettings = isProject || system.kindOf(join(path, 'ansible.cfg')) === 'file';
+  const reader = hasSettings ? inProject(machine, searched?.system.project ?? path) : machine;
+  return { ...snapshotOfDisk(reader, 'path', nameSide(word, path, target)), target, environment };
 }

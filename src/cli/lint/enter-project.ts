@@ -5,8 +5,10 @@
  */
 import { join, resolve } from 'node:path';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
+import { holdsPlaybook } from '../../ansible/environments/find-environments.js';
 import { findProject } from '../../ansible/environments/find-project.js';
 import { overlay, type System } from '../../base/platform/system.js';
+import { findHome, readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { Context } from '../arguments/context.js';
 import { useMeant } from '../inventory/use-environment.js';
 
@@ -25,10 +27,12 @@ export function enterProject(context: Context, word: string, searches: boolean):
   return useMeant(entered, { ...searched, system: entered.system }) ?? entered;
 }
 
-/** For a folder that is read as an inventory: its `ansible.cfg` counts, if it has one. */
+/** For a folder that is read as an inventory. It is also the project if it has an `ansible.cfg`, or has playbooks while none is in use. */
 export function withSettingsOf(system: System, word: string): System {
   const project = resolve(system.cwd, word);
   if (project === system.cwd || system.kindOf(project) !== 'folder') return system;
-  const hasConfig = system.kindOf(join(project, 'ansible.cfg')) === 'file';
-  return hasConfig ? overlay(system, { project }) : system;
+  const isProject =
+    system.kindOf(join(project, 'ansible.cfg')) === 'file' ||
+    (findHome(readAnsibleConfig(system)) === undefined && holdsPlaybook(system, project));
+  return isProject ? overlay(system, { project }) : system;
 }

@@ -39,6 +39,7 @@ export function applyStrict(
   );
 }
 
+/** Drops the findings that repeat an earlier one. */
 export function distinctFindings(findings: readonly Diagnostic[]): readonly Diagnostic[] {
   const identify = ({ code, span, message }: Diagnostic): string =>
     [code, span.source.path, span.start, message].join('\n');

@@ -11,7 +11,7 @@ import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { unconvertedMember } from '../../tools/discover/member.js';
 import type { Targets } from '../../tools/discover/targets.js';
 import { mostSeriousFirst } from '../../tools/lint/most-serious-first.js';
-import type { CommandRequest } from '../arguments/context.js';
+import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';
 import { mentionIgnoredSetting } from '../inventory/passwords.js';
@@ -21,7 +21,9 @@ import {
   checkResult,
   combineReports,
   withSeverity,
+  type CheckFormat,
   type CheckReport,
+  type InventoryReport,
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
 import { findExcusedEnvironment, lintEnvironment } from './lint-environment.js';
@@ -30,7 +32,7 @@ import {
   lintOnlyPlaybooks,
   offerWithoutHosts,
 } from './lint-without-hosts.js';
-import { finishReport, type LintReport } from './lint-report.js';
+import { distinctFindings, finishReport, type LintReport } from './lint-report.js';
 import { lintAllTyped, lintTyped, type TypedSettings } from './lint-typed.js';
 import { reconcileReports } from '../../tools/lint/reconcile-reports.js';
 import { findProjectPart } from '../../tools/discover/project-parts.js';
@@ -43,7 +45,7 @@ import { findMissingSource } from '../../ansible/environments/configured-sources
 import type { Linted } from './sort-operands.js';
 import { listNamed } from '../../ansible/environments/find-environment.js';
 
-export interface LintRequest extends CommandRequest, TypedSettings, Omit<Linted, 'context'> {
+export interface LintRequest extends Context, TypedSettings, Omit<Linted, 'context'> {
   readonly format: 'text' | 'json' | 'sarif' | 'github';
   /** True if the command line has `-i`. */
   readonly hasInventoryFlag: boolean;
@@ -53,15 +55,45 @@ export interface LintRequest extends CommandRequest, TypedSettings, Omit<Linted,
 const maxDiagnostics = 1000;
 
 export async function runLint(system: System, request: LintRequest): Promise<CommandResult> {
-  const report =
-    request.parts.length === 0 ? await lintAll(system, request) : await lintParts(system, request);
+  return printReport(system, request, await lintRequest(system, request));
+}
+
+/** For operands of several projects. Each run has its own settings, and one entry in the JSON field `inventories`. */
+export async function lintProjects(
+  system: System,
+  format: CheckFormat,
+  runs: readonly { readonly name: string; readonly request: LintRequest }[],
+): Promise<CommandResult> {
+  const reports: InventoryReport[] = [];
+  for (const { name, request } of runs)
+    reports.push({ ...(await lintRequest(request.system, request)), file: name });
+  return printReport(system, format, {
+    diagnostics: distinctFindings(
+      mostSeriousFirst(reports.flatMap(({ diagnostics }) => diagnostics)),
+    ),
+    lines: reports.flatMap(({ file, lines }) => [`${file}:`, ...lines.map((line) => `  ${line}`)]),
+    fields: {
+      inventories: reports.map(({ file, diagnostics }) => ({
+        file,
+        errors: withSeverity(diagnostics, 'error').length,
+        warnings: withSeverity(diagnostics, 'warning').length,
+      })),
+    },
+  });
+}
+
+function printReport(system: System, format: CheckFormat, report: CheckReport): CommandResult {
   const sorted = mentionIgnoredSetting(system, mostSeriousFirst(report.diagnostics), 'none');
   const fields = { hints: withSeverity(report.diagnostics, 'hint').length, ...report.fields };
   return checkResult(
     system,
-    { ...request, maxDiagnostics },
+    { ...format, maxDiagnostics },
     { ...report, diagnostics: sorted, fields },
   );
+}
+
+function lintRequest(system: System, request: LintRequest): Promise<CheckReport> {
+  return request.parts.length === 0 ? lintAll(system, request) : lintParts(system, request);
 }
 
 function lintAll(system: System, request: LintRequest): Promise<CheckReport> {

@@ -1,5 +1,6 @@
 /** Reads the operands of `lint`, which may be inventories, projects, or parts of a project. */
 import { displayName, runFolder } from '../../base/source/display-name.js';
+import type { System } from '../../base/platform/system.js';
 import { notify } from '../../base/platform/notices.js';
 import { findProjectPart, type ProjectPart } from '../../tools/discover/project-parts.js';
 import { isProjectFolder } from '../../tools/discover/project-folder.js';
@@ -23,43 +24,56 @@ export interface Linted {
   readonly parts: readonly ProjectPart[];
   /** True if the project neither has an inventory nor names one. */
   readonly lacksInventory?: boolean;
-  /** True if nobody has asked for `targets`: the project has no default, or several are named, so all inventories are checked. */
+  /** True if nobody has asked for `targets`: the project has no default, so all its inventories are checked. */
   readonly isImplied?: boolean;
 }
 
 type Options = TargetOptions & UnconvertedFlagValues & { readonly fix: boolean };
 
+/** Divides the operands into runs: one for each project, and one for all others. */
+export function splitProjects(system: System, options: Options): readonly (readonly string[])[] {
+  const { FILE } = options;
+  if (isSearch(options) || FILE.length < 2) return [FILE];
+  const projects = new Set(
+    FILE.filter((word) => !findProjectPart(system, word) && isProjectFolder(system, word)),
+  );
+  const others = FILE.filter((word) => !projects.has(word));
+  return [...Array.from(projects, (word) => [word]), ...(others.length > 0 ? [others] : [])];
+}
+
+function isSearch({ recursive, changed, affected }: Options): boolean {
+  return recursive || changed === true || affected !== undefined;
+}
+
+/** `options.FILE` are the operands of one run. */
 export function sortOperands(given: Context, options: Options): Linted {
-  const isSearch = options.recursive || options.changed === true || options.affected !== undefined;
+  const { system } = given;
+  const isPlain = !isSearch(options) && !options.fix && listNamed(system, given.files).length === 0;
   const sorted = options.FILE.map((word) => ({
     word,
-    part: isSearch ? undefined : findProjectPart(given.system, word),
+    part: isSearch(options) ? undefined : findProjectPart(system, word),
   }));
-  const others = sorted.flatMap(({ word, part }) => (part ? [] : word));
-  const hasProject = !isSearch && others.some((word) => isProjectFolder(given.system, word));
-  const sole = others.length === 1 && !isSearch ? others[0] : undefined;
-  const FILE = hasProject && sole !== undefined ? [] : others;
-  // The values of `-i` come first in `files`.
-  const files = [...given.files.slice(0, given.files.length - sorted.length), ...FILE];
-  const named = { ...given, files, file: files[0] };
-  const isPlain = !isSearch && !options.fix && listNamed(given.system, given.files).length === 0;
   // In the folder of a role, `lint` means that role.
-  const here = isPlain && !hasInventorySetting(given.system) && findProjectPart(given.system, '.');
+  const here = isPlain && !hasInventorySetting(system) && findProjectPart(system, '.');
   const parts = here ? [here] : sorted.flatMap(({ part }) => part ?? []);
   if (parts.length > 0 && options.fix)
     throw new Misuse('--fix changes only inventories, and not a playbook or role');
-  // Several projects are searched, and all their inventories must be read.
-  const isImplied = hasProject && sole === undefined;
-  const targets = targetsOf(named, { ...options, FILE, recursive: options.recursive || isImplied });
-  if (targets !== undefined) {
-    const context = hasProject && sole !== undefined ? enterProject(named, sole, false) : named;
-    return { context, targets, parts, isImplied };
-  }
-  if (sole === undefined) return findInventories(named, parts, options);
-  const context = hasProject
-    ? enterProject(named, sole, !options.fix && !options['run-sources'])
-    : { ...named, system: withSettingsOf(given.system, sole) };
-  return findInventories(context, parts, options);
+  const others = sorted.flatMap(({ word, part }) => (part ? [] : word));
+  const sole = others.length === 1 && !isSearch(options) ? others[0] : undefined;
+  const project = sole !== undefined && isProjectFolder(system, sole) ? sole : undefined;
+  const FILE = project === undefined ? others : [];
+  // The values of `-i` come first in `files`.
+  const files = [...given.files.slice(0, given.files.length - sorted.length), ...FILE];
+  const named = { ...given, files, file: files[0] };
+  const context =
+    project === undefined
+      ? named
+      : enterProject(named, project, !options.fix && !options['run-sources']);
+  const targets = targetsOf(context, { ...options, FILE });
+  if (targets !== undefined) return { context, targets, parts };
+  const [inventory] = FILE;
+  const settings = inventory === undefined ? context.system : withSettingsOf(system, inventory);
+  return findInventories({ ...context, system: settings }, parts, options);
 }
 
 /** For a command line that names one inventory or none. */

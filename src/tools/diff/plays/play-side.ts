@@ -13,7 +13,7 @@ import type { Play } from '../../../ansible/playbooks/model.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import type { RevisionTree } from '../../../base/git/revision-tree.js';
-import type { System } from '../../../base/platform/system.js';
+import { overlay, type System } from '../../../base/platform/system.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
@@ -118,9 +118,10 @@ export function targetsLocalhost({ node }: Play): boolean {
  */
 function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
   const folders = mapBoth(sides, ({ side, home }) => system.realPath(home ?? side.folder));
-  const roots = mapBoth(folders, (folder, key) =>
-    findRoot(system, folder, sides[key].inventory.files.config()),
-  );
+  const roots = mapBoth(folders, (folder, key) => {
+    const { files } = sides[key].inventory;
+    return findRoot(overlay(system, { project: files.system.project }), folder, files.config());
+  });
   const areApart =
     roots.old !== roots.new && isWithin(roots.old, folders.old) && isWithin(roots.new, folders.new);
   const copies = areApart ? undefined : findCopies(system, sides);
@@ -130,9 +131,13 @@ function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
   return hasPlaybooks('old') && hasPlaybooks('new') ? copies : roots;
 }
 
-/** The innermost folders around the inventories whose names differ, unless one holds the other. */
+/** The innermost folders around the inventories, or around two named projects, whose names differ, unless one holds the other. */
 export function findCopies(system: System, sides: Both<OpenSide>): Both<string> | undefined {
-  const parents = mapBoth(sides, ({ side }) => pathAndParents(system.realPath(side.folder)));
+  const projects = mapBoth(sides, ({ inventory }) => inventory.files.system.project);
+  const areTwo = projects.old !== projects.new;
+  const parents = mapBoth(sides, ({ side }, key) =>
+    pathAndParents(system.realPath((areTwo ? projects[key] : undefined) ?? side.folder)),
+  );
   const depth = parents.new.findIndex(
     (folder, index) => basename(folder) !== basename(parents.old[index] ?? ''),
   );

@@ -22,6 +22,7 @@ import { displayName, runFolder, type Viewpoint } from '../../../base/source/dis
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { affectedEnvironments, type AffectingFile } from '../../discover/affected-environments.js';
 import { narrowEnvironment, type Member } from '../../discover/member.js';
+import { noInventory } from '../stand-ins/replaceable-sources.js';
 import { awaitBoth, mapBoth, type Both } from '../both.js';
 import {
   findEmptyOperand,
@@ -40,7 +41,13 @@ import {
   isAbsent,
   type Origins,
 } from './side-environments.js';
-import { openSnapshots, snapshotOfDisk, type Machine, type Snapshot } from './snapshots.js';
+import {
+  inProject,
+  openSnapshots,
+  snapshotOfDisk,
+  type Machine,
+  type Snapshot,
+} from './snapshots.js';
 
 export interface InventoryPair extends Origins {
   /** The display name of the inventory. */
@@ -71,6 +78,8 @@ export interface PairOptions {
   /** Without a password, an encrypted `inventory.yaml` counts as ours. */
   readonly hasPassword: boolean;
   readonly assume?: Search['assume'];
+  /** True if two folders are compared as projects, so that each is read as if the command were typed in it. */
+  readonly areProjects?: boolean;
 }
 
 /** Gives the repository whose revisions are compared, for the absolute paths of the inventories. */
@@ -204,14 +213,16 @@ function addCauses(
 async function pairFolders(
   machine: Machine,
   folders: Both<string>,
-  { hasPassword, assume }: PairOptions,
+  { hasPassword, assume, areProjects = false }: PairOptions,
 ): Promise<Result<readonly InventoryPair[], SearchFailure>> {
   const { system } = machine;
   const roots = mapBoth(folders, (folder) => resolve(system.cwd, folder));
   for (const key of ['old', 'new'] as const)
     if (system.kindOf(roots[key]) !== 'folder')
       return fail({ problem: `\`${folders[key]}\` is not a folder` });
-  const snapshots = mapBoth(folders, (folder) => snapshotOfDisk(machine, 'path', folder));
+  const snapshots = mapBoth(folders, (folder, key) =>
+    snapshotOfDisk(areProjects ? inProject(machine, roots[key]) : machine, 'path', folder),
+  );
   const members = await awaitBoth(snapshots, async (snapshot, key) => {
     const search = { operands: [roots[key]], isRecursive: true, hasPassword, assume };
     return (await listMembers(snapshot, search)).members;
@@ -229,10 +240,16 @@ async function pairFolders(
     ...pair,
     ...mapBoth(pair, (origin, key) => ({
       ...origin,
-      name: join(origin.name, relativePath(roots[key], origin.target)),
+      name: nameSide(origin.name, roots[key], origin.target),
     })),
   }));
   return ok(pairs);
+}
+
+/** Names a side after its inventory at `target`, if its folder has that. `word` is the folder as the user wrote it. */
+export function nameSide(word: string, folder: string, target: string): string {
+  const isInside = isWithin(folder, target) && !target.endsWith(noInventory);
+  return isInside ? join(word, relativePath(folder, target)) : word;
 }
 
 /** What the search finds on one side only may still be there on the other, such as a file without hosts. */

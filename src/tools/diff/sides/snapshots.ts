@@ -1,5 +1,5 @@
 /** What a side of `diff` reads: a revision, the working tree or the whole disk. Each has one analysis. */
-import { createAnalysis, type Analysis } from '../../../ansible/analysis/analysis.js';
+import { createAnalysis, openAnalysis, type Analysis } from '../../../ansible/analysis/analysis.js';
 import { ok, type Result } from '../../../base/data/result.js';
 import type { Blobs } from '../../../base/git/blobs.js';
 import { openCommitView } from '../../../base/git/commit-view.js';
@@ -12,7 +12,7 @@ import {
 } from '../../../base/git/repository.js';
 import { openRevision, type RevisionTree } from '../../../base/git/revision-tree.js';
 import { hideIgnored, readIgnored, type IgnoreTest } from '../../../base/git/unignored-tree.js';
-import type { System } from '../../../base/platform/system.js';
+import { overlay, type System } from '../../../base/platform/system.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import type { SideName } from '../model.js';
 import { addInstalledRoles } from './installed-roles.js';
@@ -47,6 +47,11 @@ export interface Snapshots extends Both<Snapshot> {
 }
 
 const never = (): boolean => false;
+
+/** The same machine, whose analysis has the settings and playbooks of the project in this folder. */
+export function inProject({ system }: Machine, project: string): Machine {
+  return { system, analysis: openAnalysis(overlay(system, { project })) };
+}
 
 export function snapshotOfDisk({ analysis }: Machine, kind: SideName['kind'], name = ''): Snapshot {
   const { system } = analysis.files;
