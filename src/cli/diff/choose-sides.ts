@@ -16,6 +16,7 @@ import {
   type PairOptions,
   type SortedOperands,
 } from '../../tools/diff/sides/pair-inventories.js';
+import { mapBoth } from '../../tools/diff/both.js';
 import { explainUnfetched } from '../../tools/diff/sides/absent-submodules.js';
 import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
 import { followFolders, isAbsent } from '../../tools/diff/sides/side-environments.js';
@@ -27,7 +28,7 @@ import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
 import { isPublished, type Choice, type DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
-import { findProjectSides } from './project-sides.js';
+import { findProjectSides, nameSide } from './project-sides.js';
 import { isProjectFolder } from '../../tools/discover/project-folder.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
 import { chooseRepository, purposeOf } from './choose-repository.js';
@@ -60,7 +61,8 @@ async function chooseProjects(
   sorted: SortedOperands,
 ): Promise<Choice> {
   const [old = '', current = ''] = sorted.paths;
-  const origins = findProjectSides(machine, { old, new: current }, request);
+  const words = { old, new: current };
+  const origins = findProjectSides(machine, words, request);
   if (origins !== undefined) return { kind: 'one', origins, onDisk: undefined };
   if (forbidsSearch(request)) return await chooseOne(machine, request, request.options);
   const recursive = {
@@ -69,7 +71,13 @@ async function chooseProjects(
   };
   const listed = await findPairs(machine, recursive, sorted, request);
   if ('kind' in listed) return listed;
-  const pairs = listed.map(dropEmptyFolders);
+  const pairs = listed.map(dropEmptyFolders).map((pair) => ({
+    ...pair,
+    ...mapBoth(pair, (side, key) => ({
+      ...side,
+      name: nameSide(machine.system, words[key], side.target),
+    })),
+  }));
   const [only, other] = pairs;
   return only !== undefined && other === undefined
     ? { kind: 'one', origins: withMissingSources(only), onDisk: undefined }

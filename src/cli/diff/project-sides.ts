@@ -2,12 +2,13 @@
 import { join, resolve } from 'node:path';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import { findProject } from '../../ansible/environments/find-project.js';
-import { overlay } from '../../base/platform/system.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, type Both } from '../../tools/diff/both.js';
 import { dropMissingSources, type Origins } from '../../tools/diff/sides/side-environments.js';
-import { nameSide } from '../../tools/diff/sides/pair-inventories.js';
 import type { SideOrigin } from '../../tools/diff/sides/side.js';
 import { inProject, snapshotOfDisk, type Machine } from '../../tools/diff/sides/snapshots.js';
+import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
 import { isProjectFolder } from '../../tools/discover/project-folder.js';
 import type { DiffRequest } from './choice.js';
 
@@ -43,5 +44,12 @@ function findSide(
   const target = environment.typed[0] ?? environment.sources[0] ?? path;
   const hasSettings = isProject || system.kindOf(join(path, 'ansible.cfg')) === 'file';
   const reader = hasSettings ? inProject(machine, searched?.system.project ?? path) : machine;
-  return { ...snapshotOfDisk(reader, 'path', nameSide(word, path, target)), target, environment };
+  return { ...snapshotOfDisk(reader, 'path', nameSide(system, word, target)), target, environment };
+}
+
+/** Names a side after its inventory at `target` if the operand `word` holds that, and otherwise after the operand. */
+export function nameSide(system: System, word: string, target: string): string {
+  const folder = resolve(system.cwd, word);
+  const isInside = isWithin(folder, target) && !target.endsWith(noInventory);
+  return isInside ? join(word, relativePath(folder, target)) : word;
 }

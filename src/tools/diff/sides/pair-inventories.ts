@@ -22,7 +22,6 @@ import { displayName, runFolder, type Viewpoint } from '../../../base/source/dis
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { affectedEnvironments, type AffectingFile } from '../../discover/affected-environments.js';
 import { narrowEnvironment, type Member } from '../../discover/member.js';
-import { noInventory } from '../stand-ins/replaceable-sources.js';
 import { awaitBoth, mapBoth, type Both } from '../both.js';
 import {
   findEmptyOperand,
@@ -240,16 +239,10 @@ async function pairFolders(
     ...pair,
     ...mapBoth(pair, (origin, key) => ({
       ...origin,
-      name: nameSide(origin.name, roots[key], origin.target),
+      name: join(origin.name, relativePath(roots[key], origin.target)),
     })),
   }));
   return ok(pairs);
-}
-
-/** Names a side after its inventory at `target`, if its folder has that. `word` is the folder as the user wrote it. */
-export function nameSide(word: string, folder: string, target: string): string {
-  const isInside = isWithin(folder, target) && !target.endsWith(noInventory);
-  return isInside ? join(word, relativePath(folder, target)) : word;
 }
 
 /** What the search finds on one side only may still be there on the other, such as a file without hosts. */
