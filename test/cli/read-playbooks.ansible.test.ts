@@ -77,6 +77,9 @@ describe('lint and the gate find a slip in a role', function () {
       'lint --strict',
     ));
 
+  it('if -i names an inventory in another repository', () =>
+    expectSlip(testRepository(broken).root, `lint --strict -i ${otherClone()}`));
+
   it('but not in a nested project that has its own inventory', () => {
     const nested = below('app', { ...broken, 'ansible.cfg': naming('hosts'), hosts });
     const files = { ...nested, 'ansible.cfg': naming('inventory/hosts'), 'inventory/hosts': hosts };

@@ -24,8 +24,14 @@ import { isEvidentPlaybook } from './play-signs.js';
 /**
  * The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working directory. An inventory
  * that is kept apart from the playbooks, inside or outside their repository, belongs to the project that uses it.
+ * `mayBeCopy` is true if its repository may be a copy of that project, so that it stays a root even without playbooks.
  */
-export function findRoot(system: System, folder: string, config: AnsibleConfig): string {
+export function findRoot(
+  system: System,
+  folder: string,
+  config: AnsibleConfig,
+  mayBeCopy = false,
+): string {
   const tree = workTreeOf(system, folder);
   if (tree === undefined) return system.realPath(findRootOfSettings(system, config));
   const home = findHome(config);
@@ -39,7 +45,7 @@ export function findRoot(system: System, folder: string, config: AnsibleConfig):
   const hasProject = pathAndParents(folder).some(
     (parent) => isWithin(tree, parent) && (hasConfig(parent) || startsPlaybooks(system, parent)),
   );
-  if (hasProject) return inventoryRoot;
+  if (hasProject || mayBeCopy) return inventoryRoot;
   return home !== undefined || startsPlaybooks(system, start) ? userRoot : inventoryRoot;
 }
 

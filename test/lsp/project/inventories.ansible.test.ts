@@ -94,6 +94,17 @@ describe('the inventories of the editor', function () {
     });
   });
 
+  for (const source of ['/absent/hosts', 'absent'])
+    it(`leave the roles linted if a nested ansible.cfg names ${source}`, async () => {
+      const tasks = 'roles/agent/tasks/main.yml';
+      const editor = await startInRepository({
+        'lab/ansible.cfg': `[defaults]\ninventory = ${source}\n`,
+        [tasks]: '- debug: {msg: "{{ 1 + }}"}\n',
+      });
+      await editor.type(tasks);
+      await editor.finding(`${tasks}:1 lint/broken-jinja`);
+    });
+
   describe('with the setting `inventory`', () => {
     for (const [inventory, name, text] of [
       ['lab/machines.ini', 'lab/machines.ini', ini],

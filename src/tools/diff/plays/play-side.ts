@@ -13,6 +13,7 @@ import type { Play } from '../../../ansible/playbooks/model.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import type { RevisionTree } from '../../../base/git/revision-tree.js';
+import { workTreeOf } from '../../../base/git/work-tree.js';
 import { overlay, type System } from '../../../base/platform/system.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
@@ -118,9 +119,12 @@ export function targetsLocalhost({ node }: Play): boolean {
  */
 function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
   const folders = mapBoth(sides, ({ side, home }) => system.realPath(home ?? side.folder));
+  const areInTwoTrees = workTreeOf(system, folders.old) !== workTreeOf(system, folders.new);
   const roots = mapBoth(folders, (folder, key) => {
     const { files } = sides[key].inventory;
-    return findRoot(overlay(system, { project: files.system.project }), folder, files.config());
+    const { project } = files.system;
+    const mayBeCopy = areInTwoTrees && project === undefined;
+    return findRoot(overlay(system, { project }), folder, files.config(), mayBeCopy);
   });
   const areApart =
     roots.old !== roots.new && isWithin(roots.old, folders.old) && isWithin(roots.new, folders.new);
