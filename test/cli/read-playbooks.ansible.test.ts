@@ -131,6 +131,13 @@ describe('a folder as an operand', function () {
         await expectPass(root, `diff new old ${gate}`);
       }
     });
+    it(`is a project for diff of revisions, with ${title}`, async () => {
+      const { root, write } = testRepository(below('ops', { ...files, ...valid }));
+      await expectPass(root, `diff ops ${gate}`);
+      write(below('ops', broken));
+      await expectSlip(root, `diff HEAD ops ${gate}`);
+      await expectSlip(join(root, 'ops'), `diff . ${gate}`);
+    });
   }
 
   it('is no project after -i', async () => {

@@ -21,7 +21,7 @@ export const diffCommand = defineCommand({
   operands: {
     OLD: {
       description:
-        'a file, folder or revision (default: HEAD); a single file or folder is compared with its version in HEAD, and two folders may be projects',
+        'a file, folder or revision (default: HEAD); a single file or folder is compared with its version in HEAD, and a folder may be a project',
       isOptional: true,
       offers: 'revisions',
     },

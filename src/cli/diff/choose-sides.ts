@@ -28,7 +28,7 @@ import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
 import { isPublished, type Choice, type DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
-import { findProjectSides, nameSide } from './project-sides.js';
+import { findProjectSides, nameSide, startInProject } from './project-sides.js';
 import { isProjectFolder } from '../../tools/discover/project-folder.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
 import { chooseRepository, purposeOf } from './choose-repository.js';
@@ -41,6 +41,8 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
     !sorted.areSeveral &&
     sorted.paths.some((path) => isProjectFolder(machine.system, path));
   if (areProjects) return await chooseProjects(machine, request, sorted);
+  const inProject = startInProject(machine.system, request, sorted);
+  if (inProject !== undefined) return inProject;
   if (!sorted.areSeveral) return await chooseOne(machine, request, options);
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;

@@ -1,4 +1,4 @@
-/** Finds the sides of `diff OLD NEW`, if at least one of them is the folder of a project. */
+/** Finds the sides of `diff` if an operand is the folder of a project. */
 import { join, resolve } from 'node:path';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import { findProject } from '../../ansible/environments/find-project.js';
@@ -10,7 +10,27 @@ import type { SideOrigin } from '../../tools/diff/sides/side.js';
 import { inProject, snapshotOfDisk, type Machine } from '../../tools/diff/sides/snapshots.js';
 import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
 import { isProjectFolder } from '../../tools/discover/project-folder.js';
-import type { DiffRequest } from './choice.js';
+import type { SortedOperands } from '../../tools/diff/sides/pair-inventories.js';
+import type { Choice, DiffRequest } from './choice.js';
+
+/** For `diff [REVISIONS] FOLDER`: starts again without the folder, as if the command were typed in it. */
+export function startInProject(
+  system: System,
+  request: DiffRequest,
+  { paths, revisions }: SortedOperands,
+): Choice | undefined {
+  const { options } = request;
+  const [word, other] = paths;
+  if (word === undefined || other !== undefined || word !== options.operands.at(-1))
+    return undefined;
+  if (options.recursive || !isProjectFolder(system, word)) return undefined;
+  const project = resolve(system.cwd, word);
+  return {
+    kind: 'again',
+    system: project === system.cwd ? system : overlay(system, { project }),
+    request: { ...request, options: { ...options, operands: revisions } },
+  };
+}
 
 /** Undefined if a side has no inventory, or several and no default. */
 export function findProjectSides(
