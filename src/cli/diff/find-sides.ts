@@ -5,6 +5,7 @@ import { findFormat, resolveSources } from '../../ansible/environments/source-fo
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { findRepository, type GitFailure, type Repository } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
+import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import { mapBoth, otherOf, type Both } from '../../tools/diff/both.js';
@@ -149,7 +150,7 @@ function findTarget(
   const [typed] = onDisk?.typed ?? [];
   if (typed !== undefined) return isInventoryName(basename(typed)) ? dirname(typed) : typed;
   const source = onDisk?.sources.find((path) => isAbsolute(path));
-  return source ?? (withPath.length === 0 ? system.cwd : undefined);
+  return source ?? (withPath.length === 0 ? runFolder(system) : undefined);
 }
 
 function openPlaces(
