@@ -40,7 +40,13 @@ import {
   isAbsent,
   type Origins,
 } from './side-environments.js';
-import { openSnapshots, snapshotOfDisk, type Machine, type Snapshot } from './snapshots.js';
+import {
+  inProject,
+  openSnapshots,
+  snapshotOfDisk,
+  type Machine,
+  type Snapshot,
+} from './snapshots.js';
 
 export interface InventoryPair extends Origins {
   /** The display name of the inventory. */
@@ -71,6 +77,8 @@ export interface PairOptions {
   /** Without a password, an encrypted `inventory.yaml` counts as ours. */
   readonly hasPassword: boolean;
   readonly assume?: Search['assume'];
+  /** True if two folders are compared as projects, so that each is read as if the command were typed in it. */
+  readonly areProjects?: boolean;
 }
 
 /** Gives the repository whose revisions are compared, for the absolute paths of the inventories. */
@@ -204,14 +212,16 @@ function addCauses(
 async function pairFolders(
   machine: Machine,
   folders: Both<string>,
-  { hasPassword, assume }: PairOptions,
+  { hasPassword, assume, areProjects = false }: PairOptions,
 ): Promise<Result<readonly InventoryPair[], SearchFailure>> {
   const { system } = machine;
   const roots = mapBoth(folders, (folder) => resolve(system.cwd, folder));
   for (const key of ['old', 'new'] as const)
     if (system.kindOf(roots[key]) !== 'folder')
       return fail({ problem: `\`${folders[key]}\` is not a folder` });
-  const snapshots = mapBoth(folders, (folder) => snapshotOfDisk(machine, 'path', folder));
+  const snapshots = mapBoth(folders, (folder, key) =>
+    snapshotOfDisk(areProjects ? inProject(machine, roots[key]) : machine, 'path', folder),
+  );
   const members = await awaitBoth(snapshots, async (snapshot, key) => {
     const search = { operands: [roots[key]], isRecursive: true, hasPassword, assume };
     return (await listMembers(snapshot, search)).members;

@@ -1,0 +1,75 @@
+/** Finds the sides of `diff` if an operand is the folder of a project. */
+import { join, resolve } from 'node:path';
+import { findEnvironment } from '../../ansible/environments/find-environment.js';
+import { findProject } from '../../ansible/environments/find-project.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { mapBoth, type Both } from '../../tools/diff/both.js';
+import { dropMissingSources, type Origins } from '../../tools/diff/sides/side-environments.js';
+import type { SideOrigin } from '../../tools/diff/sides/side.js';
+import { inProject, snapshotOfDisk, type Machine } from '../../tools/diff/sides/snapshots.js';
+import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
+import { isProjectFolder } from '../../tools/discover/project-folder.js';
+import type { SortedOperands } from '../../tools/diff/sides/pair-inventories.js';
+import type { Choice, DiffRequest } from './choice.js';
+
+/** For `diff [REVISIONS] FOLDER`: starts again without the folder, as if the command were typed in it. */
+export function startInProject(
+  system: System,
+  request: DiffRequest,
+  { paths, revisions }: SortedOperands,
+): Choice | undefined {
+  const { options } = request;
+  const [word, other] = paths;
+  if (word === undefined || other !== undefined || word !== options.operands.at(-1))
+    return undefined;
+  if (options.recursive || !isProjectFolder(system, word)) return undefined;
+  const project = resolve(system.cwd, word);
+  return {
+    kind: 'again',
+    system: project === system.cwd ? system : overlay(system, { project }),
+    request: { ...request, options: { ...options, operands: revisions } },
+  };
+}
+
+/** Undefined if a side has no inventory, or several and no default. */
+export function findProjectSides(
+  machine: Machine,
+  words: Both<string>,
+  request: DiffRequest,
+): Origins | undefined {
+  const { old, new: current } = mapBoth(words, (word) => findSide(machine, word, request));
+  return old && current && dropMissingSources({ old, new: current });
+}
+
+/** A project has the inventory that a command reads there. Any other path is itself an inventory. */
+function findSide(
+  machine: Machine,
+  word: string,
+  { command, options }: DiffRequest,
+): SideOrigin | undefined {
+  const { system } = machine;
+  const path = resolve(system.cwd, word);
+  const isProject = isProjectFolder(system, word);
+  const located = findEnvironment(isProject ? overlay(system, { project: path }) : system, {
+    files: isProject ? [] : [path],
+    scriptPath: command.scriptPath,
+    hasPassword: options.hasPassword,
+  });
+  const searches =
+    !located.ok && located.error.cause === 'nothing-named' && !options.open.runsSources;
+  const searched = searches ? findProject(overlay(system, { cwd: path })) : undefined;
+  const environment = located.ok ? located.value : searched?.meant;
+  if (environment === undefined) return undefined;
+  const target = environment.typed[0] ?? environment.sources[0] ?? path;
+  const hasSettings = isProject || system.kindOf(join(path, 'ansible.cfg')) === 'file';
+  const reader = hasSettings ? inProject(machine, searched?.system.project ?? path) : machine;
+  return { ...snapshotOfDisk(reader, 'path', nameSide(system, word, target)), target, environment };
+}
+
+/** Names a side after its inventory at `target` if the operand `word` holds that, and otherwise after the operand. */
+export function nameSide(system: System, word: string, target: string): string {
+  const folder = resolve(system.cwd, word);
+  const isInside = isWithin(folder, target) && !target.endsWith(noInventory);
+  return isInside ? join(word, relativePath(folder, target)) : word;
+}
