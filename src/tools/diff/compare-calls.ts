@@ -38,18 +38,14 @@ import { listWrites, type CatalogDiff } from './tasks/differences.js';
 import { findEdits, type EditRequest, type Edits } from './tasks/edits.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
 import { listLeftOut, listOtherTasks, listReaders } from './tasks/list-briefly.js';
-import {
-  listCallChanges,
-  listTaskNotices,
-  listUnreadChanges,
-  type Presentation,
-} from './tasks/list-changes.js';
+import { listCallChanges, listTaskNotices, type Presentation } from './tasks/list-changes.js';
 import {
   findPlayVariables,
   selectMissingRoles,
   type PlayVariables,
 } from './tasks/play-variables.js';
-import { listRefusedChanges } from './tasks/refused-changes.js';
+import { listUnreadChanges } from './tasks/unread-changes.js';
+import { listRefusedChanges } from './failures/refused-changes.js';
 import { findAddedRoles, type AddedRoles } from './tasks/role-settings.js';
 import { listSetNames } from './tasks/skipped-edits.js';
 import { describeSkippedTasks } from './tasks/skipped-tasks.js';

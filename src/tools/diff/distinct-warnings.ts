@@ -6,6 +6,7 @@ import { areTwins } from '../../base/text/twins.js';
 import type { Comparison } from './comparison.js';
 import type { GateWarning } from './gate-warning.js';
 import type { SideLinter } from './side-linter.js';
+import { findMissingName } from './task-changes.js';
 import { isNewFailure } from './verdict.js';
 
 type Failures = Pick<Comparison, 'tasks' | 'files' | 'loadFailures'>;
@@ -59,7 +60,7 @@ function createFailureTest(
   const calls = [...tasks, ...files].filter(isNewFailure);
   const isListed = createListedTest(
     [...calls, ...loadFailures].map(({ span }) => span),
-    [...calls.map(({ missingName }) => missingName?.name), ...loadFailures.map(({ name }) => name)],
+    [...calls.map((call) => findMissingName(call)?.name), ...loadFailures.map(({ name }) => name)],
   );
   const templates = new Set(files.filter(isNewFailure).map(({ source }) => source));
   const unloaded = new Set(loadFailures.map(({ span }) => span.source.path));

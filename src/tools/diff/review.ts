@@ -12,7 +12,14 @@ import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
 import type { Verdict, Weight } from './verdict.js';
 
 export type { InventoryEntry, Verdict };
-export { isCertain, nameModule, type MissingName } from './task-changes.js';
+export {
+  findMissingName,
+  findUncertainty,
+  isCertain,
+  nameModule,
+  startsOrStops,
+  type MissingName,
+} from './task-changes.js';
 export { isFailingDoubt, isNewFailure } from './verdict.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';

@@ -2,108 +2,135 @@
 import type { Span } from '../../base/source/source.js';
 import type { ChangeLine } from './change-line.js';
 
-/**
- * What an entry stands for:
- * - `task`: a task, a handler, or a component of a service
- * - `play`: the keywords and the connection of a play
- * - `playbook`: a playbook that is renamed, or that Ansible refuses
- * - `role`: a role that was not read
- * - `vault`: a changed file that Ansible Vault has encrypted
- * - `unread`: anything else that was not read or compared
- */
-export type ChangeKind = 'task' | 'play' | 'playbook' | 'role' | 'vault' | 'unread';
-
 /** One task, or another part of a run, that changes alike on some hosts. */
-export interface CallChange extends Reach, Failing, Doubtful, Folding {
-  readonly kind: ChangeKind;
-  readonly status:
-    | 'changed'
-    | 'may change'
-    | 'added'
-    | 'no longer run'
-    | 'moved'
-    | 'fails'
-    | 'works again';
-  /** Only a `task` has one. */
-  readonly module: string | undefined;
-  /** As it is written. */
-  readonly name: string | undefined;
-  readonly role: string | undefined;
-  /** On the newer side, if that has it. */
-  readonly span: Span;
+export type CallChange = CallDescription & Recipients;
+
+/** What a host's call makes of an entry, before the entries of all hosts are joined. */
+export type CallDescription = Subject & Finding & Written & Conditions;
+
+/** What an entry stands for. */
+export type Subject =
+  /** A task, a handler, or a component of a service. */
+  | { readonly kind: 'task'; readonly module: string }
+  /** The keywords and the connection of a play. */
+  | { readonly kind: 'play' }
+  /** A playbook that is renamed, or that Ansible refuses. */
+  | { readonly kind: 'playbook' }
+  /** A role that was not read. */
+  | { readonly kind: 'role' }
+  /** A changed file that Ansible Vault has encrypted. */
+  | { readonly kind: 'vault' }
+  /** Anything else that was not read or compared. */
+  | { readonly kind: 'unread' };
+
+/** What happens to the subject, with the words for it. */
+export type Finding = Outcome & {
   /** Its changed arguments and keywords; or those that it has, if it is added or removed. */
   readonly lines: readonly ChangeLine[];
   /** Why it fails, or why it may change although it looks the same. */
   readonly reason?: string | undefined;
-  readonly isHandler?: boolean | undefined;
-  /** True if the change edits, adds or removes the text of the task. */
-  readonly isEdited?: boolean | undefined;
-  /** For a task of a role that starts to run: the settings that the change gives this role, and those around it. */
-  readonly settings?: readonly RoleSettings[] | undefined;
-  readonly notifies: readonly string[];
-  /** The tasks that read its result, and so may change too. */
-  readonly readers: readonly string[];
+  /** True if its whole role starts or stops running, or if it only inherits another keyword. A page folds such entries. */
+  readonly isOfRole?: boolean | undefined;
+};
+
+export type Outcome =
+  | { readonly status: 'changed' }
+  | { readonly status: 'moved' }
+  | { readonly status: 'works again' }
+  | StartOrStop
+  | Failing
+  | PossibleChange;
+
+/** A task that only one side runs. The other fields decide how a page folds it. */
+export interface StartOrStop {
+  readonly status: 'added' | 'no longer run';
+  /** The first of its lines, if it starts or stops because a `when` around it is edited. */
+  readonly inheritedCondition: string | undefined;
+  /** True if it starts or stops with its play, and the host has its role in that playbook on both sides. */
+  readonly isRepeat: boolean;
+  /** True if only some items of its loop start or stop. */
+  readonly isOfItems: boolean;
+  /** A number that is equal for tasks with the same text, by which a page finds those that have moved. */
+  readonly textNumber: number | undefined;
 }
 
-/** Where and when it runs. */
-interface Reach {
-  /** Display names. Empty for a service. */
-  readonly playbooks: readonly string[];
-  readonly hosts: readonly string[];
-  /** The pattern of a play without hosts, for which a host stood in. */
-  readonly standIn?: string | undefined;
-  /** What only a run decides about whether it happens. */
-  readonly conditions: readonly string[];
-  /** Of these, the ones that the project has written as `when`. The others are in our words. */
-  readonly guards?: readonly string[] | undefined;
-  /** Short names for some of the others, such as `rescue`. */
-  readonly labels?: readonly string[] | undefined;
-  /** The `when`s that the change gives the task, also those that are known to hold. Unset if its lines or its file have them. */
-  readonly newGuards?: readonly string[] | undefined;
-  /** Set if it has the tag `never`. */
-  readonly onlyWith?: readonly string[] | undefined;
+export interface Failing {
+  readonly status: 'fails';
+  /** The name that is not defined, if that is why it fails. */
+  readonly missingName: MissingName | undefined;
+  /** True if it stops the gate. Only `failures/` decides that. */
+  readonly isNewFailure: boolean;
 }
 
-/** For the status `fails`. */
-interface Failing {
-  /** Set if it fails because a name is not defined. */
-  readonly missingName?: MissingName | undefined;
-  /** True if it stops the gate: it fails newly and certainly, or has lost a name. */
-  readonly isNewFailure?: boolean | undefined;
-}
-
-/** For the status `may change`: what is known. */
-interface Doubtful {
-  /** For an edited task that no host is known to run: its edit, as it is written. */
-  readonly edit?: readonly ChangeLine[] | undefined;
-  /** Set if it looks the same, but an unknown part depends on something else: the names of what has changed. */
-  readonly changedNames?: readonly string[] | undefined;
-  /** Set if it looks the same, but a part was not read: the changed variables and files that this part may read. */
-  readonly mayRead?: readonly string[] | undefined;
-  /** The variables that name the files among these. */
-  readonly handedBy?: readonly string[] | undefined;
-  /** Set if that part is a role: why it was not read. A role in a submodule is `not checked out`. */
-  readonly absence?: 'not installed' | 'not checked out' | undefined;
-  /** Set if only a run chooses its source: whether that could `be` one of the files in `mayRead`, or `read` a variable there. */
-  readonly openSource?: 'be' | 'read' | undefined;
-  /** True if it stands for the hosts that a limit on the work has left out. */
-  readonly isOverLimit?: boolean | undefined;
+export interface PossibleChange {
+  readonly status: 'may change';
+  readonly why: Uncertainty;
   /** The role or collection of which both sides have read one version, although they require different ones. */
   readonly bumped?: string | undefined;
 }
 
-/** What decides with which other entries a page folds it. */
-interface Folding {
-  /** True if its whole role starts or stops running, or if it only inherits another keyword. */
-  readonly isOfRole: boolean;
-  /** True if it starts or stops with its play, and the host has its role in that playbook on both sides. */
-  readonly isRepeat?: boolean | undefined;
-  /** True if only some items of its loop start or stop. */
-  readonly isOfItems?: boolean | undefined;
-  /** For a task that starts or stops: a number that is equal for tasks with the same text. */
-  readonly textNumber?: number | undefined;
-  /** The first of its lines, if it starts or stops running because a `when` around it is edited. */
-  readonly inheritedCondition?: string | undefined;
+/** Why a change is only possible. */
+export type Uncertainty =
+  /** The `lines` or the `reason` of the entry say it. */
+  | { readonly kind: 'as worded' }
+  /** It looks the same, but an unknown part depends on something else. `names` has what has changed. */
+  | { readonly kind: 'changed inputs'; readonly names: readonly string[] }
+  /** It is edited, but no host is known to run it, or only a run knows its value. `edit` has the edit as it is written. */
+  | { readonly kind: 'edited'; readonly edit: readonly ChangeLine[] }
+  /** It stands for the hosts that a limit on the work has left out. */
+  | { readonly kind: 'over limit' }
+  | UnreadPart;
+
+/** It looks the same, but has a part that was not read. */
+export interface UnreadPart {
+  readonly kind: 'unread part';
+  /** The changed variables and files that this part may read. */
+  readonly mayRead: readonly string[];
+  /** The variables that name the files among these. */
+  readonly handedBy: readonly string[];
+  /** Why the part was not read, if it is a role. A role in a submodule is `not checked out`. */
+  readonly absence: 'not installed' | 'not checked out' | undefined;
+  /** If only a run chooses its source: whether that could `be` one of the files in `mayRead`, or `read` a variable there. */
+  readonly openSource: 'be' | 'read' | undefined;
+}
+
+/** The subject as the project has written it. */
+interface Written {
+  readonly name: string | undefined;
+  readonly role: string | undefined;
+  /** On the newer side, if that has it. */
+  readonly span: Span;
+  readonly isHandler: boolean;
+  /** True if the change edits, adds or removes its text. */
+  readonly isEdited: boolean;
+  readonly notifies: readonly string[];
+  /** The settings that the change gives its role and those around it, if that role starts to run. */
+  readonly settings: readonly RoleSettings[];
+}
+
+/** When it runs. */
+interface Conditions {
+  /** What only a run decides about whether it happens. */
+  readonly conditions: readonly string[];
+  /** Of these, the ones that the project has written as `when`. The others are in our words. */
+  readonly guards: readonly string[];
+  /** Short names for some of the others, such as `rescue`. */
+  readonly labels: readonly string[];
+  /** The `when`s that the change gives the task, also those that are known to hold. Empty if its lines or its file have them. */
+  readonly newGuards: readonly string[];
+  /** The tags that select it, if it has the tag `never`. */
+  readonly onlyWith: readonly string[] | undefined;
+}
+
+/** Who gets it. */
+interface Recipients {
+  /** Display names. Empty for a service. */
+  readonly playbooks: readonly string[];
+  readonly hosts: readonly string[];
+  /** The pattern of a play without hosts, for which a host stood in. */
+  readonly standIn: string | undefined;
+  /** The tasks that read its result, and so may change too. */
+  readonly readers: readonly string[];
 }
 
 export interface RoleSettings {
@@ -137,13 +164,6 @@ export interface LoadFailure {
   readonly hosts: readonly string[];
 }
 
-/** The part of an entry that says what happens to the task. */
-export type Finding = Pick<
-  CallChange,
-  'status' | 'lines' | 'reason' | 'mayRead' | 'handedBy' | 'absence'
-> &
-  Partial<Pick<CallChange, 'isOfRole' | 'inheritedCondition' | 'missingName' | 'isNewFailure'>>;
-
 /** An edit that changes no call. */
 export interface TaskNotice {
   /** Set for an edited task that every host skips: its edit, as it is written. Empty if only its name or spelling changes. */
@@ -155,28 +175,65 @@ export interface TaskNotice {
   readonly reason: string;
 }
 
-/** The entry for something that was not read or compared. */
-export function toUnreadChange(
+/** A possible change whose lines or reason say why it is only possible. */
+export const mayChange: PossibleChange = { status: 'may change', why: { kind: 'as worded' } };
+
+/** An entry that no call stands behind, such as that of a file which was not read. */
+export function toEntry(
+  what: Subject & Outcome,
   part: Pick<CallChange, 'span' | 'name' | 'reason' | 'hosts'>,
 ): CallChange {
   return {
+    ...what,
     ...part,
-    kind: 'unread',
-    status: 'may change',
-    module: undefined,
     role: undefined,
-    playbooks: [],
+    isHandler: false,
+    isEdited: false,
+    notifies: [],
+    settings: [],
     lines: [],
     conditions: [],
-    notifies: [],
+    guards: [],
+    labels: [],
+    newGuards: [],
+    onlyWith: undefined,
+    playbooks: [],
+    standIn: undefined,
     readers: [],
-    isOfRole: false,
   };
 }
 
+/** The entry for something that was not read or compared. */
+export function toUnreadChange(part: Parameters<typeof toEntry>[1]): CallChange {
+  return toEntry({ kind: 'unread', ...mayChange }, part);
+}
+
 /** The module of a task, or else a word for what the entry stands for. JSON has this as `module`. */
-export function nameModule({ kind, module }: Pick<CallChange, 'kind' | 'module'>): string {
-  return module ?? (kind === 'vault' || kind === 'unread' ? 'unknown' : kind);
+export function nameModule(subject: Subject): string {
+  if (subject.kind === 'task') return subject.module;
+  return subject.kind === 'vault' || subject.kind === 'unread' ? 'unknown' : subject.kind;
+}
+
+export function startsOrStops<Entry extends Outcome>(entry: Entry): entry is Entry & StartOrStop {
+  return entry.status === 'added' || entry.status === 'no longer run';
+}
+
+/** Why an entry only may change, if it has this kind of reason. */
+export function findUncertainty<Kind extends Uncertainty['kind']>(
+  entry: Outcome,
+  kind: Kind,
+): Extract<Uncertainty, { readonly kind: Kind }> | undefined {
+  const hasKind = (why: Uncertainty): why is Extract<Uncertainty, { readonly kind: Kind }> =>
+    why.kind === kind;
+  return entry.status === 'may change' && hasKind(entry.why) ? entry.why : undefined;
+}
+
+/** The undefined name on which a task or file fails. */
+export function findMissingName(entry: {
+  readonly status: string;
+  readonly missingName?: MissingName | undefined;
+}): MissingName | undefined {
+  return entry.status === 'fails' ? entry.missingName : undefined;
 }
 
 /** Whether the hosts of a task or file get its change in any run without flags. */
@@ -184,6 +241,7 @@ export function isCertain({
   status,
   conditions,
   onlyWith,
-}: Pick<CallChange, 'conditions' | 'onlyWith'> & { readonly status: string }): boolean {
+}: Pick<CallChange, 'conditions'> &
+  Partial<Pick<CallChange, 'onlyWith'>> & { readonly status: string }): boolean {
   return status !== 'may change' && conditions.length === 0 && onlyWith === undefined;
 }

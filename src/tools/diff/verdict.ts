@@ -3,7 +3,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Comparison, Doubt, InventoryEntry, Remainder } from './comparison.js';
 import type { UncomparedFile } from './model.js';
 import type { FileChange } from './file-changes.js';
-import type { CallChange } from './task-changes.js';
+import type { Outcome } from './task-changes.js';
 
 /**
  * What a doubt does to the verdict, from most to least:
@@ -156,7 +156,7 @@ export function judgeSeveral(
 
 /** Whether a task or file fails the gate of `--fail-on failure`. So does each of the `loadFailures` of a review. */
 export function isNewFailure(
-  entry: Pick<CallChange | FileChange, 'status' | 'isNewFailure'>,
+  entry: Outcome | Pick<FileChange, 'status' | 'isNewFailure'>,
 ): boolean {
   return entry.status === 'fails' && entry.isNewFailure === true;
 }

@@ -1,6 +1,7 @@
 /** The facts that only text and Markdown show: new conditions, the settings of roles, skipped edits, and causes. */
 import { expect } from 'chai';
 import type { ChangeLine } from '../../../src/tools/diff/change-line.js';
+import { findUncertainty } from '../../../src/tools/diff/task-changes.js';
 import { diffFolders } from '../../support/diff-edits.js';
 import { reviewEdit } from '../../support/review-data.js';
 import { vaultText } from '../../support/vault.js';
@@ -35,11 +36,7 @@ describe('a review has the new condition', () => {
       '«→{copy: {content: a, dest: /a}, when: stage == "prod"}»',
       ['stage == "prod"'],
     ],
-    [
-      'but not an old one',
-      '{block: [command: a«→, command: b»], when: stage == "prod"}',
-      undefined,
-    ],
+    ['but not an old one', '{block: [command: a«→, command: b»], when: stage == "prod"}', []],
     [
       'without its secret',
       '«→{command: a, when: db_password != "Zq7planted"}»',
@@ -126,7 +123,7 @@ describe('the tasks and files of an added role have its settings', () => {
       'word: Zq7planted, no_log: true',
     ]) {
       const { tasks } = await reviewPlay(`roles: [«→{role: logs, ${setting}}»]`);
-      expect(textsOf(tasks[0]?.settings?.[0]?.lines)?.join()).to.include('not shown');
+      expect(textsOf(tasks[0]?.settings[0]?.lines)?.join()).to.include('not shown');
     }
   });
 
@@ -134,7 +131,7 @@ describe('the tasks and files of an added role have its settings', () => {
     const { tasks } = await reviewPlay(
       'roles: [{role: logs, word: Zq7planted, when: «false→true»}]',
     );
-    expect(tasks[0]).to.include({ status: 'added', settings: undefined });
+    expect(tasks[0]).to.deep.include({ status: 'added', settings: [] });
   });
 
   it('which do not split the entries of JSON', async () => {
@@ -208,7 +205,9 @@ describe('a task that every host skips has its edit', () => {
         'other.yml': '- {hosts: all, vars: {extra: 1}}',
       },
     );
-    expect(tasks.flatMap(({ edit }) => textsOf(edit) ?? [])).to.deep.equal(['port  1 → 2']);
+    expect(
+      tasks.flatMap((task) => textsOf(findUncertainty(task, 'edited')?.edit) ?? []),
+    ).to.deep.equal(['port  1 → 2']);
   });
 });
 
@@ -228,6 +227,8 @@ describe('a task that may change names', () => {
   ] as const)
     it(title, async () => {
       const { tasks } = await reviewPlay(body);
-      expect(tasks.map(({ changedNames }) => changedNames)).to.deep.equal([[expected]]);
+      expect(tasks.map((task) => findUncertainty(task, 'changed inputs')?.names)).to.deep.equal([
+        [expected],
+      ]);
     });
 });

@@ -3,13 +3,16 @@ import { missesFact } from '../../../ansible/analysis/catalog/compared-calls.js'
 import { describeFault } from '../../../ansible/analysis/catalog/faults/describe-fault.js';
 import { endsRun, type Fault } from '../../../ansible/analysis/catalog/faults/model.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import type { OpenCondition } from '../../../ansible/analysis/host-files/model.js';
 import { asksFor } from '../../../ansible/analysis/names/expectations.js';
 import { isGuest } from '../../../ansible/analysis/plays/steps.js';
+import type { JudgedRefusal } from '../../../ansible/playbooks/refusals/judge.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Both } from '../both.js';
+import type { SideKey } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
-import type { MissingName } from '../task-changes.js';
+import { mayChange, type MissingName, type Outcome } from '../task-changes.js';
 import type { Failure } from '../tasks/differences.js';
 import type { FaultyCall } from '../tasks/faulty-calls.js';
 import { findLostName } from './lost-names.js';
@@ -57,6 +60,17 @@ export function judgeCall(
     isNewIfReached: isNew && fault.isConditional && isOnRealHost,
     isShown: isEvident(faulty) || (isNewFailure && isOnRealHost),
   };
+}
+
+/** For a file that Ansible refuses only on this side. Like a call, it stops the gate unless only a run decides whether it is reached. */
+export function judgeRefusal(
+  { isCertain }: JudgedRefusal,
+  side: SideKey,
+  conditions: readonly OpenCondition[],
+): Outcome {
+  if (!isCertain) return mayChange;
+  if (side === 'old') return { status: 'works again' };
+  return { status: 'fails', missingName: undefined, isNewFailure: conditions.length === 0 };
 }
 
 /**

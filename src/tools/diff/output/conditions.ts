@@ -6,14 +6,14 @@ import {
   keepShared,
 } from '../../render/describe-conditions.js';
 import { nameHosts } from '../host-words.js';
-import type { ShownTask } from '../review.js';
+import type { ShownFile, ShownTask } from '../review.js';
 import { nameSome } from './page.js';
 import { unite, type Group } from './pool.js';
 
-type Guarded = Pick<
-  ShownTask,
-  'hosts' | 'conditions' | 'guards' | 'newGuards' | 'labels' | 'isHandler'
->;
+/** The conditions of a task or file. */
+type Guarded = Pick<ShownFile, 'hosts' | 'conditions' | 'guards' | 'newGuards' | 'labels'> & {
+  readonly isHandler?: boolean;
+};
 
 /** An unchanged condition is printed up to this length. */
 const maxLength = 80;
@@ -58,10 +58,8 @@ export function describeWays(
 }
 
 export function listLabels(ways: readonly Guarded[]): readonly string[] {
-  const shared = keepShared(ways.map(({ labels = [] }) => labels));
-  const others = unite(ways, ({ labels = [] }) => labels).filter(
-    (label) => !shared.includes(label),
-  );
+  const shared = keepShared(ways.map(({ labels }) => labels));
+  const others = unite(ways, ({ labels }) => labels).filter((label) => !shared.includes(label));
   return others.length === 0 ? shared : [...shared, `in some cases ${others.join(', ')}`];
 }
 
@@ -69,7 +67,7 @@ export function listLabels(ways: readonly Guarded[]): readonly string[] {
 function describeAny(ways: readonly Guarded[], isUnfolded: boolean, edited: string): string {
   const added = unite(ways, ({ newGuards = [] }) => newGuards);
   const all = joinConditions(ways.map(({ conditions }) => conditions));
-  const guards = joinConditions(ways.map((way) => way.guards ?? []));
+  const guards = joinConditions(ways.map((way) => way.guards));
   // A handler always has the condition that it is notified.
   const hasOurs = all.length > guards.length + Number(ways[0]?.isHandler === true);
   const older = (isUnfolded && hasOurs ? all : guards).filter(

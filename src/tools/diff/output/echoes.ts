@@ -1,17 +1,23 @@
 /** One cause is one entry. This drops the findings that only repeat another; `-v` and JSON keep them. */
-import type { ChangeHead, Review, ShownTask } from '../review.js';
+import {
+  findMissingName,
+  findUncertainty,
+  type ChangeHead,
+  type Review,
+  type ShownTask,
+} from '../review.js';
 import { listFailing } from './failures.js';
 import type { Pool } from './pool.js';
 import { isUnknown } from './unknowns.js';
 import { listVariables } from './variable-entries.js';
 
 export function withoutEchoes(pool: Pool): Pool {
-  const missing = new Set(listFailing(pool).map(({ missingName }) => missingName?.name));
+  const missing = new Set(listFailing(pool).map((failing) => findMissingName(failing)?.name));
   const unloaded = new Set(pool.loadFailures.map(({ name }) => name));
   const unread = new Set(pool.tasks.filter(isUnknown).map(({ name }) => name));
-  const handed = pool.tasks.flatMap(({ absence, handedBy, mayRead = [] }) =>
-    absence && handedBy?.length ? mayRead : [],
-  );
+  const handed = pool.tasks
+    .flatMap((task) => findUncertainty(task, 'unread part') ?? [])
+    .flatMap(({ absence, handedBy, mayRead }) => (absence && handedBy.length > 0 ? mayRead : []));
   const named = new Set([...unloaded, ...handed]);
   const isOfConnection = createConnectionTest(pool);
   return {

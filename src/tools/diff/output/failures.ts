@@ -4,7 +4,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted, plural } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { joinWithAnd } from '../../../base/text/some-names.js';
-import type { MissingName, ShownFile, ShownTask } from '../review.js';
+import { findMissingName, type MissingName, type ShownFile, type ShownTask } from '../review.js';
 import { describeWays } from './conditions.js';
 import { at, detail, nameSome, remark, row, showLine, type Entry } from './page.js';
 import {
@@ -20,8 +20,8 @@ import { countPlaces, titleOf } from './task-entries.js';
 
 type Failing = Pooled<ShownTask> | Pooled<ShownFile>;
 
-export function isFailing({ status, missingName }: ShownTask | ShownFile): boolean {
-  return status === 'fails' && missingName?.isExpected !== true;
+export function isFailing(entry: ShownTask | ShownFile): boolean {
+  return entry.status === 'fails' && entry.missingName?.isExpected !== true;
 }
 
 export function listFailing({ tasks, files }: Pool): readonly Failing[] {
@@ -30,11 +30,13 @@ export function listFailing({ tasks, files }: Pool): readonly Failing[] {
 
 export function listFailures(pool: Pool): readonly Entry[] {
   const byCause = groupedBy(listFailing(pool), (failing) => {
-    const { missingName, place } = failing;
-    return missingName ? (missingName.loss ?? missingName.name) : place.text + reasonOf(failing);
+    const missingName = findMissingName(failing);
+    return missingName
+      ? (missingName.loss ?? missingName.name)
+      : failing.place.text + reasonOf(failing);
   });
   const entries = Array.from(byCause.values(), (group) =>
-    group[0].missingName ? describeMissing(pool, group) : describeOther(pool, group),
+    findMissingName(group[0]) ? describeMissing(pool, group) : describeOther(pool, group),
   );
   const unloaded = pool.loadFailures.map((failure) => [
     row('x', [
@@ -107,7 +109,7 @@ function describeWhere(pool: Pool, group: Group<Failing>): readonly string[] {
 
 /** The undefined names, and then their users: the tasks and files that need them. Edited ones are listed, and others counted. */
 function describeMissing(pool: Pool, group: Group<Failing>): Entry {
-  const missing = group.flatMap(({ missingName }) => missingName ?? []);
+  const missing = group.flatMap((failing) => findMissingName(failing) ?? []);
   // A user has one finding for each way on which hosts and playbooks get to it.
   const users = [...groupedBy(group, ({ place }) => place.text).values()];
   const isListed = (ways: Group<Failing>): boolean =>

@@ -4,7 +4,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted, plural } from '../../../base/text/counted.js';
 import { joinWithAnd } from '../../../base/text/some-names.js';
 import type { ChangeHead, Review, ShownFile, ShownTask, Verdict } from '../review.js';
-import { isCertain, isNewFailure } from '../review.js';
+import { findUncertainty, isCertain, isNewFailure } from '../review.js';
 import { isFailing, listFailing } from './failures.js';
 import { selectDoubts, unite, type Pool } from './pool.js';
 import { countPlaces, joinTasks, nounOf } from './task-entries.js';
@@ -64,7 +64,8 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
 function describeUnseenHosts(pool: Pool): string {
   const count = sumOver(
     pool,
-    ({ tasks }) => unite(tasks, ({ isOverLimit, hosts }) => (isOverLimit ? hosts : [])).length,
+    ({ tasks }) =>
+      unite(tasks, (task) => (findUncertainty(task, 'over limit') ? task.hosts : [])).length,
   );
   const nouns = pool.areHostsKnown
     ? (['host was', 'hosts were'] as const)

@@ -7,7 +7,7 @@ import {
 } from '../../../base/text/stand-in-names.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../../inventory/model/json.js';
 import { hostSets } from '../host-sets.js';
-import { nameModule, isCertain, isFailingDoubt, isNewFailure } from '../review.js';
+import { findMissingName, nameModule, isCertain, isFailingDoubt, isNewFailure } from '../review.js';
 import type {
   ChangesForPrograms,
   NamedTask,
@@ -129,9 +129,9 @@ function listFailures({ tasks, files, loadFailures, doubts }: JsonReview): reado
   const ofEntries = [...tasks, ...files].filter(isNewFailure).map((entry) => ({
     place: entry.place.text,
     reason: 'path' in entry ? entry.remarks.join('; ') : (entry.reason ?? entry.lines.at(-1)?.text),
-    variable: entry.missingName?.name,
-    was_at: entry.missingName?.wasAt,
-    loss: entry.missingName?.loss,
+    variable: findMissingName(entry)?.name,
+    was_at: findMissingName(entry)?.wasAt,
+    loss: findMissingName(entry)?.loss,
   }));
   return [
     ...loadFailures.map(({ place, reason }) => ({ place: place.text, reason })),
@@ -242,7 +242,7 @@ function taskJson(task: ShownTask, numberOf: SetNumbers): string {
   return JSON.stringify({
     status: status.replaceAll(' ', '_'),
     certain: isCertain(task),
-    bumped: task.bumped,
+    bumped: task.status === 'may change' ? task.bumped : undefined,
     module: nameModule(task),
     name,
     role,

@@ -2,7 +2,14 @@
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
-import { nameModule, isCertain, type ShownTask } from '../review.js';
+import {
+  findMissingName,
+  findUncertainty,
+  isCertain,
+  nameModule,
+  startsOrStops,
+  type ShownTask,
+} from '../review.js';
 import { listLabels, describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, maxLoneRows, type Effect } from './effects.js';
 import { aside, at, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
@@ -12,11 +19,11 @@ import { keepShared } from '../../render/describe-conditions.js';
 type Task = Pooled<ShownTask>;
 
 /** A task with one result, and all the ways on which hosts and playbooks get to it. */
-interface Joined extends Task {
+type Joined = Task & {
   readonly ways: Group<Task>;
   /** Set if it starts to run here, and stops there. */
   readonly movedFrom?: Joined | undefined;
-}
+};
 
 const signs: Readonly<Record<ShownTask['status'], Sign>> = {
   changed: '~',
@@ -52,25 +59,15 @@ export function joinTasks(tasks: readonly Task[]): readonly Joined[] {
 }
 
 function isNewlyWritten({ status, isEdited, movedFrom }: Joined): boolean {
-  return status === 'added' && isEdited === true && movedFrom === undefined;
+  return status === 'added' && isEdited && movedFrom === undefined;
 }
 
 function joinWays(tasks: readonly Task[]): readonly Joined[] {
-  const byResult = groupedBy(
-    tasks,
-    ({ place, status, kind, module, name, lines, reason, standIn, onlyWith }) =>
-      JSON.stringify([
-        place.text,
-        status,
-        kind,
-        module,
-        name,
-        lines,
-        reason,
-        standIn === undefined,
-        onlyWith,
-      ]),
-  );
+  const byResult = groupedBy(tasks, (task) => {
+    const { place, status, kind, name, lines, reason, standIn, onlyWith } = task;
+    const subject = [place.text, kind, nameModule(task), name];
+    return JSON.stringify([subject, status, lines, reason, standIn === undefined, onlyWith]);
+  });
   return Array.from(byResult.values(), (ways) => ({
     ...ways[0],
     ...joinScopes(ways),
@@ -82,10 +79,10 @@ function joinWays(tasks: readonly Task[]): readonly Joined[] {
 
 /** A task that stops on some hosts or in some playbook, and starts alike elsewhere, has moved. */
 function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
-  const identify = ({ name, role, lines, textNumber, inventories }: Joined): string | undefined =>
-    textNumber === undefined
-      ? undefined
-      : JSON.stringify([textNumber, inventories, name, role, lines]);
+  const identify = (task: Joined): string | undefined =>
+    startsOrStops(task) && task.textNumber !== undefined
+      ? JSON.stringify([task.textNumber, task.inventories, task.name, task.role, task.lines])
+      : undefined;
   const sources = new Map<Joined, Joined>();
   for (const alike of groupedBy(tasks.filter(startsOrStops), identify).values()) {
     const stopping = alike.filter(({ status }) => status === 'no longer run');
@@ -105,17 +102,23 @@ function keyOfRun(task: Joined): string {
   return keyOfScope(task) + task.playbooks.join();
 }
 
-function startsOrStops({ status }: ShownTask): boolean {
-  return status === 'added' || status === 'no longer run';
+function findInheritedCondition(task: ShownTask): string | undefined {
+  return startsOrStops(task) ? task.inheritedCondition : undefined;
 }
 
 /** Equal for the tasks that share an entry. */
 function keyOfCause(task: Joined): unknown {
-  const { status, role, lines, kind, inheritedCondition, movedFrom } = task;
+  const { status, role, lines, kind, movedFrom } = task;
+  const inheritedCondition = findInheritedCondition(task);
   const key = (...parts: readonly unknown[]): string =>
     JSON.stringify([status, keyOfScope(task), parts]);
   if (movedFrom) return key(role, keyOfRun(movedFrom), task.playbooks);
-  if (status === 'may change' && lines.length === 0 && !task.isEdited && !task.edit)
+  if (
+    status === 'may change' &&
+    lines.length === 0 &&
+    !task.isEdited &&
+    !findUncertainty(task, 'edited')
+  )
     return key(explain(task));
   if (kind === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
   if (inheritedCondition !== undefined) return key(role, inheritedCondition);
@@ -139,7 +142,7 @@ function toEffect(pool: Pool, group: Group<Joined>): Effect {
     names: group.map(titleOf),
     playbooks,
     liesInPlaybook: isSingle && playbooks.every((playbook) => playbook === first.place.file),
-    isEdited: first.isEdited === true && !first.isOfRole,
+    isEdited: first.isEdited && !first.isOfRole,
     ...(isSingle && { origin: first.status + first.place.text }),
   };
 }
@@ -161,7 +164,7 @@ export function nounOf({ kind }: ShownTask): 'task' | 'play' | 'playbook' | 'rol
 
 function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   const { status, name, onlyWith, ways } = task;
-  const lines = [...task.lines, ...(task.edit ?? [])];
+  const lines = [...task.lines, ...(findUncertainty(task, 'edited')?.edit ?? [])];
   const shown = pool.isUnfolded || task.isEdited ? lines : lines.slice(0, maxLines);
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
   const editedWhen = lines.find(({ key }) => key === 'when')?.text;
@@ -202,10 +205,10 @@ function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
     ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)
     : first.lines;
   const isShared = (guard: string): boolean =>
-    group.every(({ guards = [], newGuards = [] }) => [...guards, ...newGuards].includes(guard));
-  const guards = (first.guards ?? []).filter(isShared);
+    group.every(({ guards, newGuards }) => [...guards, ...newGuards].includes(guard));
+  const guards = first.guards.filter(isShared);
   const labels = keepShared(group.map(({ ways }) => listLabels(ways)));
-  const newGuards = first.newGuards?.filter(isShared);
+  const newGuards = first.newGuards.filter(isShared);
   return [
     row(sign, [
       roles.length === 0 ? count : `${nameSome(roles)} : ${count}`,
@@ -237,18 +240,24 @@ function describeCourse(pool: Pool, group: Group<Joined>): string {
       movedFrom.playbooks.join() === task.playbooks.join() ? [] : [nameSome(movedFrom.playbooks)];
     return `moved here from ${[...hosts, ...playbooks].join(' in ')}`;
   }
-  if (startsOrStops(task) && group.every(({ ways }) => ways.every(({ isOfItems }) => isOfItems)))
+  if (
+    startsOrStops(task) &&
+    group.every(({ ways }) => ways.every((way) => startsOrStops(way) && way.isOfItems))
+  )
     return status === 'added' ? `${runs} for more items` : `no longer ${runs} for some items`;
   if (status === 'no longer run')
-    return `no longer ${runs}${group.every(({ isRepeat }) => isRepeat) ? ' in this play, but another play has the role' : ''}`;
+    return `no longer ${runs}${group.every((member) => startsOrStops(member) && member.isRepeat) ? ' in this play, but another play has the role' : ''}`;
   if (status === 'moved') return `${isCertain(task) ? runs : 'may run'} in another order`;
   return status === 'works again' ? 'loads again' : '';
 }
 
-function explain({ status, reason, changedNames = [], missingName }: ShownTask): string {
+function explain(task: ShownTask): string {
+  const { status, reason } = task;
+  const missingName = findMissingName(task);
   if (missingName?.isExpected) return describeExpected(missingName.name);
   if (status !== 'may change' || reason === undefined) return reason ?? '';
-  return `may change, because ${changedNames.length > 0 ? `${nameSome(changedNames)} changed` : reason}`;
+  const changed = findUncertainty(task, 'changed inputs');
+  return `may change, because ${changed ? `${nameSome(changed.names)} changed` : reason}`;
 }
 
 export function describeExpected(name: string): string {

@@ -3,7 +3,7 @@ import { countEncryptedFiles } from '../../../ansible/analysis/missing-values.js
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { counted, plural } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
-import type { NamedTask, ShownDoubt, ShownTask } from '../review.js';
+import { findUncertainty, type NamedTask, type ShownDoubt, type ShownTask } from '../review.js';
 import { describeUnreadSources, wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
 import {
@@ -68,7 +68,7 @@ const places: Readonly<
 export function listUnknowns(pool: Pool): readonly Entry[] {
   const byCause = groupedBy(pool.tasks.filter(isUnknown), (task) => {
     if (pool.isUnfolded) return task;
-    return task.absence ?? task.reason;
+    return findUncertainty(task, 'unread part')?.absence ?? task.reason;
   });
   return [
     ...Array.from(byCause.values(), (group) => describeUnknownTasks(pool, group)),
@@ -92,17 +92,19 @@ function state(pool: Pool, kind: ShownDoubt['kind']): readonly Entry[] {
 const unreadKinds: ReadonlySet<ShownTask['kind']> = new Set(['role', 'vault', 'unread']);
 
 /** Whether an entry only says that something could not be read, or not be evaluated. */
-export function isUnknown({ status, kind, mayRead, reason }: ShownTask): boolean {
-  const isUnread = reason !== undefined && unreadKinds.has(kind);
-  return status === 'may change' && (mayRead !== undefined || isUnread);
+export function isUnknown(task: ShownTask): boolean {
+  const isUnread = task.reason !== undefined && unreadKinds.has(task.kind);
+  return task.status === 'may change' && (task.why.kind === 'unread part' || isUnread);
 }
 
 /** The tasks of a group are unknown for the same reason, such as roles that are not installed. */
 function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
-  const [{ kind, reason = '', place, absence, openSource, lines }] = group;
+  const [{ kind, reason = '', place, lines }] = group;
+  const { absence, openSource } = findUncertainty(group[0], 'unread part') ?? {};
+  const parts = group.flatMap((task) => findUncertainty(task, 'unread part') ?? []);
   const where = `on ${describeScope(pool, joinScopes(group))}`;
-  const read = nameSome(unite(group, ({ mayRead = [] }) => mayRead));
-  const variables = unite(group, ({ handedBy = [] }) => handedBy);
+  const read = nameSome(unite(parts, ({ mayRead }) => mayRead));
+  const variables = unite(parts, ({ handedBy }) => handedBy);
   const handover =
     variables.length === 0
       ? []

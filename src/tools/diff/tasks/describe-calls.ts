@@ -29,7 +29,13 @@ import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
 import { inputsOf, type Inputs } from '../../../inventory/expr/template-files.js';
 import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
 import { compareContents, type Description } from '../files/describe-change.js';
-import type { CallChange, ChangeKind, Finding } from '../task-changes.js';
+import {
+  mayChange,
+  type CallDescription,
+  type Finding,
+  type Subject,
+  type UnreadPart,
+} from '../task-changes.js';
 import { publishPart } from '../publish/publish-arguments.js';
 import { publishGuards } from '../publish/publish-conditions.js';
 import { otherHost } from '../../../ansible/analysis/plays/steps.js';
@@ -44,8 +50,6 @@ import { isCommandKey } from '../../tasks/show-arguments.js';
 import { hasUnread } from '../../../ansible/analysis/host-files/unread.js';
 import { describeReason } from '../files/changed-inputs.js';
 import { signLines, describeLone } from './describe-lone.js';
-
-export type CallDescription = Omit<CallChange, 'playbooks' | 'hosts' | 'standIn' | 'readers'>;
 
 /**
  * Words one difference. `isInFiles` says that the review shows the files of the call elsewhere, so they are left out
@@ -74,10 +78,8 @@ function withFailure(
   if (failure?.isShown !== true) return finding;
   const { reason, missingName, isNewFailure } = failure;
   const isWorded = calls.new?.fault?.kind === 'no boolean' && finding?.status === 'fails';
-  const shown = isWorded
-    ? finding
-    : { status: 'fails' as const, lines: finding?.lines ?? [], reason };
-  return { ...shown, missingName, isNewFailure };
+  if (isWorded) return finding;
+  return { status: 'fails', missingName, isNewFailure, lines: finding?.lines ?? [], reason };
 }
 
 /** Whatever happens to a task that only a run can switch on, it only may change. */
@@ -87,7 +89,7 @@ function withSwitches(difference: Difference, call: Call, finding: Finding): Fin
   return remark === undefined
     ? finding
     : {
-        status: 'may change',
+        ...mayChange,
         lines: [
           ...(isOfItems ? signLines(difference, finding.lines) : finding.lines),
           remarkLine(remark),
@@ -117,35 +119,37 @@ export function describeMoved(difference: Difference, move: Move, call: Call): C
 
 function toDescription(difference: Difference, call: Call, finding: Finding): CallDescription {
   const { step, span, role, tags, conditions } = call;
-  const kind = classifyCall(call);
   const open = conditions.filter(
     (doubt) => doubt.kind !== 'never' && (doubt.kind !== 'play' || difference.host !== otherHost),
   );
   return {
-    kind,
-    module: kind === 'task' ? call.module : undefined,
+    ...classifyCall(call),
     name: nameOfCall(call),
     role,
     span: difference.calls.new ? span : (difference.fellow?.span ?? span),
     conditions: open.map(({ written }) => showCondition(written)),
     ...publishGuards(open),
+    newGuards: [],
+    settings: [],
     isHandler: step.isHandler,
-    isEdited: step.task && difference.comparer.isEdited(step, difference.calls.new ? 'new' : 'old'),
+    isEdited:
+      step.task !== undefined &&
+      difference.comparer.isEdited(step, difference.calls.new ? 'new' : 'old'),
     onlyWith: hasNeverTag(call)
       ? tags.filter((tag) => tag !== 'never' || tags.length === 1)
       : undefined,
     notifies: step.task ? listNotified(step) : call.notifies,
-    isOfRole: false,
     ...finding,
+    isOfRole: finding.isOfRole === true,
     ...(finding.status === 'moved' &&
       difference.hasMoved === 'may' &&
       conditions.length === 0 && { conditions: ['a task that it passes runs'] }),
   };
 }
 
-function classifyCall({ gap, step, module }: Call): ChangeKind {
-  if (gap !== undefined) return gap.isRole ? 'role' : 'unread';
-  return step.task === undefined && module === 'play' ? 'play' : 'task';
+function classifyCall({ gap, step, module }: Call): Subject {
+  if (gap !== undefined) return { kind: gap.isRole ? 'role' : 'unread' };
+  return step.task === undefined && module === 'play' ? { kind: 'play' } : { kind: 'task', module };
 }
 
 export function nameOfCall({ step, gap, name, module }: Call): string | undefined {
@@ -177,9 +181,13 @@ function comparePair(
       status: 'may change',
       lines: [],
       reason: describeSuspects(calls.new, suspects),
-      mayRead: suspects,
-      handedBy: difference.handedBy,
-      absence: explainAbsence(calls.new),
+      why: {
+        kind: 'unread part',
+        mayRead: suspects,
+        handedBy: difference.handedBy ?? [],
+        absence: explainAbsence(calls.new),
+        openSource: findOpenSource(calls.new, suspects),
+      },
     };
   // Equal calls that have not moved are only there for their fault.
   if (comparer.isSame(calls))
@@ -196,7 +204,17 @@ function comparePair(
   return describeUnequal(difference, calls, isInFiles, { ...publicity, hiddenSides });
 }
 
-function explainAbsence({ gap }: Call): Finding['absence'] {
+function findOpenSource(
+  { args, files }: Call,
+  suspects: readonly string[],
+): UnreadPart['openSource'] {
+  const src = args.get('src');
+  const lacksSource = files.some(({ source }) => source === undefined);
+  if (!lacksSource || !src || textOfArgument(src) !== undefined) return undefined;
+  return suspects.every((name) => name.includes('/')) ? 'be' : 'read';
+}
+
+function explainAbsence({ gap }: Call): UnreadPart['absence'] {
   if (gap?.submodule !== undefined) return 'not checked out';
   return gap?.kind === 'missing-role' ? 'not installed' : undefined;
 }
@@ -233,13 +251,13 @@ function describeUnequal(
     ...(isInFiles ? [] : [describeRenamedSource(calls) ?? []].flat().map(remarkLine)),
   ];
   if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
-  if (lines.length === 0) return { status: 'may change', lines, reason: explainHoles(calls) };
+  if (lines.length === 0) return { ...mayChange, lines, reason: explainHoles(calls) };
   const isCertain =
     certain.length > 0 ||
     ofFiles.some(({ status }) => status === 'changed') ||
     parts.some((part) => isCertainChange(digests, part, publicity));
   return {
-    status: isCertain ? 'changed' : 'may change',
+    ...(isCertain ? { status: 'changed' } : mayChange),
     lines,
     isOfRole:
       ofFiles.length === 0 &&

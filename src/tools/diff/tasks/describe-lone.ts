@@ -7,7 +7,7 @@ import { publishCall } from '../publish/publish-arguments.js';
 import { publishWhen } from '../publish/publish-conditions.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { publishParameters } from '../publish/publish-role-inputs.js';
-import type { Finding } from '../task-changes.js';
+import { mayChange, type Finding } from '../task-changes.js';
 import type { Difference } from './differences.js';
 import { mayBeAnyItem } from './pair-items.js';
 
@@ -22,7 +22,7 @@ export function describeLone(
   if (isInFiles && editedCondition === undefined && !call.refusal) return undefined;
   if (call.gap && (call.gap.kind !== 'missing-role' || !isOfRole))
     return {
-      status: 'may change',
+      ...mayChange,
       lines: [],
       reason: (calls.new ? '' : 'before the change, ') + call.gap.message,
     };
@@ -33,14 +33,14 @@ export function describeLone(
     };
   if (difference.hasOtherEntry)
     return {
-      status: 'may change',
+      ...mayChange,
       lines: [],
       reason: 'the play has its role several times, and the tags of a run decide which entry runs',
     };
   const finding = describeStartOrStop(difference, call, isInFiles, publicity);
   if (!hasOpenItems(difference, call)) return finding;
   const lines = signLines(difference, finding.lines);
-  return { status: 'may change', lines, reason: 'only a run knows some items of its loop' };
+  return { ...mayChange, lines, reason: 'only a run knows some items of its loop' };
 }
 
 /** Marks the arguments of a call without a counterpart as added or removed, for an entry whose own sign does not say so. */
@@ -85,6 +85,9 @@ function describeStartOrStop(
     lines,
     isOfRole: isOfRole && !call.gap,
     inheritedCondition: editedCondition?.isInherited && !isEdited ? condition : undefined,
+    isRepeat: false,
+    isOfItems: false,
+    textNumber: undefined,
     reason: call.gap?.message,
   };
 }

@@ -6,7 +6,7 @@ import { mapBoth, type Both } from '../both.js';
 import { remarkLine, line } from '../change-line.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
-import { toUnreadChange, type CallChange } from '../task-changes.js';
+import { toEntry, type CallChange } from '../task-changes.js';
 import { dirname, join, resolve } from 'node:path';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
@@ -19,13 +19,14 @@ export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {
     const names = mapBoth(paths, (path) => displayName(sides.new.inventory.files.system, path));
     const hosts = plays.new.flatMap((play) => listReachedHosts(sides.new, sides.new.plays(), play));
     return {
-      ...toUnreadChange({
-        span: startOf({ path: paths.new, name: names.new, text: '' }),
-        name: undefined,
-        hosts: inHostOrder(sides.new, hosts),
-      }),
-      status: 'changed',
-      kind: 'playbook',
+      ...toEntry(
+        { kind: 'playbook', status: 'changed' },
+        {
+          span: startOf({ path: paths.new, name: names.new, text: '' }),
+          name: undefined,
+          hosts: inHostOrder(sides.new, hosts),
+        },
+      ),
       playbooks: [names.new],
       lines: [
         line(' ', ['renamed', `${names.old} → ${names.new}`]),

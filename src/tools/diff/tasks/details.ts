@@ -1,7 +1,6 @@
 /** What a review for people adds to the entry of a task or file: new conditions, the settings of its role, and its causes. */
 import { listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
-import { textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
 import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
@@ -13,7 +12,7 @@ import type { FileChange } from '../file-changes.js';
 import { listChangedInputs } from '../files/changed-inputs.js';
 import { publishCondition } from '../publish/publish-conditions.js';
 import type { Publicity } from '../publish/publish-lines.js';
-import type { CallChange, Finding } from '../task-changes.js';
+import { findUncertainty, startsOrStops, type CallDescription } from '../task-changes.js';
 import type { Origins } from './causes.js';
 import { forLoneCalls } from './describe-calls.js';
 import type { CatalogDiff, Difference } from './differences.js';
@@ -23,18 +22,9 @@ import { describeSettings, type AddedRoles } from './role-settings.js';
 export interface Details {
   readonly ofCall: (
     difference: Difference,
-    finding: Finding,
+    description: CallDescription,
     isInFiles: boolean,
-  ) => Pick<
-    CallChange,
-    | 'newGuards'
-    | 'settings'
-    | 'changedNames'
-    | 'openSource'
-    | 'isRepeat'
-    | 'isOfItems'
-    | 'textNumber'
-  >;
+  ) => CallDescription;
   /** For a write of the new side. */
   readonly ofFile: (host: string, write: FileWrite) => Pick<FileChange, 'newGuards' | 'settings'>;
 }
@@ -70,16 +60,24 @@ export function openDetails(
     return task && numberOf(task.node);
   };
   return {
-    ofCall: (difference, finding, isInFiles) => ({
-      newGuards:
-        isInFiles || hasConditionLine(difference) ? undefined : unlessEmpty(guardsOf(difference)),
-      settings: unlessEmpty(settingsOf(difference)),
-      changedNames: unlessEmpty(listChangedNames(difference, finding, origins)),
-      openSource: findOpenSource(difference),
-      isRepeat: difference.isRepeat,
-      isOfItems: difference.fellow !== undefined,
-      textNumber: numberText(difference),
-    }),
+    ofCall(difference, description, isInFiles) {
+      const detailed = {
+        ...description,
+        newGuards: isInFiles || hasConditionLine(difference) ? [] : guardsOf(difference),
+        settings: settingsOf(difference),
+      };
+      if (startsOrStops(detailed))
+        return {
+          ...detailed,
+          isRepeat: difference.isRepeat === true,
+          isOfItems: difference.fellow !== undefined,
+          textNumber: numberText(difference),
+        };
+      const looksSame = findUncertainty(detailed, 'as worded') && detailed.lines.length === 0;
+      const names = looksSame ? listChangedNames(difference, origins) : [];
+      if (detailed.status !== 'may change' || names.length === 0) return detailed;
+      return { ...detailed, why: { kind: 'changed inputs', names } };
+    },
     ofFile(host, write) {
       const difference = byWrite().get(host + keyOfWrite(write));
       if (difference === undefined) return {};
@@ -91,13 +89,6 @@ export function openDetails(
   };
 }
 
-function findOpenSource({ calls: { new: call }, suspects }: Difference): CallChange['openSource'] {
-  const src = call?.args.get('src');
-  const lacksSource = call?.files.some(({ source }) => source === undefined) === true;
-  if (!suspects || !lacksSource || !src || textOfArgument(src) !== undefined) return undefined;
-  return suspects.every((name) => name.includes('/')) ? 'be' : 'read';
-}
-
 /** Whether the lines of a task say how its `when` changes. */
 function hasConditionLine({ calls, comparer: { digests }, editedCondition }: Difference): boolean {
   return calls.old && calls.new
@@ -107,11 +98,10 @@ function hasConditionLine({ calls, comparer: { digests }, editedCondition }: Dif
 
 /** For two calls that differ only in what their unknown parts depend on: the inputs that differ, or else the causes. */
 function listChangedNames(
-  { calls: { old, new: current }, causes, suspects }: Difference,
-  { status, lines }: Finding,
+  { calls: { old, new: current }, causes }: Difference,
   origins: Origins,
 ): readonly string[] {
-  if (!old || !current || suspects || status !== 'may change' || lines.length > 0) return [];
+  if (!old || !current) return [];
   const inputs = changedInputsOf(old)(current);
   if (inputs.length > 0) return inputs;
   // A cause of the kind `task` may have the name of the variable that an edited task registers.

@@ -8,11 +8,12 @@ import type { Verdict } from '../../../ansible/playbooks/value.js';
 import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Both } from '../both.js';
+import type { FileChange } from '../file-changes.js';
 import type { Causes } from './causes.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import type { WorkCounter, WorkLimit } from './work-limit.js';
 import type { FaultyCall } from './faulty-calls.js';
-import type { CallChange, MissingName } from '../task-changes.js';
+import type { MissingName } from '../task-changes.js';
 import { memo } from '../../../base/data/memo.js';
 import type { CallComparer } from './call-comparer.js';
 
@@ -137,7 +138,7 @@ export function listWrites({ calls }: Difference): readonly FileWrite[] {
 
 /** Equal for failures that share an entry. Hosts that have each lost a definition of their own do, and it names that of the first. */
 export function keyOfFailure(
-  failure: Pick<CallChange, 'missingName' | 'isNewFailure'> | undefined,
+  failure: Pick<FileChange, 'missingName' | 'isNewFailure'> | undefined,
 ): string {
   const { missingName, isNewFailure } = failure ?? {};
   return JSON.stringify([

@@ -13,7 +13,7 @@ import { mapBoth, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import type { Publicity } from '../publish/publish-lines.js';
-import { toUnreadChange, type CallChange } from '../task-changes.js';
+import { toEntry, type CallChange } from '../task-changes.js';
 import { commonOf, noCauses, type Origins } from './causes.js';
 import type { CatalogDiff } from './differences.js';
 import { findEdited } from './edited-tasks.js';
@@ -43,13 +43,13 @@ export function listEditedFacts(
       const [step] = ofTask;
       const name = showCode(writtenName(step), false) || undefined;
       return {
-        ...toUnreadChange({ name, span: node, hosts: inHostOrder(sides.new, hosts) }),
-        kind: 'task',
-        module: 'set_fact',
+        ...toEntry(
+          { kind: 'task', module: 'set_fact', status: 'may change', why: { kind: 'edited', edit } },
+          { name, span: node, hosts: inHostOrder(sides.new, hosts) },
+        ),
         role: step.use?.role.name,
         playbooks: [...new Set(ofTask.flatMap(({ run }) => namePlaybook(sides, run) || []))],
         isEdited: true,
-        edit,
       };
     }),
   );

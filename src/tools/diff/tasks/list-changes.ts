@@ -1,13 +1,8 @@
 /** Turns the differences of single hosts into one entry for each task and result, and into notices. */
-import { listUnreadPlaybooks } from '../../../ansible/analysis/catalog/catalog.js';
 import { listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
-import { wordsOfHosts, ofOtherHost } from '../../../ansible/analysis/catalog/words.js';
-import { isPlay } from '../../../ansible/analysis/file-users.js';
 import { listProducers } from '../../../ansible/analysis/host-files/trace-writers.js';
-import { hasWrongShape } from '../../../ansible/playbooks/project-files.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { formatLocation } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -18,30 +13,26 @@ import { distinctLines } from '../change-line.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import type { Details } from './details.js';
-import type { Edits } from './edits.js';
-import { startOf, type Span } from '../../../base/source/source.js';
-import { listReachedHosts } from '../plays/side-users.js';
 import {
   describeDifference,
   describeMoved,
   describeSwitches,
   forLoneCalls,
   nameOfCall,
-  type CallDescription,
 } from './describe-calls.js';
-import { type CallChange, nameModule, type TaskNotice, toUnreadChange } from '../task-changes.js';
+import {
+  findUncertainty,
+  nameModule,
+  type CallChange,
+  type CallDescription,
+  type TaskNotice,
+} from '../task-changes.js';
 import { joinConditions, keepShared } from '../../render/describe-conditions.js';
 import { patternOf } from '../../../ansible/playbooks/model.js';
-import { createTextTest } from './pair-playbooks.js';
 import { describePlayVariables, type PlayVariables } from './play-variables.js';
 import { resolve } from 'node:path';
-import {
-  type Difference,
-  type CatalogDiff,
-  type Failure,
-  keyOfFailure,
-  limitReasons,
-} from './differences.js';
+import { type Difference, type CatalogDiff, type Failure, keyOfFailure } from './differences.js';
+import { isNewFailure } from '../verdict.js';
 import { mayBeAnyItem } from './pair-items.js';
 
 export interface Presentation {
@@ -96,7 +87,11 @@ export function listCallChanges(
         };
         const { hosts, playbooks } = memo(
           changes,
-          formatLocation(span) + JSON.stringify({ ...change, missingName: keyOfFailure(change) }),
+          formatLocation(span) +
+            JSON.stringify({
+              ...change,
+              missingName: change.status === 'fails' && keyOfFailure(change),
+            }),
           () => ({ ...change, span, hosts: [], playbooks: [] }),
         );
         const playbook = playbookOf(step.run);
@@ -114,16 +109,14 @@ export function listCallChanges(
 function joinDescriptions(items: readonly [Described, ...Described[]]): CallDescription {
   const all = items.map(({ description }) => description);
   const lines = all.flatMap((description) => description.lines);
-  const settings = all.flatMap((description) => description.settings ?? []);
-  const newGuards = new Set(all.flatMap((description) => description.newGuards ?? []));
   return {
-    ...(all.find(({ isNewFailure }) => isNewFailure) ?? items[0].description),
+    ...(all.find(isNewFailure) ?? items[0].description),
     lines: distinctLines(lines),
-    settings: settings.length === 0 ? undefined : [...new Set(settings)],
-    newGuards: newGuards.size === 0 ? undefined : [...newGuards],
+    settings: [...new Set(all.flatMap(({ settings }) => settings))],
+    newGuards: [...new Set(all.flatMap(({ newGuards }) => newGuards))],
     conditions: joinConditions(all.map(({ conditions }) => conditions)),
-    guards: joinConditions(all.map(({ guards = [] }) => guards)),
-    labels: keepShared(all.map(({ labels = [] }) => labels)),
+    guards: joinConditions(all.map(({ guards }) => guards)),
+    labels: keepShared(all.map(({ labels }) => labels)),
     notifies: [...new Set(all.flatMap(({ notifies }) => notifies))],
   };
 }
@@ -189,8 +182,8 @@ function createDescriber(
       ...description.lines,
       ...describePlayVariables(playVariables, difference, ofLone),
     ];
-    const more = details?.ofCall(difference, description, isInFiles(difference));
-    return { difference, call, description: { ...description, ...more, lines } };
+    const detailed = details?.ofCall(difference, description, isInFiles(difference)) ?? description;
+    return { difference, call, description: { ...detailed, lines } };
   };
 }
 
@@ -201,9 +194,9 @@ function foldReaders(all: readonly Described[]): {
 } {
   const [changed, readers] = [new Set<Step>(), new Map<Step, Set<string>>()];
   const kept = all.filter(({ call, description }) => {
-    const { status, lines, name, mayRead } = description;
+    const { status, lines, name } = description;
     const producer =
-      status === 'may change' && lines.length === 0 && !mayRead
+      status === 'may change' && lines.length === 0 && !findUncertainty(description, 'unread part')
         ? producersOf(call).find((step) => changed.has(step))
         : undefined;
     if (producer === undefined) changed.add(call.step);
@@ -214,86 +207,6 @@ function foldReaders(all: readonly Described[]): {
 }
 
 const producersOf = oncePerObject((call: Call) => listProducers(listOpenInputs(call)));
-
-const lookupReason =
-  'more tasks depend on a lookup that only Ansible can run, and that may read what changed';
-
-/** One entry for each changed file of variables that cannot be read, for each such playbook, and for each limit on the work. */
-export function listUnreadChanges(
-  sides: Both<PlaySide>,
-  edits: Edits,
-  { differences, leftOut, lookupReaders, catalogs }: CatalogDiff,
-): readonly CallChange[] {
-  const toChange = (
-    span: Span,
-    name: string | undefined,
-    reason: string,
-    hosts: readonly string[],
-  ): CallChange =>
-    toUnreadChange({
-      name,
-      span,
-      reason,
-      hosts: inHostOrder(
-        sides.new,
-        hosts.filter((host) => host !== otherHost),
-      ),
-    });
-  const ofFiles = edits.files
-    .filter(({ hidden }) => hidden)
-    .map(({ name, paths, listHosts, users }) => ({
-      ...toChange(
-        startOf({ path: paths.new, name, text: '' }),
-        name,
-        `\`${name}\` has changed, and cannot be read`,
-        [
-          ...listHosts(),
-          ...(users.every(isPlay) ? [] : listHostvarsReaders(sides.new)),
-          ...differences.flatMap(({ hiddenBy, host }) => (hiddenBy === name ? host : [])),
-        ],
-      ),
-      kind: isVaultFile(sides.new, paths.new) ? ('vault' as const) : ('unread' as const),
-    }));
-  const hosts = sides.new.inventory.listHosts().filter((host) => edits.hosts.has(host));
-  const unread = hosts.length === 0 ? [] : listUnreadPlaybooks(catalogs.new);
-  const ofPlaybooks = unread
-    .filter(({ gap }) => !hasWrongShape(gap))
-    .map(({ gap }) =>
-      toChange(gap.span, gap.name, `${gap.message}, and may read what changed`, hosts),
-    );
-  const ofLimits = Array.from(leftOut, ([limit, omitted]) => ({
-    ...toChange(omitted.step.node, undefined, limitReasons[limit], [...omitted.hosts]),
-    isOverLimit: true,
-  }));
-  const [step] = lookupReaders.values();
-  const ofLookups = step
-    ? [toChange(step.node, undefined, lookupReason, [...lookupReaders.keys()])]
-    : [];
-  return [...ofFiles, ...ofPlaybooks, ...ofLimits, ...ofLookups];
-}
-
-function isVaultFile(side: PlaySide, path: string): boolean {
-  const isVault = (text: string): boolean => isVaultText(text) && !isGitCryptText(text);
-  return side.plays().project.files.readIf(path, isVault) !== undefined;
-}
-
-/** The hosts of the plays that read a variable of another host, and not just its facts. */
-const listHostvarsReaders = oncePerObject((side: PlaySide): readonly string[] => {
-  const plays = side.plays();
-  const reads = (text: string): boolean =>
-    wordsOfHosts(text).some(
-      (word) =>
-        word.startsWith(ofOtherHost('')) && !/ (?:ansible_|inventory_|group_names)/.test(word),
-    );
-  const isInInventory = [...side.inventory.varsFiles.values()].some(({ vars }) =>
-    reads(vars.source.text),
-  );
-  return isInInventory
-    ? side.inventory.listHosts()
-    : plays.project.plays
-        .filter(createTextTest(plays.project, reads))
-        .flatMap((play) => listReachedHosts(side, plays, play));
-});
 
 /** The notices for tasks whose calls stay the same, but whose name or tags change. */
 export function listTaskNotices({ rewritten }: CatalogDiff): readonly TaskNotice[] {

@@ -9,7 +9,7 @@ import { shorten } from '../../../base/text/shorten.js';
 import { line } from '../change-line.js';
 import { publishCondition } from '../publish/publish-conditions.js';
 import type { Publicity } from '../publish/publish-lines.js';
-import type { Finding } from '../task-changes.js';
+import { mayChange, type Finding } from '../task-changes.js';
 import type { Difference } from './differences.js';
 import { areRefusedAlike } from '../call-parts.js';
 import type { CallPair, PlacedCall } from './call-comparer.js';
@@ -56,10 +56,15 @@ export function withRefusal(
   const isOfRole = lines.length === 0 && !comparer.isEdited(call.step, key);
   const withRemark = { lines: [...lines, line(' ', [remark])], isOfRole };
   if (key === 'new' && call.fault?.kind === 'no boolean' && failure?.isShown === true)
-    return { status: 'fails', ...(isOfRole ? withRemark : { lines, reason: remark }) };
+    return {
+      status: 'fails',
+      missingName: failure.missingName,
+      isNewFailure: failure.isNewFailure,
+      ...(isOfRole ? withRemark : { lines, reason: remark }),
+    };
   if (isOnlyStartOrStop(difference, call)) return call.isIdle ? undefined : finding;
   const isChanged = isCertain || (finding.status === 'changed' && !call.isIdle);
-  return { status: isChanged ? 'changed' : 'may change', ...withRemark };
+  return { ...(isChanged ? { status: 'changed' } : mayChange), ...withRemark };
 }
 
 /**

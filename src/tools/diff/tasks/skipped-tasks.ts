@@ -10,7 +10,13 @@ import { showCode, showCondition } from '../../render/show-content.js';
 import { mapBoth, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
-import { nameModule, toUnreadChange, type CallChange, type TaskNotice } from '../task-changes.js';
+import {
+  nameModule,
+  toEntry,
+  type Subject,
+  type CallChange,
+  type TaskNotice,
+} from '../task-changes.js';
 import { writtenName } from '../../../ansible/analysis/catalog/picked-handlers.js';
 import type { CatalogDiff } from './differences.js';
 import { findEdited, findRespelled, identifyTask } from './edited-tasks.js';
@@ -82,19 +88,28 @@ export function describeSkippedTasks(
       });
     else
       result.changes.push({
-        ...toUnreadChange({
-          name,
-          span,
-          hosts,
-          reason: areHostsKnown ? reason : describeGuard(doubtful),
-        }),
-        ...(step.task && { kind: 'task', module: callOf(step.task).module }),
-        edit,
+        ...toEntry(
+          {
+            ...classifyStep(step),
+            status: 'may change',
+            why: { kind: 'edited', edit: edit ?? [] },
+          },
+          {
+            name,
+            span,
+            hosts,
+            reason: areHostsKnown ? reason : describeGuard(doubtful),
+          },
+        ),
         role: step.use?.role.name,
         playbooks: [...new Set(doubtful.flatMap((one) => namePlaybook(sides, one.step.run) || []))],
       });
   }
   return { ...result, notices: [...result.notices, ...listDormantNotices(compared, publicity)] };
+}
+
+function classifyStep({ task }: Step): Subject {
+  return task ? { kind: 'task', module: callOf(task).module } : { kind: 'unread' };
 }
 
 /** One notice for each skipped task that a changed variable or file would change. */

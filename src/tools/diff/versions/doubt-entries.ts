@@ -13,7 +13,7 @@ import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import type { Span } from '../../../base/source/source.js';
 import { type ChangeLine, line } from '../change-line.js';
 import type { FileChange } from '../file-changes.js';
-import type { CallChange } from '../task-changes.js';
+import { mayChange, startsOrStops, type CallChange } from '../task-changes.js';
 import type { Difference } from '../tasks/differences.js';
 import type { VersionChange } from '../version-changes.js';
 import type { Bump } from './find-bumps.js';
@@ -144,20 +144,20 @@ function doubtFile(file: FileChange, change: VersionChange): FileChange {
 }
 
 function doubtTask(task: CallChange, change: VersionChange): CallChange {
-  const { status, reason, isOfRole } = task;
-  if (status === 'may change' && reason !== undefined) return { ...task, bumped: change.name };
+  const { reason, isOfRole } = task;
+  if (task.status === 'may change' && reason !== undefined) return { ...task, bumped: change.name };
   // Without their arguments, the tasks of a role that starts or stops running share one line.
-  const isWholeRole = isOfRole && (status === 'added' || status === 'no longer run');
+  const isWholeRole = isOfRole === true && startsOrStops(task);
   const remarks = [explain(task, change), ...(reason === undefined ? [] : [reason])];
   return {
     ...task,
     status: 'may change',
+    why: task.status === 'may change' ? task.why : mayChange.why,
     lines: [
       ...remarks.map((text) => line(' ', [text])),
       ...(isWholeRole ? [] : keepRead(task.lines, change)),
     ],
     reason: undefined,
-    inheritedCondition: undefined,
     bumped: change.name,
   };
 }

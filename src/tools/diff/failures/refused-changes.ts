@@ -29,12 +29,13 @@ import { mapBoth, otherOf, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
-import { toUnreadChange, type CallChange } from '../task-changes.js';
-import type { CatalogDiff } from './differences.js';
-import type { EditedFile, Edits } from './edits.js';
-import { namePlaybook } from './list-changes.js';
+import { toEntry, toUnreadChange, type CallChange } from '../task-changes.js';
+import type { CatalogDiff } from '../tasks/differences.js';
+import type { EditedFile, Edits } from '../tasks/edits.js';
+import { namePlaybook } from '../tasks/list-changes.js';
+import { judgeRefusal } from './judge-call.js';
 import { listUnmatched, type Located } from './match-refusals.js';
-import type { PlaybookPair } from './pair-playbooks.js';
+import type { PlaybookPair } from '../tasks/pair-playbooks.js';
 import type { OpenCondition } from '../../../ansible/analysis/host-files/model.js';
 import { publishGuards } from '../publish/publish-conditions.js';
 
@@ -291,29 +292,27 @@ function describe(
   const byConditions = [
     ...groupedBy(reached, ({ conditions }) => showAll(conditions).join('\n')).values(),
   ];
-  const certainStatus = side === 'new' ? 'fails' : 'works again';
   const playbooks = [...new Set(group.map((finding) => finding.loading.playbook))].filter(Boolean);
-  return (module === 'playbook' ? [reached] : byConditions).map((entries) => ({
-    ...toUnreadChange({
-      span: refusal.span,
-      name: undefined,
-      reason: describeRefusal(
-        refusal,
-        side === 'new' ? subject + forWhat : `${subject} on the old side`,
+  const reason = describeRefusal(
+    refusal,
+    side === 'new' ? subject + forWhat : `${subject} on the old side`,
+  );
+  return (module === 'playbook' ? [reached] : byConditions).map((entries) => {
+    const conditions = entries.at(0)?.conditions ?? [];
+    const outcome = judgeRefusal(refusal, side, conditions);
+    const hosts = entries.flatMap(({ host }) => (host === otherHost ? [] : host));
+    return {
+      ...toEntry(
+        module === 'playbook'
+          ? { kind: 'playbook', ...outcome }
+          : { kind: 'task', module, ...outcome },
+        { span: refusal.span, name: undefined, reason, hosts: inHostOrder(sides.new, hosts) },
       ),
-      hosts: inHostOrder(
-        sides.new,
-        entries.flatMap(({ host }) => (host === otherHost ? [] : host)),
-      ),
-    }),
-    status: refusal.isCertain ? certainStatus : 'may change',
-    ...(module === 'playbook' ? { kind: 'playbook' } : { kind: 'task', module }),
-    playbooks,
-    conditions: showAll(entries.at(0)?.conditions ?? []),
-    ...publishGuards(entries.at(0)?.conditions ?? []),
-    ...(refusal.isCertain &&
-      side === 'new' && { isNewFailure: (entries.at(0)?.conditions ?? []).length === 0 }),
-  }));
+      playbooks,
+      conditions: showAll(conditions),
+      ...publishGuards(conditions),
+    };
+  });
 }
 
 function showAll(conditions: readonly OpenCondition[]): readonly string[] {
