@@ -35,6 +35,7 @@ import { inputsOfArguments, pairArguments } from './tasks/describe-calls.js';
 import { describeRenames } from './tasks/describe-renames.js';
 import { openDetails } from './tasks/details.js';
 import { listWrites, type CatalogDiff } from './tasks/differences.js';
+import { findEditedValues, type EditedValue } from './tasks/edited-values.js';
 import { findEdits, type EditRequest, type Edits } from './tasks/edits.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
 import { listLeftOut, listOtherTasks, listReaders } from './tasks/list-briefly.js';
@@ -93,6 +94,7 @@ interface ComparedChange {
   readonly edits: Edits;
   readonly compared: CatalogDiff;
   readonly writes: readonly WritePair[];
+  readonly editedValues: readonly EditedValue[];
 }
 
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
@@ -101,7 +103,9 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   if (request.extent === 'readers') return findReaders(sides, request, compared);
   const judged = addFailures(sides, compared, request);
   const writes = pairChangedWrites(sides, judged);
-  return findFilesAndTasks(sides, { request, edits, compared: judged, writes });
+  const editedValues =
+    request.extent === 'tasks' ? findEditedValues(sides, edits, judged, request.diff.changes) : [];
+  return findFilesAndTasks(sides, { request, edits, compared: judged, writes, editedValues });
 }
 
 function findReaders(
@@ -183,8 +187,7 @@ function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallF
       skipped &&
       gatherEvidence(sides, {
         ...request,
-        edits,
-        compared,
+        ...change,
         entries: { files, tasks },
         doubtful: skipped.doubtful,
         refused: refused?.files ?? [],
@@ -205,7 +208,7 @@ function describeAgain(sides: Both<PlaySide>, change: ComparedChange): LineHidin
 /** Collects the secrets in all that will be printed, since what is a secret in one entry is hidden in all. */
 function openPresentation(
   sides: Both<PlaySide>,
-  { request, edits, compared }: ComparedChange,
+  { request, edits, compared, editedValues }: ComparedChange,
   pairs: readonly WritePair[],
 ): Omit<Presentation, 'shownFailures'> &
   Pick<Comparison, 'secrets' | 'replacedTexts'> & { readonly noted: ReadonlySet<SideKey> } {
@@ -221,7 +224,7 @@ function openPresentation(
   const secrets = request.secrets && [
     ...request.secrets,
     ...(addedRoles
-      ? listSecretsOfSettings(sides, request.all, compared, { ofPlays, addedRoles })
+      ? listSecretsOfSettings(sides, request.all, compared, { ofPlays, addedRoles, editedValues })
       : []),
     ...listPrintedSecrets(pairs, hasTasks ? differences : [], isInFiles),
   ];
@@ -240,7 +243,9 @@ function openPresentation(
   const noted = new Set<SideKey>();
   const diff = { ...request.diff, replacedTexts };
   const publicity = openPublicity(sides, { diff, secrets }, request.all, { exposed, noted });
-  const details = addedRoles && openDetails(compared, edits.origins, addedRoles, publicity);
+  const details =
+    addedRoles &&
+    openDetails(compared, edits.origins, { roles: addedRoles, values: editedValues }, publicity);
   return { secrets, replacedTexts, noted, publicity, isInFiles, playVariables, details };
 }
 
@@ -310,7 +315,14 @@ function listSecretsOfSettings(
   sides: Both<PlaySide>,
   changed: readonly ChangedFile[],
   compared: CatalogDiff,
-  { ofPlays, addedRoles }: { ofPlays: readonly Both<Call>[]; addedRoles: AddedRoles },
+  {
+    ofPlays,
+    addedRoles,
+    editedValues,
+  }: Pick<ComparedChange, 'editedValues'> & {
+    ofPlays: readonly Both<Call>[];
+    addedRoles: AddedRoles;
+  },
 ): NonNullable<Comparison['secrets']> {
   const variables = [...ofPlays, ...addedRoles.playVariables.values()].flatMap((calls) => [
     calls.old,
@@ -322,8 +334,14 @@ function listSecretsOfSettings(
   const names = [...new Set([...roles, ...variables])].flatMap(({ args }) => [...args.keys()]);
   return [
     ...variables.flatMap(listSecretsOfCall),
-    ...findLabelledNames([...names, ...addedRoles.names, ...listSetNames(compared)], () =>
-      listTemplates(sides, changed),
+    ...findLabelledNames(
+      [
+        ...names,
+        ...addedRoles.names,
+        ...editedValues.map(({ entry }) => entry.key),
+        ...listSetNames(compared),
+      ],
+      () => listTemplates(sides, changed),
     ),
   ];
 }

@@ -1,7 +1,7 @@
 /** What a change does to the files on hosts. All text in it may be published. */
 import type { Span } from '../../base/source/source.js';
 import type { ChangeLine } from './change-line.js';
-import type { MissingName, RoleSettings } from './task-changes.js';
+import type { MissingName, Setting } from './task-changes.js';
 
 /** One destination that changes alike on some hosts. */
 export interface FileChange {
@@ -21,8 +21,8 @@ export interface FileChange {
   readonly labels: readonly string[];
   /** The `when`s that the change gives its task, also those that are known to hold. */
   readonly newGuards?: readonly string[] | undefined;
-  /** If a role that starts to run writes it: the settings that the change gives that role. */
-  readonly settings?: readonly RoleSettings[] | undefined;
+  /** If a task that starts to run writes it: the values that the change gives that task. */
+  readonly settings?: readonly Setting[] | undefined;
   /** Set if it fails because a name is not defined. */
   readonly missingName?: MissingName | undefined;
   /** With the status `fails`: true if it does so newly and certainly, or has lost a name. */

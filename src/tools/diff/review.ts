@@ -19,6 +19,7 @@ export {
   nameModule,
   startsOrStops,
   type MissingName,
+  type Setting,
 } from './task-changes.js';
 export { isFailingDoubt, isNewFailure } from './verdict.js';
 export type { VersionChange } from './version-changes.js';

@@ -104,8 +104,8 @@ interface Written {
   /** True if the change edits, adds or removes its text. */
   readonly isEdited: boolean;
   readonly notifies: readonly string[];
-  /** The settings that the change gives its role and those around it, if that role starts to run. */
-  readonly settings: readonly RoleSettings[];
+  /** Empty unless it starts to run. */
+  readonly settings: readonly Setting[];
 }
 
 /** When it runs. */
@@ -133,7 +133,22 @@ interface Recipients {
   readonly readers: readonly string[];
 }
 
+/** A value that the change gives a task or file which starts. A page shows it once for all that read it. */
+export type Setting = RoleSettings | EditedSetting;
+
+/** An edited variable of a role or play. */
+export interface EditedSetting {
+  readonly kind: 'edited value';
+  readonly name: string;
+  readonly isAdded: boolean;
+  /** Such as `roles/app/defaults/main.yml:2`. */
+  readonly at: string;
+  readonly lines: readonly ChangeLine[];
+}
+
+/** The parameters and `vars` of a role's entry, and the changed variables of its play. */
 export interface RoleSettings {
+  readonly kind: 'role';
   readonly role: string;
   /** False if the play had the role before, and only runs more of its tasks. */
   readonly isAdded: boolean;

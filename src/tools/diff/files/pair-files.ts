@@ -14,7 +14,7 @@ import type { PlaySide } from '../plays/play-side.js';
 export interface WritePair {
   readonly host: string;
   readonly writes: Both<FileWrite | undefined>;
-  /** True if a side has another write that may come after it. */
+  /** True if both sides write the file, and one has another write that may come after this one. */
   readonly hasRivals: boolean;
   /** Set if the writes look the same: why they may differ. */
   readonly doubt?: string;
@@ -57,9 +57,12 @@ export function pairFiles(
         old: findCounterpart('old', 'new')?.writes ?? [],
         new: findCounterpart('new', 'old')?.writes ?? [],
       };
-      const hasRivals = [lists.old, lists.new].some(
-        (writes) => writes.filter((write) => !liesBeside(write)).length > 1,
+      // If one side has no writer, the file certainly comes or goes, however many tasks write it on the other.
+      const counts = [lists.old, lists.new].map(
+        (writes) => writes.filter((write) => !liesBeside(write)).length,
       );
+      const hasRivals =
+        lists.old.length > 0 && lists.new.length > 0 && counts.some((count) => count > 1);
       const host = (pair.new ?? pair.old)?.host ?? '';
       return pairWrites(lists, ofWrite)
         .map(excuseUndefined)

@@ -34,7 +34,8 @@ import {
   type Section,
 } from './page.js';
 import { gather, openPool, selectDoubts, type Pool } from './pool.js';
-import { listSettingEffects, listTaskEffects } from './task-entries.js';
+import { listSettingEffects } from './setting-entries.js';
+import { listTaskEffects } from './task-entries.js';
 import { isUnknown, listAssumptions, listUnknowns, nameTasks } from './unknowns.js';
 import { createDefaultTest, listVariables, toVariableEffect } from './variable-entries.js';
 import { listVersionEffects } from './version-entries.js';

@@ -263,29 +263,3 @@ function explain(task: ShownTask): string {
 export function describeExpected(name: string): string {
   return `needs ${name}, which the play expects from the run, as with -e ${name}=VALUE`;
 }
-
-/** One entry for each added role that the change gives settings. */
-export function listSettingEffects({ tasks, files }: Pool): readonly Effect[] {
-  const given = [...tasks, ...files].flatMap((entry) =>
-    (entry.settings ?? []).map((settings) => ({ ...entry, given: settings })),
-  );
-  const bySettings = groupedBy(given, (entry) =>
-    JSON.stringify([entry.given, entry.hosts.length === 0]),
-  );
-  return Array.from(bySettings.values(), (group) => {
-    const { role, isAdded, lines } = group[0].given;
-    const sign = isAdded ? '+' : '~';
-    return {
-      ...joinScopes(group),
-      rows: [
-        row(sign, [`role ${role}`, `${isAdded ? 'with' : 'gets'} these settings`]),
-        ...lines.map(showLine),
-      ],
-      sign,
-      noun: 'variable',
-      names: [role],
-      playbooks: unite(group, (entry) => ('playbooks' in entry ? entry.playbooks : [])),
-      isEdited: true,
-    };
-  });
-}

@@ -1,4 +1,4 @@
-/** Decides what is shown of values as they are written: the edit of a task that no host runs, and the settings of a role. */
+/** Decides what is shown of values as they are written: the edit of a task that no host runs, and the settings of one that starts to run. */
 import { madeUpCall } from '../../../ansible/analysis/catalog/make-call.js';
 import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
@@ -66,6 +66,17 @@ export function publishSettings(
     [name, source.text.slice(start, end).trim()].some((text) => publicity.isEdited(text, 'new')),
   );
   return publishValues(step, { old: new Map(), new: new Map(edited) }, () => false, publicity);
+}
+
+/** The edit of one variable. `step` is a task that reads it. */
+export function publishEditedValue(
+  step: Step,
+  name: string,
+  nodes: Both<Node | undefined>,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const values = mapBoth(nodes, (node) => new Map(node && [[name, node]]));
+  return publishValues(step, values, () => false, publicity);
 }
 
 /** Whether a step, or anything around it, may have `no_log: true` or `diff: false`. */

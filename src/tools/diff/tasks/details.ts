@@ -12,11 +12,17 @@ import type { FileChange } from '../file-changes.js';
 import { listChangedInputs } from '../files/changed-inputs.js';
 import { publishCondition } from '../publish/publish-conditions.js';
 import type { Publicity } from '../publish/publish-lines.js';
-import { findUncertainty, startsOrStops, type CallDescription } from '../task-changes.js';
+import {
+  findUncertainty,
+  startsOrStops,
+  type CallDescription,
+  type Setting,
+} from '../task-changes.js';
 import type { Origins } from './causes.js';
 import { forLoneCalls } from './describe-calls.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import { listNewConditions } from './edited-conditions.js';
+import { describeEditedValues, type EditedValue } from './edited-values.js';
 import { describeSettings, type AddedRoles } from './role-settings.js';
 
 export interface Details {
@@ -32,25 +38,18 @@ export interface Details {
 export function openDetails(
   { differences }: CatalogDiff,
   origins: Origins,
-  roles: AddedRoles,
+  { roles, values }: { readonly roles: AddedRoles; readonly values: readonly EditedValue[] },
   general: Publicity,
 ): Details {
   const publicity = forLoneCalls(differences, general);
-  const settingsOf = describeSettings(roles, publicity);
+  const describers = [describeSettings(roles, publicity), describeEditedValues(values, publicity)];
+  const settingsOf = (difference: Difference): readonly Setting[] =>
+    describers.flatMap<Setting>((describe) => describe(difference));
   const guardsOf = (difference: Difference): readonly string[] =>
     listNewConditions(difference, publicity).map((code) =>
       publishCondition(code, 'new', publicity),
     );
-  const keyOfWrite = oncePerObject(
-    ({ path, span }: FileWrite) => `\n${path}\n${formatLocation(span)}`,
-  );
-  const byWrite = once(() => {
-    const writers = new Map<string, Difference>();
-    for (const difference of differences)
-      for (const write of difference.calls.new?.files ?? [])
-        writers.set((write.target ?? difference.host) + keyOfWrite(write), difference);
-    return writers;
-  });
+  const findWriter = indexWriters(differences);
   const numbers = new Map<string, number>();
   const numberOf = oncePerObject((node: Node) =>
     memo(numbers, keyOfValue(node), () => numbers.size),
@@ -79,7 +78,7 @@ export function openDetails(
       return { ...detailed, why: { kind: 'changed inputs', names } };
     },
     ofFile(host, write) {
-      const difference = byWrite().get(host + keyOfWrite(write));
+      const difference = findWriter(host, write);
       if (difference === undefined) return {};
       return {
         newGuards: unlessEmpty(guardsOf(difference)),
@@ -87,6 +86,23 @@ export function openDetails(
       };
     },
   };
+}
+
+/** Returns a function that gives the difference whose new call writes a file on a host. */
+function indexWriters(
+  differences: readonly Difference[],
+): (host: string, write: FileWrite) => Difference | undefined {
+  const keyOfWrite = oncePerObject(
+    ({ path, span }: FileWrite) => `\n${path}\n${formatLocation(span)}`,
+  );
+  const byWrite = once(() => {
+    const writers = new Map<string, Difference>();
+    for (const difference of differences)
+      for (const write of difference.calls.new?.files ?? [])
+        writers.set((write.target ?? difference.host) + keyOfWrite(write), difference);
+    return writers;
+  });
+  return (host, write) => byWrite().get(host + keyOfWrite(write));
 }
 
 /** Whether the lines of a task say how its `when` changes. */

@@ -23,6 +23,7 @@ import type { ChangedFile } from '../plays/changed-files.js';
 import { findChangedInMaps } from '../plays/changed-names.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { CatalogDiff } from './differences.js';
+import type { EditedValue } from './edited-values.js';
 import type { EditedFile, Edits } from './edits.js';
 import { findingOf, judgeVisits, listVisits } from './visits.js';
 import { followCauses } from './follow-causes.js';
@@ -35,6 +36,7 @@ export interface EvidenceRequest {
   readonly owners: readonly OwnerFiles[];
   readonly diff: Pick<Comparison, 'changes'>;
   readonly entries: Pick<Comparison, 'files' | 'tasks'>;
+  readonly editedValues: readonly EditedValue[];
   /** The skipped steps that the review lists, because they may run. */
   readonly doubtful: ReadonlySet<Step>;
   /** The files that the review lists, because Ansible refuses them on one side. */
@@ -63,7 +65,11 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
   const followed = followCauses(sides, edits, compared, request.diff.changes);
   return {
     ...followed,
-    variables: new Map([...followed.variables, ...findMissingRoleInputs(compared)]),
+    variables: new Map([
+      ...followed.variables,
+      ...findMissingRoleInputs(compared),
+      ...request.editedValues.map(({ entry }) => [entry.key, findingOf('differs')] as const),
+    ]),
     projects: mapBoth(sides, (side) => side.plays().project),
     areHostsKnown: sides.new.inventory.unknownHosts === undefined,
     sources: new Set(

@@ -54,7 +54,7 @@ interface Described {
 
 export function listCallChanges(
   sides: Both<PlaySide>,
-  { differences }: CatalogDiff,
+  { differences, catalogs }: CatalogDiff,
   presentation: Presentation,
 ): readonly CallChange[] {
   const describe = createDescriber(differences, presentation);
@@ -69,8 +69,14 @@ export function listCallChanges(
     (one) =>
       one.hiddenBy === undefined && (one.host !== otherHost || !onRealHosts.has(placeOf(one))),
   );
-  for (const [host, own] of groupedBy(shown, (one) => one.host)) {
-    const { kept, readers } = foldReaders(own.flatMap(describe));
+  for (const [host, ofHost] of groupedBy(shown, (one) => one.host)) {
+    // Ansible never visits a removed host again, so nothing may change there, whatever could not be read of its old tasks.
+    const isRemoved = catalogs.old.hasHost(host) && !catalogs.new.hasHost(host);
+    const { kept, readers } = foldReaders(
+      ofHost
+        .flatMap(describe)
+        .filter(({ description }) => !isRemoved || description.status !== 'may change'),
+    );
     // A playbook may lead a host to one task in several ways.
     for (const ofTask of groupedBy(kept, ({ call }) =>
       call.step.task ? call.step.node : call,

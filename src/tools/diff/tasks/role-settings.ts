@@ -2,15 +2,13 @@
  * Finds the settings that a change gives an installed role whose tasks start to run: the parameters and `vars` of its
  * entry or task, and the changed variables of its play. The tasks of such a role are folded, so they show no value.
  */
-import { isPrivate, madeUpCall } from '../../../ansible/analysis/catalog/make-call.js';
+import { madeUpCall } from '../../../ansible/analysis/catalog/make-call.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listChain, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
 import { mapBoth } from '../both.js';
 import { line, type ChangeLine } from '../change-line.js';
 import type { Change } from '../model.js';
@@ -18,6 +16,7 @@ import { listExposedSides } from '../publish/publicity.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { mayBePrivate, publishSettings } from '../publish/publish-written.js';
 import type { RoleSettings } from '../task-changes.js';
+import { withPrivateReads } from './call-inputs.js';
 import { inputsOfArguments } from './describe-calls.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import type { Edits } from './edits.js';
@@ -79,7 +78,10 @@ export function describeSettings(
   const describeRole = oncePerObject((start: Step): RoleSettings | [] => {
     const ofRole = differences.get(start);
     if (ofRole === undefined) return [];
-    const isSecret = createSecretTest(start, ofRole, publicity);
+    // A role with `no_log` hides all its settings.
+    const isSecret = mayBePrivate(start)
+      ? () => true
+      : withPrivateReads(publicity, ofRole).isSecret;
     const ofPlay = (withVariables.get(start) ?? []).map(([difference, calls]) => {
       const exposed = listExposedSides(mapBoth(calls, inputsOfArguments));
       const hiddenSides = new Set([...publicity.hiddenSides, ...exposed]);
@@ -94,7 +96,9 @@ export function describeSettings(
       ...joinHosts(ofPlay),
     ];
     const isAdded = !kept.has(start);
-    return lines.length === 0 ? [] : { role: start.use?.role.name ?? '', isAdded, lines };
+    return lines.length === 0
+      ? []
+      : { kind: 'role', role: start.use?.role.name ?? '', isAdded, lines };
   });
   return (difference) => listStarts(difference).flatMap(describeRole);
 }
@@ -136,25 +140,4 @@ function standForRole(step: Step, differences: readonly Difference[]): readonly 
     ({ host }) => host,
   );
   return Array.from(byHost.values(), ([first]) => ({ ...first, calls }));
-}
-
-/** A setting is also a secret if its role has `no_log`, or if a task with `no_log` or a file of secrets reads it. */
-function createSecretTest(
-  start: Step,
-  differences: readonly Difference[],
-  { isSecret }: Publicity,
-): Publicity['isSecret'] {
-  if (mayBePrivate(start)) return () => true;
-  const calls = new Set(differences.flatMap((difference) => difference.calls.new ?? []));
-  const inputs = [...calls]
-    .filter(
-      ({ keywords, files }) => isPrivate(keywords) || files.some(({ path }) => isSecretFile(path)),
-    )
-    .map((call) => [
-      inputsOfArguments(call),
-      call.files.map(({ content }) => inputsOf('segments' in content ? content.segments : [])),
-    ]);
-  const variableOf = (name: string): string => name.replace(/\W.*/s, '');
-  const hidden = new Set(listInputs(inputs).map(({ name }) => variableOf(name)));
-  return (input) => isSecret(input) || hidden.has(variableOf(input.name));
 }

@@ -1,0 +1,39 @@
+/** Which variables a call has used, and which of these must stay hidden because of the call. */
+import { isPrivate } from '../../../ansible/analysis/catalog/make-call.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { isSecretFile } from '../../../base/secrecy/secret-files.js';
+import { inputsOf, listInputs, type Inputs } from '../../../inventory/expr/template-files.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import { inputsOfArguments } from './describe-calls.js';
+import type { Difference } from './differences.js';
+
+/** The inputs of its arguments, its keywords and the contents of its files. */
+export function inputsOfCall(call: Call): Inputs {
+  return [
+    inputsOfArguments(call),
+    call.files.map(({ content }) => inputsOf('segments' in content ? content.segments : [])),
+  ];
+}
+
+/** The variable in the name of an input, such as `db` in `db.port`. */
+export function variableOf({ name }: { readonly name: string }): string {
+  return name.replace(/\W.*/s, '');
+}
+
+/** A publicity that also hides each variable which one of the new calls reads under `no_log`, or for a file of secrets. */
+export function withPrivateReads(
+  publicity: Publicity,
+  differences: readonly Difference[],
+): Publicity {
+  const calls = new Set(differences.flatMap((difference) => difference.calls.new ?? []));
+  const inputs = [...calls]
+    .filter(
+      ({ keywords, files }) => isPrivate(keywords) || files.some(({ path }) => isSecretFile(path)),
+    )
+    .map(inputsOfCall);
+  const hidden = new Set(listInputs(inputs).map(variableOf));
+  return {
+    ...publicity,
+    isSecret: (input) => publicity.isSecret(input) || hidden.has(variableOf(input)),
+  };
+}

@@ -1,0 +1,201 @@
+/**
+ * Finds the edited variables that only tasks which start to run read. Such a task has no old call to be compared with, so
+ * nothing else shows the edit:
+ *
+ *     # defaults/main.yml
+ *     has_limit: true    # was false, so every host skipped the task that reads `limit`
+ *     limit: 1260        # was 1180
+ *
+ * The variables of the inventory are left out, because the review lists all their changes.
+ */
+import { listReads } from '../../../ansible/analysis/catalog/flows.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { listLayersAt } from '../../../ansible/analysis/catalog/stops.js';
+import { wordsIn } from '../../../ansible/analysis/catalog/words.js';
+import { findGivenValue } from '../../../ansible/analysis/plays/given-value.js';
+import { listChain, type Step } from '../../../ansible/analysis/plays/steps.js';
+import { mapsOf } from '../../../ansible/playbooks/fields.js';
+import { lineOf } from '../../../ansible/playbooks/model.js';
+import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
+import { containsTemplate } from '../../../ansible/templates/convert-value.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import type { Source } from '../../../base/source/source.js';
+import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
+import { listInputs } from '../../../inventory/expr/template-files.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import type { Change, SideKey } from '../model.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import { publishEditedValue } from '../publish/publish-written.js';
+import type { EditedSetting } from '../task-changes.js';
+import { inputsOfCall, variableOf, withPrivateReads } from './call-inputs.js';
+import type { CatalogDiff, Difference } from './differences.js';
+import type { EditedFile, Edits } from './edits.js';
+
+/** One edited definition. It may hold a secret, so only `describeEditedValues` may print it. */
+export interface EditedValue {
+  readonly entry: Entry;
+  /** Undefined if the change adds the definition. */
+  readonly old: Node | undefined;
+  /** The differences whose new calls read it. */
+  readonly readers: Difference[];
+}
+
+/** The variables in `listed` are left out, because the review shows them already. */
+export function findEditedValues(
+  sides: Both<PlaySide>,
+  { files }: Edits,
+  { differences }: CatalogDiff,
+  listed: readonly Change[],
+): readonly EditedValue[] {
+  const starting = differences.filter(startsUnshown);
+  if (starting.length === 0 || files.length === 0) return [];
+  const listEdited = openEditedDefinitions(sides, files);
+  const inReview = new Set(listed.map(({ subject, keys }) => subject === 'variable' && keys[0]));
+  const values = new Map<Entry, EditedValue>();
+  for (const difference of starting) {
+    const { host, calls } = difference;
+    if (calls.new === undefined) continue;
+    for (const { entry, old } of listEdited(difference, calls.new.step)) {
+      if (inReview.has(entry.key) || !listReadNames(calls.new).has(entry.key)) continue;
+      const { span: winner } = findGivenValue(calls.new.step, host, entry.key) ?? {};
+      if (winner?.source !== entry.source || winner.start !== entry.start) continue;
+      memo(values, entry, () => ({ entry, old, readers: [] })).readers.push(difference);
+    }
+  }
+  if (values.size === 0) return [];
+  const shown = listComparedNames(differences);
+  return [...values.values()].filter(({ entry }) => !shown.has(entry.key));
+}
+
+/** A task whose arguments are newly written shows them, but not the content of its file. */
+function startsUnshown({ calls, comparer, switches, editedCondition }: Difference): boolean {
+  const { old, new: current } = calls;
+  if (old !== undefined || current?.step.task === undefined || current.gap || switches)
+    return false;
+  if (current.files.length > 0 || editedCondition?.isOnlyEdit === true) return true;
+  return !comparer.isEdited(current.step, 'new');
+}
+
+/** Returns a function that lists the edited definitions among the variables that plays and roles give a starting task. */
+function openEditedDefinitions(
+  sides: Both<PlaySide>,
+  files: readonly EditedFile[],
+): (difference: Difference, step: Step) => readonly Omit<EditedValue, 'readers'>[] {
+  const byPath = mapBoth(
+    sides,
+    (_side, key) => new Map(files.map((file) => [file.paths[key], file])),
+  );
+  const findFile = mapBoth(sides, ({ inventory }, key) =>
+    oncePerObject(({ path }: Source) => byPath[key].get(inventory.files.system.realPath(path))),
+  );
+  const listMaps = (step: Step, host: string, key: SideKey): readonly MapNode[] => {
+    const { below, above } = listLayersAt(step, host);
+    return [...below, ...above].flatMap(({ vars }) => (findFile[key](vars.source) ? vars : []));
+  };
+  /** Undefined if nothing on the old side stands for the map, as in a new file or play. */
+  const findOldMaps = (
+    map: MapNode,
+    { findOldStep, host }: Difference,
+  ): readonly MapNode[] | undefined => {
+    const file = findFile.new(map.source);
+    if (file?.kind === 'variables') {
+      const { root } = sides.old.plays().project.files.parseIf(file.paths.old);
+      return root && mapsOf(root);
+    }
+    const oldStep = findOldStep?.();
+    return (
+      oldStep &&
+      listMaps(oldStep, host, 'old').filter(({ source }) => findFile.old(source) === file)
+    );
+  };
+  const edited = new Map<MapNode, readonly Omit<EditedValue, 'readers'>[]>();
+  return (difference, step) =>
+    listMaps(step, difference.host, 'new').flatMap((map) =>
+      memo(edited, map, () => compareMaps(findOldMaps(map, difference), map)),
+    );
+}
+
+function compareMaps(
+  oldMaps: readonly MapNode[] | undefined,
+  { entries }: MapNode,
+): readonly Omit<EditedValue, 'readers'>[] {
+  if (oldMaps === undefined) return [];
+  const oldValues = new Map(
+    oldMaps.flatMap((map) => map.entries).map(({ key, value }) => [key, value]),
+  );
+  return entries.flatMap((entry) => {
+    const old = oldValues.get(entry.key);
+    return old && keyOfValue(old) === keyOfValue(entry.value) ? [] : { entry, old };
+  });
+}
+
+/** The variables whose values end up in the arguments and files of a call, also through other variables. */
+const listUsedNames = oncePerObject((call: Call): readonly string[] =>
+  listInputs(inputsOfCall(call)).map(variableOf),
+);
+
+/** These, and the variables that its task and the includes around it mention, as in `when`. */
+const listReadNames = oncePerObject(
+  (call: Call): ReadonlySet<string> =>
+    new Set([...listUsedNames(call), ...listChain(call.step).flatMap(listReads).flat()]),
+);
+
+/** The variables that a call of both sides uses. Its entry shows their edit, or hides it for a reason. */
+function listComparedNames(differences: readonly Difference[]): ReadonlySet<string> {
+  const calls = new Set(
+    differences.flatMap(({ calls, suspects }) =>
+      calls.old && calls.new && !suspects ? calls.new : [],
+    ),
+  );
+  return new Set([...calls].flatMap(listUsedNames));
+}
+
+/** Returns a function that gives the edits which a call reads. Their words are the same for all calls and hosts. */
+export function describeEditedValues(
+  values: readonly EditedValue[],
+  publicity: Publicity,
+): (difference: Difference) => readonly EditedSetting[] {
+  const byReader = new Map<Call | undefined, Map<string, EditedSetting[]>>();
+  for (const value of values) {
+    const setting = describeValue(value, publicity);
+    for (const { calls, host } of setting ? value.readers : [])
+      if (setting)
+        memo(
+          memo(byReader, calls.new, () => new Map()),
+          host,
+          () => [],
+        ).push(setting);
+  }
+  return ({ calls, host }) => byReader.get(calls.new)?.get(host) ?? [];
+}
+
+function describeValue(
+  { entry, old, readers }: EditedValue,
+  publicity: Publicity,
+): EditedSetting | undefined {
+  const step = readers[0]?.calls.new?.step;
+  if (step === undefined) return undefined;
+  const nodes = { old, new: entry.value };
+  const { ofValue } = wordsIn(step.run.interpreter.project);
+  const references = mapBoth(
+    nodes,
+    (node) => new Set(node && containsTemplate(node) ? ofValue(node) : []),
+  );
+  // A text that takes the place of a reference, or gives way to one, may be the plain text of a secret.
+  const exposed = (['old', 'new'] as const).filter((key) =>
+    [...references[otherOf(key)]].some((word) => !references[key].has(word)),
+  );
+  const lines = publishEditedValue(step, entry.key, nodes, {
+    ...withPrivateReads(publicity, readers),
+    hiddenSides: new Set([...publicity.hiddenSides, ...exposed]),
+  });
+  if (lines.length === 0) return undefined;
+  return {
+    kind: 'edited value',
+    name: entry.key,
+    isAdded: old === undefined,
+    at: lineOf(entry),
+    lines,
+  };
+}
