@@ -2,6 +2,7 @@
 import { madeUpCall } from '../../../ansible/analysis/catalog/make-call.js';
 import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { wordsIn } from '../../../ansible/analysis/catalog/words.js';
 import { isOn, textArgument } from '../../../ansible/analysis/host-files/arguments.js';
 import { createDigests } from '../../../ansible/analysis/host-files/digests.js';
 import type { Argument } from '../../../ansible/analysis/host-files/model.js';
@@ -9,23 +10,33 @@ import { listChain, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { itemsOf } from '../../../ansible/playbooks/fields.js';
 import { keyOfValue, textAt } from '../../../ansible/playbooks/nodes.js';
 import { findModule } from '../../../ansible/playbooks/written-call.js';
+import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { holdsRedacted, isRedacted, redacted } from '../../../base/secrecy/secrecy.js';
 import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { mapParts } from '../../../formats/yaml/walk.js';
+import type { Inputs } from '../../../inventory/expr/template-files.js';
 import { mapBoth, type Both } from '../both.js';
 import { listChangedParts } from '../call-parts.js';
 import { line, type ChangeLine } from '../change-line.js';
 import { actionOf } from '../model.js';
 import { hasSecretArgument } from './publish-arguments.js';
 import { publishChecks, publishWhen } from './publish-conditions.js';
+import { listExposedSides } from './publicity.js';
 import type { Publicity } from './publish-lines.js';
 import { publishInput } from './publish-role-inputs.js';
 
 /** The arguments and keywords of a task, or the settings of a role, by their names. */
 type Values = ReadonlyMap<string, Node>;
+
+/** A task or role that gets a value. */
+export interface Reader {
+  readonly step: Step;
+  /** What a variable reads there, such as a secret. */
+  readonly trace: (name: string) => Inputs;
+}
 
 const holdsConditions = /^(?:when|changed_when|failed_when|until|that)$/;
 
@@ -56,27 +67,45 @@ export function publishEdit(
   return publishValues(step, values, isHidden, publicity);
 }
 
-/** `step` is the start of the role. Only what the change writes is shown, since an untouched value may be a credential. */
+/**
+ * The reader is the start of the role, and `old` is undefined if its play lacked it. Only what the change writes is shown,
+ * since an untouched value may be a credential.
+ */
 export function publishSettings(
-  step: Step,
-  settings: Values,
+  reader: Reader,
+  { old, new: current }: { readonly old: Values | undefined; readonly new: Values },
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  const edited = [...settings].filter(([name, { source, start, end }]) =>
+  if (old !== undefined)
+    return [...current].flatMap(([name, node]) =>
+      publishEditedValue(reader, name, { old: old.get(name), new: node }, publicity),
+    );
+  const edited = [...current].filter(([name, { source, start, end }]) =>
     [name, source.text.slice(start, end).trim()].some((text) => publicity.isEdited(text, 'new')),
   );
-  return publishValues(step, { old: new Map(), new: new Map(edited) }, () => false, publicity);
+  return publishValues(
+    reader.step,
+    { old: new Map(), new: new Map(edited) },
+    () => false,
+    publicity,
+  );
 }
 
-/** The edit of one variable. `step` is a task that reads it. */
+/** The edit of one variable. */
 export function publishEditedValue(
-  step: Step,
+  { step, trace }: Reader,
   name: string,
   nodes: Both<Node | undefined>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
   const values = mapBoth(nodes, (node) => new Map(node && [[name, node]]));
-  return publishValues(step, values, () => false, publicity);
+  const { ofValue } = wordsIn(step.run.interpreter.project);
+  // A text that takes the place of a reference to a secret, or gives way to one, is that secret.
+  const exposed = listExposedSides(
+    mapBoth(nodes, (node) => (node && containsTemplate(node) ? ofValue(node).map(trace) : [])),
+  );
+  const hiddenSides = new Set([...publicity.hiddenSides, ...exposed]);
+  return publishValues(step, values, () => false, { ...publicity, hiddenSides });
 }
 
 /** Whether a step, or anything around it, may have `no_log: true` or `diff: false`. */

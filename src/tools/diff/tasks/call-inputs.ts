@@ -1,11 +1,14 @@
 /** Which variables a call has used, and which of these must stay hidden because of the call. */
 import { isPrivate } from '../../../ansible/analysis/catalog/make-call.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { traceName } from '../../../ansible/analysis/catalog/stops.js';
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { inputsOf, listInputs, type Inputs } from '../../../inventory/expr/template-files.js';
 import type { Publicity } from '../publish/publish-lines.js';
+import type { Reader } from '../publish/publish-written.js';
 import { inputsOfArguments } from './describe-calls.js';
-import type { Difference } from './differences.js';
+import type { CatalogDiff, Difference } from './differences.js';
 
 /** The inputs of its arguments, its keywords and the contents of its files. */
 export function inputsOfCall(call: Call): Inputs {
@@ -13,6 +16,11 @@ export function inputsOfCall(call: Call): Inputs {
     inputsOfArguments(call),
     call.files.map(({ content }) => inputsOf('segments' in content ? content.segments : [])),
   ];
+}
+
+/** A step of the new side, as one host sees it. */
+export function toReader({ catalogs }: CatalogDiff, step: Step, host: string): Reader {
+  return { step, trace: (name) => traceName(catalogs.new, step, host, name) };
 }
 
 /** The variable in the name of an input, such as `db` in `db.port`. */

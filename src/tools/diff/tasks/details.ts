@@ -35,16 +35,21 @@ export interface Details {
   readonly ofFile: (host: string, write: FileWrite) => Pick<FileChange, 'newGuards' | 'settings'>;
 }
 
+/** The values that a change gives the tasks which start to run. */
+interface FoundSettings {
+  readonly roles: AddedRoles;
+  readonly values: readonly EditedValue[];
+}
+
 export function openDetails(
-  { differences }: CatalogDiff,
+  compared: CatalogDiff,
   origins: Origins,
-  { roles, values }: { readonly roles: AddedRoles; readonly values: readonly EditedValue[] },
+  settings: FoundSettings,
   general: Publicity,
 ): Details {
+  const { differences } = compared;
   const publicity = forLoneCalls(differences, general);
-  const describers = [describeSettings(roles, publicity), describeEditedValues(values, publicity)];
-  const settingsOf = (difference: Difference): readonly Setting[] =>
-    describers.flatMap<Setting>((describe) => describe(difference));
+  const settingsOf = describeAllSettings(compared, settings, publicity);
   const guardsOf = (difference: Difference): readonly string[] =>
     listNewConditions(difference, publicity).map((code) =>
       publishCondition(code, 'new', publicity),
@@ -86,6 +91,21 @@ export function openDetails(
       };
     },
   };
+}
+
+function describeAllSettings(
+  compared: CatalogDiff,
+  { roles, values }: FoundSettings,
+  publicity: Publicity,
+): (difference: Difference) => readonly Setting[] {
+  // The settings of an added role have the changed variables of its play.
+  const ofPlays = new Set(
+    [...roles.playVariables.values()].flatMap((calls) => [...calls.new.args.keys()]),
+  );
+  const others = values.filter(({ entry }) => !ofPlays.has(entry.key));
+  const ofRoles = describeSettings(compared, roles, publicity);
+  const ofValues = describeEditedValues(compared, others, publicity);
+  return (difference) => [...ofRoles(difference), ...ofValues(difference)];
 }
 
 /** Returns a function that gives the difference whose new call writes a file on a host. */

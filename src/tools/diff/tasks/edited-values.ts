@@ -11,32 +11,34 @@
 import { listReads } from '../../../ansible/analysis/catalog/flows.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listLayersAt } from '../../../ansible/analysis/catalog/stops.js';
-import { wordsIn } from '../../../ansible/analysis/catalog/words.js';
 import { findGivenValue } from '../../../ansible/analysis/plays/given-value.js';
 import { listChain, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { mapsOf } from '../../../ansible/playbooks/fields.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
-import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { Source } from '../../../base/source/source.js';
 import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import type { Layer } from '../../../inventory/resolve/layer.js';
+import { mapBoth, type Both } from '../both.js';
 import type { Change, SideKey } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { publishEditedValue } from '../publish/publish-written.js';
 import type { EditedSetting } from '../task-changes.js';
-import { inputsOfCall, variableOf, withPrivateReads } from './call-inputs.js';
+import { inputsOfCall, toReader, variableOf, withPrivateReads } from './call-inputs.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import type { EditedFile, Edits } from './edits.js';
 
 /** One edited definition. It may hold a secret, so only `describeEditedValues` may print it. */
-export interface EditedValue {
+interface Edit {
   readonly entry: Entry;
   /** Undefined if the change adds the definition. */
   readonly old: Node | undefined;
+}
+
+export interface EditedValue extends Edit {
   /** The differences whose new calls read it. */
   readonly readers: Difference[];
 }
@@ -68,20 +70,26 @@ export function findEditedValues(
   return [...values.values()].filter(({ entry }) => !shown.has(entry.key));
 }
 
-/** A task whose arguments are newly written shows them, but not the content of its file. */
-function startsUnshown({ calls, comparer, switches, editedCondition }: Difference): boolean {
+/** A task shows its arguments if they are newly written or belong to new items of its loop, but never the content of a new file. */
+function startsUnshown({
+  calls,
+  comparer,
+  switches,
+  editedCondition,
+  fellow,
+}: Difference): boolean {
   const { old, new: current } = calls;
   if (old !== undefined || current?.step.task === undefined || current.gap || switches)
     return false;
   if (current.files.length > 0 || editedCondition?.isOnlyEdit === true) return true;
-  return !comparer.isEdited(current.step, 'new');
+  return fellow === undefined && !comparer.isEdited(current.step, 'new');
 }
 
 /** Returns a function that lists the edited definitions among the variables that plays and roles give a starting task. */
 function openEditedDefinitions(
   sides: Both<PlaySide>,
   files: readonly EditedFile[],
-): (difference: Difference, step: Step) => readonly Omit<EditedValue, 'readers'>[] {
+): (difference: Difference, step: Step) => readonly Edit[] {
   const byPath = mapBoth(
     sides,
     (_side, key) => new Map(files.map((file) => [file.paths[key], file])),
@@ -89,38 +97,40 @@ function openEditedDefinitions(
   const findFile = mapBoth(sides, ({ inventory }, key) =>
     oncePerObject(({ path }: Source) => byPath[key].get(inventory.files.system.realPath(path))),
   );
-  const listMaps = (step: Step, host: string, key: SideKey): readonly MapNode[] => {
+  const listLayers = (step: Step, host: string, key: SideKey): readonly Layer[] => {
     const { below, above } = listLayersAt(step, host);
-    return [...below, ...above].flatMap(({ vars }) => (findFile[key](vars.source) ? vars : []));
-  };
-  /** Undefined if nothing on the old side stands for the map, as in a new file or play. */
-  const findOldMaps = (
-    map: MapNode,
-    { findOldStep, host }: Difference,
-  ): readonly MapNode[] | undefined => {
-    const file = findFile.new(map.source);
-    if (file?.kind === 'variables') {
-      const { root } = sides.old.plays().project.files.parseIf(file.paths.old);
-      return root && mapsOf(root);
-    }
-    const oldStep = findOldStep?.();
-    return (
-      oldStep &&
-      listMaps(oldStep, host, 'old').filter(({ source }) => findFile.old(source) === file)
+    // `role-settings.ts` shows what the entry of a role gives it.
+    const ofRoles = new Set(
+      listChain(step).flatMap(({ use }) => (use ? [...use.vars, use.params] : [])),
+    );
+    return [...below, ...above].filter(
+      ({ vars }) => findFile[key](vars.source) && !ofRoles.has(vars),
     );
   };
-  const edited = new Map<MapNode, readonly Omit<EditedValue, 'readers'>[]>();
+  const compare = ({ kind, vars }: Layer, { findOldStep, host }: Difference): readonly Edit[] => {
+    const file = findFile.new(vars.source);
+    if (file?.kind === 'variables') {
+      const { root } = sides.old.plays().project.files.parseIf(file.paths.old);
+      return root === undefined ? [] : compareMaps(mapsOf(root), vars);
+    }
+    const oldStep = findOldStep?.();
+    if (oldStep === undefined) return [];
+    const oldMaps = listLayers(oldStep, host, 'old')
+      .filter((layer) => layer.kind === kind && findFile.old(layer.vars.source) === file)
+      .map((layer) => layer.vars);
+    // The old step is in the same play, but may be in another block or include, so it does not tell what is new in those.
+    return compareMaps(oldMaps, vars).filter(
+      ({ old }) => old !== undefined || kind === 'play_vars',
+    );
+  };
+  const editsByMap = new Map<MapNode, readonly Edit[]>();
   return (difference, step) =>
-    listMaps(step, difference.host, 'new').flatMap((map) =>
-      memo(edited, map, () => compareMaps(findOldMaps(map, difference), map)),
+    listLayers(step, difference.host, 'new').flatMap((layer) =>
+      memo(editsByMap, layer.vars, () => compare(layer, difference)),
     );
 }
 
-function compareMaps(
-  oldMaps: readonly MapNode[] | undefined,
-  { entries }: MapNode,
-): readonly Omit<EditedValue, 'readers'>[] {
-  if (oldMaps === undefined) return [];
+function compareMaps(oldMaps: readonly MapNode[], { entries }: MapNode): readonly Edit[] {
   const oldValues = new Map(
     oldMaps.flatMap((map) => map.entries).map(({ key, value }) => [key, value]),
   );
@@ -153,43 +163,34 @@ function listComparedNames(differences: readonly Difference[]): ReadonlySet<stri
 
 /** Returns a function that gives the edits which a call reads. Their words are the same for all calls and hosts. */
 export function describeEditedValues(
+  compared: CatalogDiff,
   values: readonly EditedValue[],
   publicity: Publicity,
 ): (difference: Difference) => readonly EditedSetting[] {
   const byReader = new Map<Call | undefined, Map<string, EditedSetting[]>>();
   for (const value of values) {
-    const setting = describeValue(value, publicity);
-    for (const { calls, host } of setting ? value.readers : [])
-      if (setting)
-        memo(
-          memo(byReader, calls.new, () => new Map()),
-          host,
-          () => [],
-        ).push(setting);
+    const setting = describeValue(compared, value, publicity);
+    if (setting === undefined) continue;
+    for (const { calls, host } of value.readers)
+      memo(
+        memo(byReader, calls.new, () => new Map()),
+        host,
+        () => [],
+      ).push(setting);
   }
   return ({ calls, host }) => byReader.get(calls.new)?.get(host) ?? [];
 }
 
 function describeValue(
+  compared: CatalogDiff,
   { entry, old, readers }: EditedValue,
   publicity: Publicity,
 ): EditedSetting | undefined {
-  const step = readers[0]?.calls.new?.step;
-  if (step === undefined) return undefined;
+  const [first] = readers;
+  if (first?.calls.new === undefined) return undefined;
+  const reader = toReader(compared, first.calls.new.step, first.host);
   const nodes = { old, new: entry.value };
-  const { ofValue } = wordsIn(step.run.interpreter.project);
-  const references = mapBoth(
-    nodes,
-    (node) => new Set(node && containsTemplate(node) ? ofValue(node) : []),
-  );
-  // A text that takes the place of a reference, or gives way to one, may be the plain text of a secret.
-  const exposed = (['old', 'new'] as const).filter((key) =>
-    [...references[otherOf(key)]].some((word) => !references[key].has(word)),
-  );
-  const lines = publishEditedValue(step, entry.key, nodes, {
-    ...withPrivateReads(publicity, readers),
-    hiddenSides: new Set([...publicity.hiddenSides, ...exposed]),
-  });
+  const lines = publishEditedValue(reader, entry.key, nodes, withPrivateReads(publicity, readers));
   if (lines.length === 0) return undefined;
   return {
     kind: 'edited value',

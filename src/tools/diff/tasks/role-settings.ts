@@ -5,6 +5,7 @@
 import { madeUpCall } from '../../../ansible/analysis/catalog/make-call.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listChain, type Step } from '../../../ansible/analysis/plays/steps.js';
+import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
@@ -16,7 +17,7 @@ import { listExposedSides } from '../publish/publicity.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { mayBePrivate, publishSettings } from '../publish/publish-written.js';
 import type { RoleSettings } from '../task-changes.js';
-import { withPrivateReads } from './call-inputs.js';
+import { toReader, withPrivateReads } from './call-inputs.js';
 import { inputsOfArguments } from './describe-calls.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import type { Edits } from './edits.js';
@@ -31,8 +32,8 @@ import {
 export interface AddedRoles {
   /** Maps the start of each role to the differences of its new calls, with those of the roles inside it. */
   readonly differences: ReadonlyMap<Step, readonly Difference[]>;
-  /** The starts of the roles that their play had before, and of which only more tasks run. */
-  readonly kept: ReadonlySet<Step>;
+  /** For the roles that their play had before, and of which only more tasks run: maps the new start to the old one. */
+  readonly oldStarts: ReadonlyMap<Step, Step | undefined>;
   readonly playVariables: PlayVariables;
   /** The names of all parameters and `vars`. */
   readonly names: readonly string[];
@@ -56,28 +57,39 @@ export function findAddedRoles(
   const isGiven = ({ step }: Call, name: string): boolean => readGiven(step).has(name);
   return {
     differences,
-    kept: new Set([...differences.keys()].filter((start) => isKept(compared, start))),
+    oldStarts: new Map(
+      [...differences.keys()].map((start) => [start, findOldStart(compared, start)]),
+    ),
     playVariables: findPlayVariables(compared, edits, listed, { differences: ofRoles, isGiven }),
     names: [...differences.keys()].flatMap((start) => [...readGiven(start).keys()]),
   };
 }
 
-/** Whether the old side of a play starts a role at least as often as the new side. */
-function isKept(compared: CatalogDiff, { run, use }: Step): boolean {
-  const count = (steps: readonly Step[] = []): number =>
-    steps.filter((step) => step.kind === 'role' && step.use?.role.name === use?.role.name).length;
-  return count(findOldStarts(compared).get(run)?.run.steps) >= Math.max(1, count(run.steps));
+/** Undefined unless the old side of the play starts the role at least as often as the new side. */
+function findOldStart(compared: CatalogDiff, start: Step): Step | undefined {
+  const { run, use } = start;
+  const listStartsIn = (steps: readonly Step[] = []): readonly Step[] =>
+    steps.filter((step) => step.kind === 'role' && step.use?.role.name === use?.role.name);
+  const old = listStartsIn(findOldStarts(compared).get(run)?.run.steps);
+  const current = listStartsIn(run.steps);
+  if (old.length < current.length) return undefined;
+  const text = keyOfValue(start.node);
+  return (
+    old.find(({ node }) => keyOfValue(node) === text) ?? old[Math.max(0, current.indexOf(start))]
+  );
 }
 
 /** Returns a function that gives the settings of the roles around a new call. They are the same for all hosts. */
 export function describeSettings(
-  { differences, kept, playVariables }: AddedRoles,
+  compared: CatalogDiff,
+  { differences, oldStarts, playVariables }: AddedRoles,
   publicity: Publicity,
 ): (difference: Difference) => readonly RoleSettings[] {
   const withVariables = groupedBy(playVariables, ([{ calls }]) => calls.new?.step);
   const describeRole = oncePerObject((start: Step): RoleSettings | [] => {
     const ofRole = differences.get(start);
-    if (ofRole === undefined) return [];
+    const host = ofRole?.[0]?.host;
+    if (ofRole === undefined || host === undefined) return [];
     // A role with `no_log` hides all its settings.
     const isSecret = mayBePrivate(start)
       ? () => true
@@ -91,11 +103,13 @@ export function describeSettings(
         hiddenSides,
       });
     });
+    const oldStart = oldStarts.get(start);
+    const given = { old: oldStart && readGiven(oldStart), new: readGiven(start) };
     const lines = [
-      ...publishSettings(start, readGiven(start), { ...publicity, isSecret }),
+      ...publishSettings(toReader(compared, start, host), given, { ...publicity, isSecret }),
       ...joinHosts(ofPlay),
     ];
-    const isAdded = !kept.has(start);
+    const isAdded = oldStart === undefined;
     return lines.length === 0
       ? []
       : { kind: 'role', role: start.use?.role.name ?? '', isAdded, lines };
