@@ -61,6 +61,7 @@ const newChecks: readonly Code[] = [
   'lint/conditional-failure',
   'lint/unparsable-output',
   'lint/uncommitted-role',
+  'lint/lost-inventory',
   'check/range-in-variable',
   'resolve/transport-replaced',
   'source/null-field',

@@ -1,9 +1,9 @@
-/** Finds the Git submodule that is not checked out, and so explains why a role or playbook is missing. */
+/** The gaps for roles and playbooks that are missing because their Git submodule is not checked out. */
 import { join, resolve, sep } from 'node:path';
 import { displayName } from '../../base/source/display-name.js';
-import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Span } from '../../base/source/source.js';
+import { listEmptySubmodules } from '../files/absent-submodules.js';
 import { listRoleFolders } from './locations.js';
 import type { PlaybookFolder } from './model.js';
 import type { Gap, ProjectFiles } from './project-files.js';
@@ -19,7 +19,7 @@ export function noteRoleInSubmodule(
   folder: PlaybookFolder,
   { name, span }: { readonly name: string; readonly span: Span },
 ): Gap | undefined {
-  const absent = listAbsentSubmodules(files, folder.path);
+  const absent = listEmptySubmodules(files.all, folder.path);
   if (absent.length === 0) return undefined;
   const { system } = files;
   const places = listRolePlaces(files, folder, name);
@@ -51,7 +51,9 @@ export function notePlaybookInSubmodule(
   folder: PlaybookFolder,
   { name, span, path }: { readonly name: string; readonly span: Span; readonly path: string },
 ): Gap | undefined {
-  const parent = listAbsentSubmodules(files, folder.path).find((absent) => isWithin(absent, path));
+  const parent = listEmptySubmodules(files.all, folder.path).find((absent) =>
+    isWithin(absent, path),
+  );
   if (parent === undefined) return undefined;
   const submodule = displayName(files.system, parent);
   const message = `the playbook \`${name}\` is ${describePlace(submodule)}`;
@@ -61,19 +63,3 @@ export function notePlaybookInSubmodule(
 function describePlace(submodule: string): string {
   return `in the submodule \`${submodule}\`, which is not checked out (${advice})`;
 }
-
-/** Git leaves an empty folder for each. The disk decides, because a revision is read from the checkout. */
-function listAbsentSubmodules(files: ProjectFiles, folder: string): readonly string[] {
-  const { all } = files;
-  const listOf = (home: string): readonly string[] => {
-    const text = files.readIf(join(home, '.gitmodules'), () => true)?.text ?? '';
-    return Array.from(text.matchAll(/^[ \t]*path[ \t]*=(.*)/gm), ([, path = '']) =>
-      resolve(home, path.trim().replaceAll('"', '')),
-    ).filter((path) => isWithin(home, path) && all.machine.listFolder(path)?.length === 0);
-  };
-  return all.keep(listAbsentSubmodules, folder, () =>
-    pathAndParents(folder).flatMap((home) => all.keep(checkoutKey, home, () => listOf(home))),
-  );
-}
-
-const checkoutKey = {};

@@ -96,6 +96,8 @@ export interface NeededSetting {
   readonly collection?: string;
   /** Set if the folder has the sources of `collection`, which Ansible finds only through a link. */
   readonly needsLink?: true;
+  /** Set if the folder is the role itself, which Ansible finds only through a link with this name. */
+  readonly linkName?: string;
 }
 
 /** One place that names a role. */

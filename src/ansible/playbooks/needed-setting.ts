@@ -25,13 +25,8 @@ export function findNeededSetting(
   role: string,
   { name, config, searches }: RoleName,
 ): NeededSetting | undefined {
-  const path = (findHome(config) && config.file?.path) ?? join(config.start, 'ansible.cfg');
-  const addTo = (setting: 'roles_path' | 'collections_path', folder: string): NeededSetting => ({
-    setting,
-    folder,
-    entry: relativePath(system.realPath(dirname(path)), folder) || '.',
-    file: displayName(system, path),
-  });
+  const addTo = (setting: NeededSetting['setting'], folder: string): NeededSetting =>
+    describeNeed(system, config, setting, folder);
   const inRoles = role.lastIndexOf(`${sep}roles${sep}`);
   const home = role.slice(0, Math.max(inRoles, 0));
   const isLaidOut = basename(dirname(dirname(home))) === 'ansible_collections';
@@ -51,17 +46,42 @@ export function findNeededSetting(
     : undefined;
 }
 
+/** What Ansible needs to find the folder `role` under a name that the folder need not have. */
+export function linkAsRole(
+  system: System,
+  role: string,
+  name: string,
+  config: AnsibleConfig,
+): NeededSetting {
+  return { ...describeNeed(system, config, 'roles_path', role), linkName: name };
+}
+
+function describeNeed(
+  system: System,
+  config: AnsibleConfig,
+  setting: NeededSetting['setting'],
+  folder: string,
+): NeededSetting {
+  const path = (findHome(config) && config.file?.path) ?? join(config.start, 'ansible.cfg');
+  const entry = relativePath(system.realPath(dirname(path)), folder) || '.';
+  return { setting, folder, entry, file: displayName(system, path) };
+}
+
 /** Such as "add `shared` and `lib` to `roles_path` in ansible.cfg, or to ANSIBLE_ROLES_PATH". `quote` marks a name. */
 export function adviseOnSettings(
   needs: readonly Omit<NeededSetting, 'folder'>[],
   quote = (name: string): string => `\`${name}\``,
 ): string {
-  const steps = groupedBy(needs, ({ setting, file, collection, needsLink }) =>
-    needsLink ? collection : `${setting} ${file}`,
+  const steps = groupedBy(
+    needs,
+    ({ setting, file, collection, needsLink, linkName }) =>
+      linkName ?? (needsLink ? collection : `${setting} ${file}`),
   );
   return Array.from(steps.values(), (alike) => {
-    const [{ setting, file, collection = '', needsLink }] = alike;
+    const [{ setting, file, collection = '', needsLink, linkName }] = alike;
     const entries = joinWithAnd([...new Set(alike.map(({ entry }) => quote(entry)))]);
+    if (linkName !== undefined)
+      return `link the folder ${entries} as ${quote(linkName)} in a folder of ${quote(setting)}`;
     const place = `ansible_collections/${collection.replace('.', '/')}`;
     // Any other name of the file is text from the project.
     const settings = file === 'ansible.cfg' ? file : quote(file);

@@ -1,7 +1,8 @@
 /**
  * The one guess about where a role is. If Ansible's search path lacks a role, either the machine that deploys has another
  * path, or Ansible fails. We read the role if it is the only one of that name that the project tracks, and no file of
- * requirements names it. Roles in tests and in other projects do not count.
+ * requirements names it. Roles in tests and in other projects do not count. If there is none, the role that holds the
+ * playbook may be meant, as in a repository that is itself a role.
  *
  * A guess is never silent: it leaves a notice, which only a result that names the guess itself may dismiss.
  */
@@ -11,9 +12,10 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { createIgnoreTest } from '../files/ignored-paths.js';
+import { findEnclosingRole, goesByName } from './enclosing-role.js';
 import { listRoleFolders, nameOfRole, type RoleSearch } from './locations.js';
 import type { PlaybookFolder, Role } from './model.js';
-import { findNeededSetting, notifyOfGuess } from './needed-setting.js';
+import { findNeededSetting, linkAsRole, notifyOfGuess } from './needed-setting.js';
 import { hasOwnInventory } from '../environments/playbook-owners.js';
 import type { Gap, ProjectFiles } from './project-files.js';
 import { walkProject } from './project-walk.js';
@@ -33,7 +35,8 @@ export function guessRole(files: ProjectFiles, name: string, search: RoleSearch)
   // An empty folder on the search path is a submodule that is not checked out.
   if (listRoleFolders(system, folder).some((home) => system.kindOf(join(home, name))))
     return undefined;
-  const [role, other] = listTrackedRoles(files, name, search);
+  const [tracked, other] = listTrackedRoles(files, name, search);
+  const role = tracked ?? guessEnclosingRole(files, name, search);
   if (role?.needs === undefined || other !== undefined) return undefined;
   const { requirements, isComplete } = indexProject(files, folder.root);
   if (
@@ -43,6 +46,21 @@ export function guessRole(files: ProjectFiles, name: string, search: RoleSearch)
     return undefined;
   notifyOfGuess(system, role.needs);
   guessesOf(files).set(role, { name, search });
+  return role;
+}
+
+/** A role that depends on one with its own name means another. */
+function guessEnclosingRole(
+  files: ProjectFiles,
+  name: string,
+  { folder, parent }: RoleSearch,
+): Role | undefined {
+  const path = findEnclosingRole(files, folder);
+  if (path === undefined || path === parent?.path) return undefined;
+  const [role] = memo(answers(folder), `\n${name}`, () => {
+    const needs = linkAsRole(files.system, path, name, folder.config);
+    return goesByName(files, path, name) ? [{ name, path, collection: undefined, needs }] : [];
+  });
   return role;
 }
 

@@ -1,7 +1,6 @@
 /** `diff` for several environments. One that cannot be compared does not stop the others. */
 import { resolve } from 'node:path';
 import { findAnsible } from '../../ansible/ask/start-driver.js';
-import { pushAll } from '../../base/data/arrays.js';
 import { once } from '../../base/data/memo.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
@@ -11,7 +10,7 @@ import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
 import { onBothSides } from '../../tools/diff/plays/changed-files.js';
 import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
 import type { Comparison, InventoryEntry, Remainder } from '../../tools/diff/comparison.js';
-import { explainUnfetched, findAbsentSubmodule } from '../../tools/diff/sides/absent-submodules.js';
+import { explainUnfetched, findSourceSubmodule } from '../../tools/diff/sides/absent-submodules.js';
 import { failureText } from '../../tools/diff/sides/revision-range.js';
 import { isAbsent } from '../../tools/diff/sides/side-environments.js';
 import { hasUnreadSources, listRefusals, loadSide } from '../../tools/diff/sides/side.js';
@@ -25,6 +24,7 @@ import {
   type CompareSettings,
 } from '../../tools/diff/review-change.js';
 import type { SideOutcome } from '../../tools/diff/sides/load-sides.js';
+import { judge } from '../../tools/diff/verdict.js';
 import type { DiffOptions, SeveralInventories } from './choice.js';
 import {
   dropEmptyFolders,
@@ -32,7 +32,9 @@ import {
   settlePrivateSources,
   withMissingSources,
 } from './complete-pair.js';
+import { warnOfLostInventory } from './lost-inventory.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
+import { enterUnrun, findUnrunFolder, listLoneEdits } from './unrun-folders.js';
 
 export interface SeveralSettings
   extends DiffOptions, Pick<SeveralInventories, 'mainSources' | 'isImplied'> {
@@ -56,40 +58,57 @@ export async function diffSeveral(
 ): Promise<Result<SeveralDiffs, GitFailure>> {
   const { system } = machine;
   const main = pairs.find((pair) => settings.format === 'json' && isMain(pair, settings));
-  const inventories: InventoryEntry<Comparison>[] = [];
-  const sides: Record<'counted' | 'advisory', SideOutcome[]> = { counted: [], advisory: [] };
   const maySkip = once(() =>
     canReadNamed(
       pairs,
       async (pair) => (await loadSide(system, pair.new, withoutRunning(pair, settings))).inventory,
     ),
   );
-  const claimants: Claimant[] = [];
+  const entries = new Map<InventoryPair, ComparedEntry>();
   const notes: string[] = [];
-  for (const pair of pairs) {
+  const unrun = new Map(pairs.map((pair) => [pair, findUnrunFolder(machine, pair)]));
+  // The folders that may be unrun come last, because that depends on what the others have read.
+  for (const pair of pairs.toSorted((a, b) => Number(!!unrun.get(a)) - Number(!!unrun.get(b)))) {
     const unfetched = explainUnfetched(system, pair);
     if (unfetched !== undefined) {
-      inventories.push(enterUnfetched(pair, settings, unfetched, pair === main));
-      claimants.push(claimCauses(machine, pair));
+      const inventory = enterUnfetched(pair, settings, unfetched, pair === main);
+      entries.set(pair, {
+        inventory,
+        claimant: claimCauses(machine, pair),
+        counted: [],
+        advisory: [],
+      });
       notes.push(`inventory-script: ${escapeControls(failureText(unfetched))}\n`);
       continue;
     }
-    const entry = await compareEntry(machine, chooseSources(machine, pair, settings), settings, {
-      isMain: pair === main,
-      maySkip,
-    });
+    const folder = unrun.get(pair);
+    const others = folder === undefined ? [] : [...entries.values()].filter(isRead);
+    const edits = listLoneEdits(
+      machine,
+      pair,
+      others.flatMap(({ claimant }) => claimant ?? []),
+    );
+    if (folder !== undefined && edits?.length === 0) {
+      entries.set(pair, { inventory: enterUnrun(system, pair, folder), counted: [], advisory: [] });
+      continue;
+    }
+    const chosen = chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, settings);
+    const entry = await compareEntry(machine, chosen, settings, { isMain: pair === main, maySkip });
     if (!entry.ok) return entry;
-    inventories.push(entry.value.inventory);
-    claimants.push(entry.value.claimant);
-    pushAll(sides.counted, entry.value.counted);
-    pushAll(sides.advisory, entry.value.advisory);
+    entries.set(pair, entry.value);
   }
+  const inOrder = pairs.flatMap((pair) => entries.get(pair) ?? []);
+  const claimants = inOrder.flatMap(({ claimant }) => claimant ?? []);
   const comparisons = claimants.flatMap(({ comparison }) => comparison ?? []);
-  const messages = [sides.counted, sides.advisory].map((outcomes) =>
-    sideMessages(system, outcomes, settings),
+  const messages = (['counted', 'advisory'] as const).map((kind) =>
+    sideMessages(
+      system,
+      inOrder.flatMap((entry) => entry[kind]),
+      settings,
+    ),
   );
   return ok({
-    inventories,
+    inventories: inOrder.map(({ inventory }) => inventory),
     rest: accountForChange(system, claimants, settings.play.depth, []),
     stderr: [...notes, ...messages].join(''),
     ignoredPassword: explainIgnoredPassword(system, comparisons, settings),
@@ -98,10 +117,16 @@ export async function diffSeveral(
 
 interface ComparedEntry {
   readonly inventory: InventoryEntry<Comparison>;
-  readonly claimant: Claimant;
+  /** An unrun folder has none. */
+  readonly claimant?: Claimant;
   /** The sides whose errors fail the command, and those whose errors are only printed. */
   readonly counted: readonly SideOutcome[];
   readonly advisory: readonly SideOutcome[];
+}
+
+function isRead({ inventory: { outcome } }: ComparedEntry): boolean {
+  if (outcome.status !== 'compared') return outcome.status === 'unaffected';
+  return judge(outcome.result).areHostsKnown;
 }
 
 function enterUnfetched(
@@ -154,7 +179,10 @@ async function compareEntry(
   if (result !== undefined || isUnaffected) {
     const claimant = result ?? claimCauses(machine, pair);
     const outcome = result
-      ? ({ status: 'compared', result: result.comparison } as const)
+      ? ({
+          status: 'compared',
+          result: warnOfLostInventory(pair, result.comparison, settings),
+        } as const)
       : ({ status: 'unaffected' } as const);
     return ok({ inventory: { ...entry, outcome }, claimant, counted: sides, advisory: [] });
   }
@@ -167,7 +195,7 @@ function isInUntouchedSubmodule({ system }: Machine, pair: InventoryPair): boole
   const { sources } = pair.expected.new;
   return (
     pair.isUntouched === true &&
-    sources.every((source) => findAbsentSubmodule(pair, source) !== undefined) &&
+    sources.every((source) => findSourceSubmodule(pair, source) !== undefined) &&
     !pair.changed.some((path) => sources.some((source) => isWithin(path, source))) &&
     !reachesEnvironment(system, withMissingSources(pair), pair.changed)
   );

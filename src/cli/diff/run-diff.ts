@@ -40,6 +40,7 @@ import type {
 } from './choice.js';
 import { chooseSides } from './choose-sides.js';
 import { diffSeveral } from './diff-several.js';
+import { warnOfLostInventory } from './lost-inventory.js';
 import {
   listOtherEnvironments,
   listUnfoundInventories,
@@ -83,7 +84,7 @@ async function runSingle(
   const comparison = await doubtOtherRepository(
     system,
     origins.old.repository,
-    findings.comparison,
+    warnOfLostInventory(origins, findings.comparison, options),
   );
   const result = { ...findings, comparison };
   const others =

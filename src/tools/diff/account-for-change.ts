@@ -28,6 +28,7 @@ import type { ChangedFile } from './plays/changed-files.js';
 import type { SideOrigin } from './sides/side.js';
 import { hasUnclaimedContent } from './verdict.js';
 import { explainOpenName } from './account/open-names.js';
+import { explainUnnamedRole } from './account/unnamed-role.js';
 import { explainUnreadProject } from './account/unread-projects.js';
 import type { Files } from '../../ansible/files/files.js';
 
@@ -116,7 +117,11 @@ function openDoubts(
     // The ledger speaks for a template, which the unseen inventory may name in any project.
     const projects = lacksHosts && !path.endsWith('.j2') ? listProjects() : [];
     const [ofInventory] = projects.flatMap((project) => explainOpenName(project, path) ?? []);
-    return ofInventory ?? explainUnreadProject(files, path, listProjects);
+    return (
+      ofInventory ??
+      explainUnreadProject(files, path, listProjects) ??
+      explainUnnamedRole(files, path, listProjects)
+    );
   };
 }
 

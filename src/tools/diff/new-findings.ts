@@ -3,6 +3,7 @@
  * only has another line, or has left one file for another. A second one with the same identity is new.
  */
 import { join } from 'node:path';
+import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, otherOf, type Both } from './both.js';
@@ -80,7 +81,7 @@ function createHiddenTest(
     return (
       linted.old.unreadable.has(oldPath) ||
       (oldSource.ok && isVaultText(oldSource.value.text)) ||
-      sides.old.tree?.findAbsentSubmodule?.(oldPath) !== undefined ||
+      findAbsentSubmodule(files.old, oldPath) !== undefined ||
       (repairsFile && !differs(files, { old: oldPath, new: path }))
     );
   };

@@ -1571,6 +1571,16 @@ lint/uncommitted-role:
   fix: >-
     Commit the role, add it to `requirements.yml`, or correct its name.
 
+lint/lost-inventory:
+  severity: warning
+  cause: >-
+    After a change, `ansible.cfg` no longer leads Ansible to the inventory that it named, so plays find none of its hosts. Only
+    `diff --fail-on warning` reports it.
+  situation: >-
+    A commit misspells `[defaults]`, the key `inventory` or its path, or removes the line or the file.
+  fix: >-
+    Correct the setting `inventory`. If every run is meant to name its inventory with `-i`, set this code to `hint`.
+
 lint/not-checked:
   severity: hint
   cause: >-

@@ -2,7 +2,7 @@
  * Finds the roles that a change removes with their submodule, if that cannot be read, as in a fresh clone. Both sides then
  * lack the role, so no call differs. A submodule that can be read is compared like a plain folder.
  */
-import { join } from 'node:path';
+import { findAbsentSubmodule, hasSubmodules } from '../../../ansible/files/absent-submodules.js';
 import { listRolePlaces } from '../../../ansible/playbooks/absent-submodules.js';
 import {
   loadPlaybook,
@@ -10,7 +10,6 @@ import {
 } from '../../../ansible/playbooks/refusals/loaded-refusals.js';
 import { findRequirements } from '../../../ansible/playbooks/requirements.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import type { Both } from '../both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
@@ -43,15 +42,12 @@ export function listRemovedSubmodules(sides: Both<PlaySide>): readonly LoadFailu
 /** The roles that the old side lacks because each is a submodule, whose folder the new side no longer has. */
 function listRemovedNames({ old, new: current }: Both<PlaySide>): ReadonlySet<string> {
   const { files } = old.plays().project;
-  const mayHaveSubmodules = pathAndParents(old.root).some(
-    (folder) => files.system.kindOf(join(folder, '.gitmodules')) !== undefined,
-  );
   const isRemovedSubmodule = (path: string): boolean =>
     files.system.kindOf(path) === 'folder' &&
-    old.tree?.findAbsentSubmodule?.(path) !== undefined &&
+    findAbsentSubmodule(files.all, path) !== undefined &&
     current.inventory.files.system.kindOf(path) === undefined;
   return new Set(
-    (mayHaveSubmodules ? listMissingRoles(old) : [])
+    (hasSubmodules(files.all, old.root) ? listMissingRoles(old) : [])
       .filter(({ gap, play }) =>
         listRolePlaces(files, play.folder, gap.name).some(isRemovedSubmodule),
       )

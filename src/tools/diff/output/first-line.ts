@@ -62,10 +62,8 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
 
 /** Empty unless a limit on the work has stopped the comparison. */
 function describeUnseenHosts(pool: Pool): string {
-  const count = sumOver(
-    pool,
-    ({ tasks }) =>
-      unite(tasks, (task) => (findUncertainty(task, 'over limit') ? task.hosts : [])).length,
+  const count = countHosts(pool, ({ tasks }) =>
+    unite(tasks, (task) => (findUncertainty(task, 'over limit') ? task.hosts : [])),
   );
   const nouns = pool.areHostsKnown
     ? (['host was', 'hosts were'] as const)
@@ -111,7 +109,7 @@ function describeHostMoves({ reviews }: Pool): readonly string[] {
   const counts = (['added', 'enabled', 'removed', 'disabled', 'renamed'] as const)
     .filter((word) => byWord.has(word))
     .map((word, index) => {
-      const count = byWord.get(word)?.length ?? 0;
+      const count = unite(byWord.get(word) ?? [], ({ name }) => [name]).length;
       return `${index === 0 ? counted(count, 'host is', 'hosts are') : count} ${word}`;
     });
   return [
@@ -240,7 +238,7 @@ function describeSideEffects(pool: Pool): readonly string[] {
         );
   const connections = unite(reviews, ({ changes }) => changes.derived.connections);
   const among = connections.length === 0 ? '' : `, including ${joinWithAnd(connections)}`;
-  const readers = sumOver(pool, (review) => unite(review.readers, ({ hosts }) => hosts).length);
+  const readers = countHosts(pool, (review) => unite(review.readers, ({ hosts }) => hosts));
   return [
     versions.length > 0 && `${countWithVerb(versions)} version`,
     regained > 0 && `${counted(regained, 'role is', 'roles are')} now found`,
@@ -278,8 +276,9 @@ function describeNotices({ reviews, taskNotices, tasks, files }: Pool): readonly
   ].filter((sentence) => sentence !== false);
 }
 
-function sumOver({ reviews }: Pool, count: (review: Review) => number): number {
-  return reviews.reduce((sum, review) => sum + count(review), 0);
+/** A host that several inventories have counts once. */
+function countHosts({ reviews }: Pool, list: (review: Review) => readonly string[]): number {
+  return unite(reviews, list).length;
 }
 
 /** Such as "3 of 48 hosts". Of several inventories, not all are read, so there is no total. */
@@ -292,10 +291,12 @@ function ofTotal({ reviews: [review] }: Pool, count: number): string {
 function onTouchedHosts(pool: Pool): string {
   if (!pool.areHostsKnown || pool.reviews.some(({ changes }) => changes.hosts.length > 0))
     return '';
-  const count = sumOver(pool, ({ changes, hosts: { touched } }) => {
+  const count = countHosts(pool, ({ changes, hosts: { touched } }) => {
     const listed = unite([...changes.variables, ...changes.others], ({ hosts = [] }) => hosts);
     // The entries may also name an implicit `localhost`, and the touched hosts include those of unread files.
-    return Math.min(listed.length, touched);
+    return listed.length > touched
+      ? listed.filter((host) => host !== 'localhost').slice(0, touched)
+      : listed;
   });
   return count === 0 ? ', on no host' : ` on ${ofTotal(pool, count)}`;
 }
@@ -312,10 +313,9 @@ function onHosts(pool: Pool, test: (entry: OnHosts) => boolean, marksDoubt: bool
     const entries = [...review.tasks, ...review.files].filter(isWanted);
     return unite(entries, ({ hosts }) => hosts).filter((host) => outside.has(host) === isOutside);
   };
-  const count = sumOver(pool, (review) => listHosts(review, test, false).length);
-  const certain = sumOver(
-    pool,
-    (review) => listHosts(review, (entry) => test(entry) && isCertain(entry), false).length,
+  const count = countHosts(pool, (review) => listHosts(review, test, false));
+  const certain = countHosts(pool, (review) =>
+    listHosts(review, (entry) => test(entry) && isCertain(entry), false),
   );
   const outside = unite(pool.reviews, (review) => listHosts(review, test, true));
   const ofOutside =

@@ -3,6 +3,7 @@
  * take their place. If it only lacks the recorded commit, as in a shallow clone, the inventory is not compared.
  */
 import { isAbsolute } from 'node:path';
+import { findAbsentSubmodule } from '../../../ansible/files/absent-submodules.js';
 import type { AbsentSubmodule } from '../../../base/git/commit-files.js';
 import type { GitFailure } from '../../../base/git/repository.js';
 import type { System } from '../../../base/platform/system.js';
@@ -12,12 +13,15 @@ import type { Origins } from './side-environments.js';
 import type { SideOrigin } from './side.js';
 
 /** The submodule around a source, if one of the sides cannot read it. */
-export function findAbsentSubmodule(
+export function findSourceSubmodule(
   { old, new: current }: Both<SideOrigin>,
   source: string,
 ): AbsentSubmodule | undefined {
   if (!isAbsolute(source)) return undefined;
-  return old.tree?.findAbsentSubmodule?.(source) ?? current.tree?.findAbsentSubmodule?.(source);
+  return (
+    findAbsentSubmodule(old.analysis.files, source) ??
+    findAbsentSubmodule(current.analysis.files, source)
+  );
 }
 
 /** Says which commit to fetch. Without it, the hosts of that source would count as added or removed. */
@@ -27,7 +31,7 @@ export function explainUnfetched(system: System, origins: Origins): GitFailure |
     ...(environment?.sources ?? []),
   ]);
   for (const source of [...sources, ...origins.missing]) {
-    const submodule = findAbsentSubmodule(origins, source);
+    const submodule = findSourceSubmodule(origins, source);
     if (submodule?.isCheckedOut === true)
       return { problem: `cannot read \`${displayName(system, source)}\`: ${submodule.reason}` };
   }

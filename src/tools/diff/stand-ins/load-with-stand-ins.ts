@@ -14,7 +14,7 @@ import { mapBoth, type Both } from '../both.js';
 import type { Doubt, UnreadSource } from '../comparison.js';
 import type { SideName } from '../model.js';
 import { openLoadedSides } from '../plays/open-sides.js';
-import { findAbsentSubmodule } from '../sides/absent-submodules.js';
+import { findSourceSubmodule } from '../sides/absent-submodules.js';
 import { loadSides } from '../sides/load-sides.js';
 import type { LoadedSide, LoadOptions, SideOrigin } from '../sides/side.js';
 import { planStandIns } from './plan-stand-ins.js';
@@ -76,7 +76,7 @@ export async function loadWithStandIns(
   const sources = replaceable.sources.flatMap(({ path, cause }): UnreadSource | [] => {
     const isMadeUp = basename(path) === noInventory;
     const file = displayName(system, isMadeUp ? dirname(path) : path);
-    if (cause === 'missing' && findAbsentSubmodule(origins, path) !== undefined)
+    if (cause === 'missing' && findSourceSubmodule(origins, path) !== undefined)
       return { file, cause: 'submodule' };
     return isMadeUp ? [] : { file, cause };
   });

@@ -5,6 +5,7 @@
  */
 import { join } from 'node:path';
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
+import { findAbsentSubmodule } from '../../../ansible/files/absent-submodules.js';
 import { listRoles } from '../../../ansible/playbooks/all-files.js';
 import { listRoleFolders } from '../../../ansible/playbooks/locations.js';
 import type { Play, Project } from '../../../ansible/playbooks/model.js';
@@ -18,10 +19,10 @@ import type { GateWarning } from '../gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 
 export function listUncommittedRoles(sides: Both<PlaySide>): readonly GateWarning[] {
-  const gaps = listUnsupplied(sides.new, sides.new.plays().project);
+  const gaps = listUnsupplied(sides.new.plays().project);
   if (gaps.length === 0) return [];
   const old = sides.old.allPlays().project;
-  if (listUnsupplied(sides.old, old).length > 0) return [];
+  if (listUnsupplied(old).length > 0) return [];
   // To remove a role that a play still uses is a failure, and is reported as one.
   const earlier = new Set([
     ...listRoles(old).installed.map(({ name }) => name),
@@ -39,12 +40,12 @@ export function listUncommittedRoles(sides: Both<PlaySide>): readonly GateWarnin
 }
 
 /** The first use of each missing role that nothing can supply. */
-function listUnsupplied(side: PlaySide, project: Project): readonly Gap[] {
+function listUnsupplied(project: Project): readonly Gap[] {
   const byName = new Map<string, Gap>();
   for (const play of project.plays)
     for (const gap of contentsOf(project, play).gaps) {
       if (gap.kind !== 'missing-role' || byName.has(gap.name)) continue;
-      if (!mayExistElsewhere(side, project, play, gap)) byName.set(gap.name, gap);
+      if (!mayExistElsewhere(project, play, gap)) byName.set(gap.name, gap);
     }
   return [...byName.values()];
 }
@@ -52,12 +53,12 @@ function listUnsupplied(side: PlaySide, project: Project): readonly Gap[] {
 /** A name with a dot is one of Galaxy or of a collection, and an absolute path is outside the project. */
 const plainName = /^\w[\w/-]*$/;
 
-function mayExistElsewhere({ tree }: PlaySide, project: Project, play: Play, gap: Gap): boolean {
+function mayExistElsewhere(project: Project, play: Play, gap: Gap): boolean {
   return (
     !plainName.test(gap.name) ||
     mayBeSupplied(project, play, gap) ||
     listRoleFolders(project.files.system, play.folder).some(
-      (folder) => tree?.findAbsentSubmodule?.(join(folder, gap.name)) !== undefined,
+      (folder) => findAbsentSubmodule(project.files.all, join(folder, gap.name)) !== undefined,
     )
   );
 }

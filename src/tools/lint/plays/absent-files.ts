@@ -1,6 +1,7 @@
 /** Whether a file that a play names is missing. One that does not exist here may exist when the play runs. */
-import { basename, dirname, join, normalize, resolve } from 'node:path';
+import { basename, dirname, normalize, resolve } from 'node:path';
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
+import { findAbsentSubmodule } from '../../../ansible/files/absent-submodules.js';
 import { listProjectFiles, listRoles } from '../../../ansible/playbooks/all-files.js';
 import { flagOf, itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
@@ -149,18 +150,16 @@ export function checkoutTester(project: Project, folder: string): (path: string)
   const { system, all } = project.files;
   const root = workTreeOf(system, folder) ?? project.root;
   return (path) =>
-    !isWithin(root, path) || isIgnoredByGit(all, root, path) || isLeftOut(system, path);
+    !isWithin(root, path) ||
+    isIgnoredByGit(all, root, path) ||
+    passesBrokenLink(system, path) ||
+    findAbsentSubmodule(all, path) !== undefined;
 }
 
-/** Whether the path leads through a broken link, or into a submodule that is not checked out. */
-function isLeftOut(system: System, path: string): boolean {
+function passesBrokenLink(system: System, path: string): boolean {
   const missing =
     pathAndParents(path).findLast((part) => system.kindOf(part) === undefined) ?? path;
-  const names = system.listFolder(dirname(missing));
-  const modules = pathAndParents(path).map((folder) => join(folder, '.gitmodules'));
-  return names?.length === 0
-    ? modules.some((file) => system.kindOf(file) === 'file')
-    : names?.includes(basename(missing)) === true;
+  return system.listFolder(dirname(missing))?.includes(basename(missing)) === true;
 }
 
 /** The lines with a `dest` or a command that have the name of the file. An earlier task may create it. */

@@ -111,6 +111,12 @@ export const unranked = {
     about: 'mistake',
     subject: 'none',
   },
+  'lint/lost-inventory': {
+    rules: [],
+    needs: ['another command'],
+    about: 'mistake',
+    subject: 'none',
+  },
   'lint/uncommitted-role': {
     rules: [],
     needs: ['another command'],

@@ -1,0 +1,103 @@
+/**
+ * The warning for a change after which `ansible.cfg` does not lead Ansible to the inventory, so that its plays find no
+ * host. `lint` cannot report that, because a project may well leave the inventory to `-i`.
+ */
+import { join } from 'node:path';
+import { describeEnvironment } from '../../ansible/environments/environment.js';
+import { isNamedBy } from '../../ansible/environments/inventory-setting.js';
+import { readLeniently } from '../../ansible/environments/source-format.js';
+import { displayName, runFolder } from '../../base/source/display-name.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import type { Span } from '../../base/source/source.js';
+import {
+  readSettingsFile,
+  startWithConfig,
+  type ConfigFile,
+} from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { mapBoth, type Both } from '../../tools/diff/both.js';
+import type { Comparison } from '../../tools/diff/comparison.js';
+import type { DescribedWarning } from '../../tools/diff/gate-warning.js';
+import type { SideOrigin } from '../../tools/diff/sides/side.js';
+import { readConfiguredLevels } from '../../tools/lint/settings.js';
+import type { DiffOptions } from './choice.js';
+
+const code = 'lint/lost-inventory';
+
+/** Adds the warning for `--fail-on warning`, unless the new side accepts its code. */
+export function warnOfLostInventory(
+  origins: Both<SideOrigin>,
+  comparison: Comparison,
+  { play }: Pick<DiffOptions, 'play'>,
+): Comparison {
+  const warning = play.failOn === 'warning' ? findLostInventory(origins) : undefined;
+  if (warning === undefined) return comparison;
+  const { system } = origins.new.analysis.files;
+  const { path } = warning.span.source;
+  const level = readConfiguredLevels(
+    system.kindOf(path) ? startWithConfig(system, path) : system,
+  ).levelOf(code);
+  if (level === 'hint' || level === 'off') return comparison;
+  return { ...comparison, warnings: [warning, ...(comparison.warnings ?? [])] };
+}
+
+function findLostInventory(origins: Both<SideOrigin>): DescribedWarning | undefined {
+  const { old, new: current } = origins;
+  if (old.environment?.origin !== 'configured') return undefined;
+  const before = old.analysis.files.withConfig(old.environment.config).config();
+  const setting = before.get(settings.DEFAULT_HOST_LIST);
+  if (setting === undefined || setting.origin !== before.file?.path) return undefined;
+  const { system } = current.analysis.files;
+  // Two copies of a project have different roots.
+  const roots = mapBoth(origins, ({ analysis }) => runFolder(analysis.files.system));
+  const toNewSide = (path: string): string =>
+    isWithin(roots.old, path) ? join(roots.new, relativePath(roots.old, path)) : path;
+  const path = toNewSide(setting.origin);
+  if (isKeptOutOfGit(current, path) || isNamedElsewhere(current, path)) return undefined;
+  const after = readSettingsFile(system, path);
+  const named = after.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const exists = (source: string): boolean => system.kindOf(source) !== undefined;
+  const earlier = setting.value.filter((source) => old.analysis.files.system.kindOf(source));
+  const sources = earlier.map(toNewSide);
+  const dropped = sources.filter((source) => exists(source) && !isNamedBy(system, named, source));
+  const wrong = named.filter((source) => !exists(source) && !isKeptOutOfGit(current, source));
+  const list = (paths: readonly string[]): string =>
+    `\`${describeEnvironment(system, { sources: paths })}\``;
+  const file = `\`${displayName(system, path)}\``;
+  const warn = (description: string): DescribedWarning => ({
+    code,
+    span: locateSetting(current, path, after.file),
+    subject: undefined,
+    description,
+  });
+  if (dropped.length > 0 && named.length === 0)
+    return warn(
+      `${file} ${after.file ? 'no longer names' : 'is removed, and it named'} the inventory ${list(dropped)}, which is still there. Without -i, Ansible finds none of its hosts.`,
+    );
+  const added = wrong.filter((source) => !setting.value.map(toNewSide).includes(source));
+  if (dropped.length > 0 && added.length > 0)
+    return warn(
+      `${file} names ${list(added)}, which does not exist, in place of the inventory ${list(dropped)}, which is still there.`,
+    );
+  return wrong.length === named.length && wrong.some((source) => sources.includes(source))
+    ? warn(`${file} still names the inventory ${list(wrong)}, which is no longer there.`)
+    : undefined;
+}
+
+/** No revision shows whether such a file exists. */
+function isKeptOutOfGit({ isIgnored, isForeign }: SideOrigin, path: string): boolean {
+  return isIgnored?.(path) === true || isForeign?.(path) === true;
+}
+
+/** Whether the `ansible.cfg` at `path` is gone, and another one names the inventory, as after a move. */
+function isNamedElsewhere({ environment, analysis }: SideOrigin, path: string): boolean {
+  const config = environment?.origin === 'configured' ? environment.config : undefined;
+  return config !== undefined && config !== path && !analysis.files.system.kindOf(path);
+}
+
+/** The key `inventory`, or else the start of the file. */
+function locateSetting({ analysis }: SideOrigin, path: string, file?: ConfigFile): Span {
+  const { system } = analysis.files;
+  const source = { path, name: displayName(system, path), text: readLeniently(system, path).text };
+  return { source, ...(file?.locate('defaults', 'inventory') ?? { start: 0, end: 0 }) };
+}

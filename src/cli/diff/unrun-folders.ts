@@ -1,0 +1,81 @@
+/**
+ * Tells an environment from an *unrun* folder: a shared or skeleton folder whose `ansible.cfg` names an inventory that
+ * only the folders which link to it, or copy it, have.
+ */
+import { dirname, isAbsolute } from 'node:path';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Claimant } from '../../tools/diff/account-for-change.js';
+import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
+import type { Comparison, InventoryEntry } from '../../tools/diff/comparison.js';
+import { findSourceSubmodule } from '../../tools/diff/sides/absent-submodules.js';
+import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
+import { isAbsent } from '../../tools/diff/sides/side-environments.js';
+import type { Machine } from '../../tools/diff/sides/snapshots.js';
+import { affectedEnvironments } from '../../tools/discover/affected-environments.js';
+import { withMissingSources } from './complete-pair.js';
+
+/**
+ * The folder of the `ansible.cfg`, if nothing explains why both revisions lack all its sources: Git would track them,
+ * and they are in no submodule. The settings in use are those of a real run, and so are those that the user names.
+ */
+export function findUnrunFolder({ analysis }: Machine, pair: InventoryPair): string | undefined {
+  const { environment, isRequired } = pair.member;
+  const { origin, config, sources } = environment;
+  const { repository, isIgnored, isForeign } = pair.new;
+  if (origin !== 'configured' || config === undefined || repository === undefined) return undefined;
+  if (!isAbsent(pair) || isRequired === true || config === analysis.files.config().file?.path)
+    return undefined;
+  const isNowhere = (source: string): boolean =>
+    isAbsolute(source) &&
+    isWithin(repository.root, source) &&
+    [pair.old, pair.new].every((side) => !side.analysis.files.system.kindOf(source)) &&
+    isForeign?.(source) !== true &&
+    isIgnored?.(source) !== true &&
+    findSourceSubmodule(pair, source) === undefined;
+  return sources.every(isNowhere) ? dirname(config) : undefined;
+}
+
+/**
+ * The changed files that the folder's settings, variables or playbooks reach, and that none of `others` does.
+ * Undefined if no other environment was read.
+ */
+export function listLoneEdits(
+  { system }: Machine,
+  pair: InventoryPair,
+  others: readonly Claimant[],
+): readonly string[] | undefined {
+  if (others.length === 0) return undefined;
+  const claimed = new Set(others.flatMap(({ claims }) => [...claims.claimed]));
+  const left = pair.changed.filter((path) => !claimed.has(path));
+  if (left.length === 0) return [];
+  const environment = pair.expected.new;
+  const affected = affectedEnvironments(pair.new.analysis.files, [environment], left, {
+    machine: system,
+  });
+  const causes = new Set(affected.get(environment)?.map(({ file }) => file));
+  const completed = withMissingSources(pair);
+  const areReached = reachesEnvironment(system, completed, left);
+  return left.filter(
+    (path) =>
+      causes.has(displayName(system, path)) ||
+      (areReached && reachesEnvironment(system, completed, [path])),
+  );
+}
+
+/** The one line that names the folder. */
+export function enterUnrun(
+  system: System,
+  { file }: InventoryPair,
+  folder: string,
+): InventoryEntry<Comparison> {
+  const reason = `it exists on neither side, so the folder \`${displayName(system, folder)}\` is taken to be never run`;
+  return {
+    file,
+    causes: [],
+    isReached: false,
+    isMain: false,
+    outcome: { status: 'not_compared', reason },
+  };
+}
