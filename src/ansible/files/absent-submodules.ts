@@ -12,7 +12,9 @@ import type { Files } from './files.js';
 export function findAbsentSubmodule(files: Files, path: string): AbsentSubmodule | undefined {
   const ofRevision = files.revision?.findAbsentSubmodule?.(path);
   if (ofRevision !== undefined) return ofRevision;
-  const real = files.system.realPath(path);
+  const { system } = files;
+  const existing = pathAndParents(path).find((part) => system.kindOf(part) !== undefined);
+  const real = system.realPath(existing ?? path);
   return listEmptySubmodules(files, real).some((submodule) => isWithin(submodule, real))
     ? { reason: 'it is in a submodule that is not checked out', isCheckedOut: false }
     : undefined;

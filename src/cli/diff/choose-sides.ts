@@ -2,7 +2,7 @@
  * Gives both sides of `diff` their environments. `find-project.ts` says which there are; this adds what only two
  * revisions need: an inventory may be on one side alone, be kept out of Git, or be missing, so that stand-ins take its place.
  */
-import { dirname, isAbsolute, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, resolve } from 'node:path';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import { skipsConfigIn } from '../../formats/ansible-config/read-config.js';
 import type { System } from '../../base/platform/system.js';
@@ -17,6 +17,7 @@ import {
   type SortedOperands,
 } from '../../tools/diff/sides/pair-inventories.js';
 import { mapBoth } from '../../tools/diff/both.js';
+import { askGitForChanges } from '../../tools/diff/plays/changed-files.js';
 import { explainUnfetched } from '../../tools/diff/sides/absent-submodules.js';
 import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
 import { followFolders, isAbsent } from '../../tools/diff/sides/side-environments.js';
@@ -28,6 +29,7 @@ import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
 import { isPublished, type Choice, type DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
+import { findLostInventory } from './lost-inventory.js';
 import { findProjectSides, nameSide, startInProject } from './project-sides.js';
 import { isProjectFolder } from '../../tools/discover/project-folder.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
@@ -142,7 +144,7 @@ function mayComplete(
 async function search(
   machine: Machine,
   request: DiffRequest,
-  { isDefault, located }: UsualSides,
+  { isDefault, located, origins }: UsualSides,
 ): Promise<Choice | undefined> {
   if (!isDefault) return undefined;
   const { system } = machine;
@@ -150,12 +152,21 @@ async function search(
   const project = 'code' in located && !forbidsSearch(request) ? findProject(system) : undefined;
   const guessed =
     project?.system.project === undefined ? startWithMeant(request, project) : undefined;
-  if (guessed !== undefined) return guessed;
+  if (guessed !== undefined && !(await editsSettings(system, origins))) return guessed;
   const sorted = { paths: [], revisions: options.operands, areSides: false, areSeveral: true };
   const recursive = { ...request, options: { ...options, recursive: true } };
   const listed = await findPairs(machine, recursive, sorted, request);
+  // This machine may show only one of several inventories, because the change has hidden another from the search.
+  if (guessed !== undefined && ('kind' in listed || !listed.some(findLostInventory)))
+    return guessed;
   if ('kind' in listed) return listed.kind === 'again' ? listed : undefined;
-  const pairs = listed.map(dropEmptyFolders);
+  return chooseAmong(machine, request, listed.map(dropEmptyFolders));
+}
+
+/** Undefined if none of the inventories that a search has found is worth comparing. */
+function chooseAmong(machine: Machine, request: DiffRequest, pairs: readonly InventoryPair[]): Choice | undefined {
+  const { system } = machine;
+  const { options } = request;
   const [only, other] = pairs;
   if (only === undefined || (forbidsSearch(request) && !pairs.every(isAbsent))) return undefined;
   if (other !== undefined)
@@ -165,6 +176,11 @@ async function search(
   if (hasOtherSettings(machine, only) || isUnrecognized(only)) return undefined;
   if (!isAbsent(only)) notify(system, `using \`${only.file}\`, the only inventory here`);
   return { kind: 'one', origins: completePair(machine, only, options), onDisk: undefined };
+}
+
+async function editsSettings(system: System, origins: UsualSides['origins']): Promise<boolean> {
+  const changed = await askGitForChanges(system, origins);
+  return changed.ok && changed.value.some((path) => basename(path) === 'ansible.cfg');
 }
 
 /** The inventories of a search, else those of the project above, else what the playbooks call for. */

@@ -34,7 +34,7 @@ import {
 } from './complete-pair.js';
 import { warnOfLostInventory } from './lost-inventory.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
-import { enterUnrun, findUnrunFolder, listLoneEdits } from './unrun-folders.js';
+import { enterUnrun, listLoneEdits, mayBeUnrun } from './unrun-folders.js';
 
 export interface SeveralSettings
   extends DiffOptions, Pick<SeveralInventories, 'mainSources' | 'isImplied'> {
@@ -57,47 +57,10 @@ export async function diffSeveral(
   settings: SeveralSettings,
 ): Promise<Result<SeveralDiffs, GitFailure>> {
   const { system } = machine;
-  const main = pairs.find((pair) => settings.format === 'json' && isMain(pair, settings));
-  const maySkip = once(() =>
-    canReadNamed(
-      pairs,
-      async (pair) => (await loadSide(system, pair.new, withoutRunning(pair, settings))).inventory,
-    ),
-  );
-  const entries = new Map<InventoryPair, ComparedEntry>();
-  const notes: string[] = [];
-  const unrun = new Map(pairs.map((pair) => [pair, findUnrunFolder(machine, pair)]));
-  // The folders that may be unrun come last, because that depends on what the others have read.
-  for (const pair of pairs.toSorted((a, b) => Number(!!unrun.get(a)) - Number(!!unrun.get(b)))) {
-    const unfetched = explainUnfetched(system, pair);
-    if (unfetched !== undefined) {
-      const inventory = enterUnfetched(pair, settings, unfetched, pair === main);
-      entries.set(pair, {
-        inventory,
-        claimant: claimCauses(machine, pair),
-        counted: [],
-        advisory: [],
-      });
-      notes.push(`inventory-script: ${escapeControls(failureText(unfetched))}\n`);
-      continue;
-    }
-    const folder = unrun.get(pair);
-    const others = folder === undefined ? [] : [...entries.values()].filter(isRead);
-    const edits = listLoneEdits(
-      machine,
-      pair,
-      others.flatMap(({ claimant }) => claimant ?? []),
-    );
-    if (folder !== undefined && edits?.length === 0) {
-      entries.set(pair, { inventory: enterUnrun(system, pair, folder), counted: [], advisory: [] });
-      continue;
-    }
-    const chosen = chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, settings);
-    const entry = await compareEntry(machine, chosen, settings, { isMain: pair === main, maySkip });
-    if (!entry.ok) return entry;
-    entries.set(pair, entry.value);
-  }
-  const inOrder = pairs.flatMap((pair) => entries.get(pair) ?? []);
+  const entries = await compareEntries(machine, pairs, settings);
+  if (!entries.ok) return entries;
+  const inOrder = pairs.flatMap((pair) => entries.value.get(pair) ?? []);
+  const notes = inOrder.flatMap(({ note }) => note ?? []);
   const claimants = inOrder.flatMap(({ claimant }) => claimant ?? []);
   const comparisons = claimants.flatMap(({ comparison }) => comparison ?? []);
   const messages = (['counted', 'advisory'] as const).map((kind) =>
@@ -115,7 +78,44 @@ export async function diffSeveral(
   });
 }
 
+/** The folders that may be unrun come last, because that depends on what the others have read. */
+async function compareEntries(machine: Machine, pairs: readonly InventoryPair[], settings: SeveralSettings): Promise<Result<ReadonlyMap<InventoryPair, ComparedEntry>, GitFailure>> {
+  const { system } = machine;
+  const main = pairs.find((pair) => settings.format === 'json' && isMain(pair, settings));
+  const maySkip = once(() =>
+    canReadNamed(
+      pairs,
+      async (pair) => (await loadSide(system, pair.new, withoutRunning(pair, settings))).inventory,
+    ),
+  );
+  const entries = new Map<InventoryPair, ComparedEntry>();
+  const unrun = new Set(pairs.filter((pair) => mayBeUnrun(machine, pair)));
+  const silent = { counted: [], advisory: [] };
+  for (const pair of [...pairs.filter((each) => !unrun.has(each)), ...unrun]) {
+    const unfetched = explainUnfetched(system, pair);
+    if (unfetched !== undefined) {
+      const inventory = enterUnfetched(pair, settings, unfetched, pair === main);
+      const note = `inventory-script: ${escapeControls(failureText(unfetched))}\n`;
+      entries.set(pair, { ...silent, inventory, claimant: claimCauses(machine, pair), note });
+      continue;
+    }
+    const read = unrun.has(pair) ? [...entries.values()].flatMap(claimIfRead) : [];
+    const edits = read.length > 0 ? listLoneEdits(machine, pair, read) : undefined;
+    if (edits?.length === 0) {
+      entries.set(pair, { ...silent, inventory: enterUnrun(system, pair) });
+      continue;
+    }
+    const chosen = chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, settings);
+    const entry = await compareEntry(machine, chosen, settings, { isMain: pair === main, maySkip });
+    if (!entry.ok) return entry;
+    entries.set(pair, entry.value);
+  }
+  return ok(entries);
+}
+
 interface ComparedEntry {
+  /** A line for standard error. */
+  readonly note?: string;
   readonly inventory: InventoryEntry<Comparison>;
   /** An unrun folder has none. */
   readonly claimant?: Claimant;
@@ -124,9 +124,10 @@ interface ComparedEntry {
   readonly advisory: readonly SideOutcome[];
 }
 
-function isRead({ inventory: { outcome } }: ComparedEntry): boolean {
-  if (outcome.status !== 'compared') return outcome.status === 'unaffected';
-  return judge(outcome.result).areHostsKnown;
+/** What an environment claims, unless its hosts could not be read. */
+function claimIfRead({ inventory: { outcome }, claimant }: ComparedEntry): Claimant | [] {
+  const isRead = outcome.status === 'compared' ? judge(outcome.result).areHostsKnown : outcome.status === 'unaffected';
+  return (isRead ? claimant : undefined) ?? [];
 }
 
 function enterUnfetched(

@@ -18,6 +18,7 @@ import { settings } from '../../formats/ansible-config/settings.js';
 import { mapBoth, type Both } from '../../tools/diff/both.js';
 import type { Comparison } from '../../tools/diff/comparison.js';
 import type { DescribedWarning } from '../../tools/diff/gate-warning.js';
+import { isKeptOutOfGit } from '../../tools/diff/sides/private-sources.js';
 import type { SideOrigin } from '../../tools/diff/sides/side.js';
 import { readConfiguredLevels } from '../../tools/lint/settings.js';
 import type { DiffOptions } from './choice.js';
@@ -41,7 +42,8 @@ export function warnOfLostInventory(
   return { ...comparison, warnings: [warning, ...(comparison.warnings ?? [])] };
 }
 
-function findLostInventory(origins: Both<SideOrigin>): DescribedWarning | undefined {
+/** Undefined unless an `ansible.cfg` of the old side names the inventory. */
+export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning | undefined {
   const { old, new: current } = origins;
   if (old.environment?.origin !== 'configured') return undefined;
   const before = old.analysis.files.withConfig(old.environment.config).config();
@@ -53,7 +55,8 @@ function findLostInventory(origins: Both<SideOrigin>): DescribedWarning | undefi
   const toNewSide = (path: string): string =>
     isWithin(roots.old, path) ? join(roots.new, relativePath(roots.old, path)) : path;
   const path = toNewSide(setting.origin);
-  if (isKeptOutOfGit(current, path) || isNamedElsewhere(current, path)) return undefined;
+  if (!system.kindOf(path) && (isKeptOutOfGit(current, path) || isNamedElsewhere(current, path)))
+    return undefined;
   const after = readSettingsFile(system, path);
   const named = after.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
   const exists = (source: string): boolean => system.kindOf(source) !== undefined;
@@ -84,15 +87,10 @@ function findLostInventory(origins: Both<SideOrigin>): DescribedWarning | undefi
     : undefined;
 }
 
-/** No revision shows whether such a file exists. */
-function isKeptOutOfGit({ isIgnored, isForeign }: SideOrigin, path: string): boolean {
-  return isIgnored?.(path) === true || isForeign?.(path) === true;
-}
-
-/** Whether the `ansible.cfg` at `path` is gone, and another one names the inventory, as after a move. */
-function isNamedElsewhere({ environment, analysis }: SideOrigin, path: string): boolean {
+/** Whether another `ansible.cfg` than that at `path` names the inventory, as after a move. */
+function isNamedElsewhere({ environment }: SideOrigin, path: string): boolean {
   const config = environment?.origin === 'configured' ? environment.config : undefined;
-  return config !== undefined && config !== path && !analysis.files.system.kindOf(path);
+  return config !== undefined && config !== path;
 }
 
 /** The key `inventory`, or else the start of the file. */

@@ -5,6 +5,7 @@
  * `--fail-on warning` also a new warning.
  * Loads late: only `diff` needs it.
  */
+import { resolve } from 'node:path';
 import { openAnalysis } from '../../ansible/analysis/analysis.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -14,6 +15,7 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { renderDiffJson } from '../../tools/diff/output/render-json.js';
 import { composePage, composeSeveral } from '../../tools/diff/output/compose-page.js';
 import { listMarkers } from '../../tools/diff/output/inventories.js';
+import { joinLinkedFiles } from '../../tools/diff/output/linked-files.js';
 import type { Page } from '../../tools/diff/output/page.js';
 import { renderMarkdown } from '../../tools/diff/output/render-markdown.js';
 import { renderText } from '../../tools/diff/output/render-text.js';
@@ -161,7 +163,12 @@ async function runSeveral(
     return toResult(data, renderSeveralJson(data), stderr);
   }
   const shown = judge(publishSeveral(inventories, rest, 'people'));
-  const page = composeSeveral(shown, {
+  const joined = joinLinkedFiles(shown, (file) => {
+    const side = pairs[0]?.new.analysis.files.system ?? system;
+    const path = side.realPath(resolve(system.realPath(system.cwd), file));
+    return { path, file: displayName(system, path) };
+  });
+  const page = composeSeveral(joined, {
     isUnfolded: options.isUnfolded,
     unfoundInventories: await listUnfoundInventories(
       machine,

@@ -11,42 +11,38 @@ import { reachesEnvironment } from '../../tools/diff/account/reaches-environment
 import type { Comparison, InventoryEntry } from '../../tools/diff/comparison.js';
 import { findSourceSubmodule } from '../../tools/diff/sides/absent-submodules.js';
 import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
+import { isKeptOutOfGit } from '../../tools/diff/sides/private-sources.js';
 import { isAbsent } from '../../tools/diff/sides/side-environments.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { affectedEnvironments } from '../../tools/discover/affected-environments.js';
 import { withMissingSources } from './complete-pair.js';
 
 /**
- * The folder of the `ansible.cfg`, if nothing explains why both revisions lack all its sources: Git would track them,
+ * Whether nothing explains why both revisions lack all the sources that an `ansible.cfg` names: Git would track them,
  * and they are in no submodule. The settings in use are those of a real run, and so are those that the user names.
  */
-export function findUnrunFolder({ analysis }: Machine, pair: InventoryPair): string | undefined {
+export function mayBeUnrun({ analysis }: Machine, pair: InventoryPair): boolean {
   const { environment, isRequired } = pair.member;
   const { origin, config, sources } = environment;
-  const { repository, isIgnored, isForeign } = pair.new;
-  if (origin !== 'configured' || config === undefined || repository === undefined) return undefined;
+  const { repository } = pair.new;
+  if (origin !== 'configured' || config === undefined || repository === undefined) return false;
   if (!isAbsent(pair) || isRequired === true || config === analysis.files.config().file?.path)
-    return undefined;
+    return false;
   const isNowhere = (source: string): boolean =>
     isAbsolute(source) &&
     isWithin(repository.root, source) &&
     [pair.old, pair.new].every((side) => !side.analysis.files.system.kindOf(source)) &&
-    isForeign?.(source) !== true &&
-    isIgnored?.(source) !== true &&
+    !isKeptOutOfGit(pair.new, source) &&
     findSourceSubmodule(pair, source) === undefined;
-  return sources.every(isNowhere) ? dirname(config) : undefined;
+  return sources.every(isNowhere);
 }
 
-/**
- * The changed files that the folder's settings, variables or playbooks reach, and that none of `others` does.
- * Undefined if no other environment was read.
- */
+/** The changed files that the folder's settings, variables or playbooks reach, and that none of `others` does. */
 export function listLoneEdits(
   { system }: Machine,
   pair: InventoryPair,
   others: readonly Claimant[],
-): readonly string[] | undefined {
-  if (others.length === 0) return undefined;
+): readonly string[] {
   const claimed = new Set(others.flatMap(({ claims }) => [...claims.claimed]));
   const left = pair.changed.filter((path) => !claimed.has(path));
   if (left.length === 0) return [];
@@ -67,9 +63,9 @@ export function listLoneEdits(
 /** The one line that names the folder. */
 export function enterUnrun(
   system: System,
-  { file }: InventoryPair,
-  folder: string,
+  { file, member }: InventoryPair,
 ): InventoryEntry<Comparison> {
+  const folder = dirname(member.environment.config ?? '');
   const reason = `it exists on neither side, so the folder \`${displayName(system, folder)}\` is taken to be never run`;
   return {
     file,

@@ -74,6 +74,12 @@ describe('a folder whose ansible.cfg names an absent inventory', () => {
     expect(stdout).to.include('1 task changes on 2 hosts').and.include('shared/site.yml:4');
   });
 
+  it('counts a new play of a linked playbook once', async () => {
+    const { stdout } = await review(project, { 'shared/site.yml': play('fire') + play('cool') });
+    expect(stdout).to.include('1 play and 1 task are added on 2 hosts');
+    expect(stdout).not.to.match(/(?:north|south)\/site\.yml|\+ play /);
+  });
+
   it('shows each edit once if only one of two is its own', async () => {
     const { exitCode, stdout } = await review(project, { ...sharedEdit, ...loneEdit });
     expect(exitCode).to.equal(2);

@@ -9,6 +9,7 @@ import type { Environment } from '../../../ansible/environments/environment.js';
 import { listSourceFiles } from '../../../ansible/environments/source-folders.js';
 import { findFormat, isProgramLink } from '../../../ansible/environments/source-format.js';
 import type { Files } from '../../../ansible/files/files.js';
+import { isIgnoredByGit } from '../../../ansible/playbooks/ignore-files.js';
 import { findSourceFolders } from '../../../ansible/vars-files/play-settings.js';
 import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
 import type { ForeignTest } from '../../../base/git/foreign-paths.js';
@@ -67,6 +68,13 @@ export function withPrivateSources<Sides extends Origins>(
     };
   });
   return { ...origins, ...(areRead ? dropMissingSources(sides) : { ...sides, missing: [] }) };
+}
+
+/** Whether no revision could have an absolute path, which need not exist: it is foreign, or Git would ignore it. */
+export function isKeptOutOfGit(side: SideOrigin, path: string): boolean {
+  const { repository, analysis, isIgnored, isForeign } = side;
+  if (isIgnored?.(path) === true || isForeign?.(path) === true) return true;
+  return repository !== undefined && isIgnoredByGit(analysis.files, repository.root, path);
 }
 
 /** The same side, with the files that `alter` makes of its own. */
