@@ -164,7 +164,11 @@ async function search(
 }
 
 /** Undefined if none of the inventories that a search has found is worth comparing. */
-function chooseAmong(machine: Machine, request: DiffRequest, pairs: readonly InventoryPair[]): Choice | undefined {
+function chooseAmong(
+  machine: Machine,
+  request: DiffRequest,
+  pairs: readonly InventoryPair[],
+): Choice | undefined {
   const { system } = machine;
   const { options } = request;
   const [only, other] = pairs;

@@ -79,7 +79,11 @@ export async function diffSeveral(
 }
 
 /** The folders that may be unrun come last, because that depends on what the others have read. */
-async function compareEntries(machine: Machine, pairs: readonly InventoryPair[], settings: SeveralSettings): Promise<Result<ReadonlyMap<InventoryPair, ComparedEntry>, GitFailure>> {
+async function compareEntries(
+  machine: Machine,
+  pairs: readonly InventoryPair[],
+  settings: SeveralSettings,
+): Promise<Result<ReadonlyMap<InventoryPair, ComparedEntry>, GitFailure>> {
   const { system } = machine;
   const main = pairs.find((pair) => settings.format === 'json' && isMain(pair, settings));
   const maySkip = once(() =>
@@ -126,7 +130,10 @@ interface ComparedEntry {
 
 /** What an environment claims, unless its hosts could not be read. */
 function claimIfRead({ inventory: { outcome }, claimant }: ComparedEntry): Claimant | [] {
-  const isRead = outcome.status === 'compared' ? judge(outcome.result).areHostsKnown : outcome.status === 'unaffected';
+  const isRead =
+    outcome.status === 'compared'
+      ? judge(outcome.result).areHostsKnown
+      : outcome.status === 'unaffected';
   return (isRead ? claimant : undefined) ?? [];
 }
 
