@@ -47,7 +47,7 @@ for (const { layout, folder, source } of layouts)
           const run = await runIn(root, `main~1 main --tasks --fail-on warning ${flags}`);
           const printed = run.stdout + run.stderr;
           expect(run.exitCode, printed).to.be.oneOf(warning ? [1, 2] : [0]);
-          if (warning) expect(printed).to.include('lint/lost-inventory').and.include(warning);
+          if (warning) expect(printed).to.include('lint/lost-inventory  ').and.include(warning);
         }
       });
   });
