@@ -38,6 +38,8 @@ export interface Namer extends Pick<FileName, 'range'> {
   readonly isVague: boolean;
   /** True if the name ends in that of the file. */
   readonly isByName: boolean;
+  /** True for the source of a task or lookup that has a computed part, such as `keys/{{ item }}.pub`. */
+  readonly isComputed: boolean;
 }
 
 type OriginFinder = (file: string) => Origins;
@@ -154,6 +156,7 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
         range,
         isVague: folders === undefined && basename(name) !== basename(path),
         isByName: basename(name) === basename(path),
+        isComputed: folders !== undefined && name.includes(wildcard),
         readsText: folders?.includes('templates') === true && !folders.includes('vars'),
       }));
   };

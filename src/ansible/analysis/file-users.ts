@@ -60,6 +60,8 @@ export function openFileUses(
   // The roles of a file that a play is known to run have their users already.
   const listUnknownCallers = (path: string): readonly string[] =>
     listRoleCallers(files.all, root, path).filter((caller) => findDirect(caller) === undefined);
+  const mayBeUsed = (path: string): boolean =>
+    findDirect(path) !== undefined || listNamers(path).length + listUnknownCallers(path).length > 0;
   const find = (path: string): FileUse | undefined => {
     const direct = findDirect(path);
     // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
@@ -80,14 +82,25 @@ export function openFileUses(
       }
     }
     if (users.size === 0) return undefined;
-    const readsText = ownPaths
-      .flatMap(listNamers)
-      .some((namer) => namer.readsText && findDirect(namer.file) !== undefined);
+    const namers = ownPaths.flatMap(listNamers);
+    const readsText = namers.some(
+      (namer) => namer.readsText && findDirect(namer.file) !== undefined,
+    );
     const kind = readsText ? 'content' : (direct?.kind ?? 'content');
-    return { users: [...users], kind, role: direct?.role };
+    const isComputed = direct === undefined && hasOnlyComputedNames(project, path, namers);
+    const computedNamers = isComputed ? namers.filter(({ file }) => mayBeUsed(file)) : undefined;
+    return { users: [...users], kind, role: direct?.role, computedNamers };
   };
   const answers = new Map<string, FileUse | undefined>();
   return (path) => memo(answers, path, find);
+}
+
+function hasOnlyComputedNames(project: Project, path: string, namers: readonly Namer[]): boolean {
+  return (
+    namers.length > 0 &&
+    namers.every(({ isComputed }) => isComputed) &&
+    listUnseenReaders(project, path, namers).length === 0
+  );
 }
 
 /** A template of a role may be rendered from outside it too. */

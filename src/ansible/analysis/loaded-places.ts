@@ -16,6 +16,7 @@ import { listRequirements, readRequired } from '../playbooks/requirements.js';
 import { listNamesakes } from '../playbooks/tracked-roles.js';
 import { contentsOf, linksOf } from '../playbooks/scopes.js';
 import { classifyPath } from '../files/path-kind.js';
+import type { Namer } from './file-namers.js';
 
 /** A play, the hosts that have the variables of a group or host, or all hosts. */
 export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string } | 'all';
@@ -26,6 +27,8 @@ export interface FileUse {
   readonly kind: 'playbook' | 'tasks' | 'variables' | 'settings' | 'content';
   /** The folder of the role that has it. */
   readonly role: string | undefined;
+  /** Set if only computed names lead to it, so that its users may all pick other files. */
+  readonly computedNamers?: readonly Namer[] | undefined;
 }
 
 type Place = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };

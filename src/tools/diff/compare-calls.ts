@@ -7,11 +7,13 @@ import type { FileWrite } from '../../ansible/analysis/host-files/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { inputsOf } from '../../inventory/expr/template-files.js';
 import { withoutCovered } from './account/covered-files.js';
+import { splitUnpicked } from './account/unpicked-files.js';
 import { listAssumptions } from './account/assumptions.js';
 import { listRetaggedFiles } from './account/retagged-tasks.js';
 import { mapBoth, type Both } from './both.js';
 import { doubtUncompared, type Comparison, type Doubt, type LineHiding } from './comparison.js';
 import type { Evidence } from './evidence.js';
+import { openFileEdits } from './files/delivered-files.js';
 import type { Diff, SideKey, UncomparedFile } from './model.js';
 import type { ChangedFile } from './plays/changed-files.js';
 import type { PlaySide } from './plays/play-side.js';
@@ -36,7 +38,7 @@ import { describeRenames } from './tasks/describe-renames.js';
 import { openDetails } from './tasks/details.js';
 import { listWrites, type CatalogDiff } from './tasks/differences.js';
 import { findEditedValues, type EditedValue } from './tasks/edited-values.js';
-import { findEdits, type EditRequest, type Edits } from './tasks/edits.js';
+import { findEdits, type EditedFile, type EditRequest, type Edits } from './tasks/edits.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
 import { listLeftOut, listOtherTasks, listReaders } from './tasks/list-briefly.js';
 import { listCallChanges, listTaskNotices, type Presentation } from './tasks/list-changes.js';
@@ -84,6 +86,8 @@ export interface CallFindings extends Pick<
 > {
   /** Set with `--tasks`. */
   readonly evidence: Evidence | undefined;
+  /** The changed files that only fit a computed name, and that no host picks. */
+  readonly unpicked?: readonly EditedFile[];
   readonly hiding?: LineHiding;
   /** Empty unless the request `findsWarnings`. */
   readonly warnings?: readonly GateWarning[];
@@ -180,7 +184,7 @@ function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallF
         ]
       : [],
     readers: [],
-    doubts: listDoubts(sides, change, others, tasks),
+    ...listDoubts(sides, change, others, tasks),
     secrets,
     hiding: { replacedTexts, hiddenSides: [...noted], describeWith: describeAgain(sides, change) },
     evidence:
@@ -242,7 +246,10 @@ function openPresentation(
   ];
   const noted = new Set<SideKey>();
   const diff = { ...request.diff, replacedTexts };
-  const publicity = openPublicity(sides, { diff, secrets }, request.all, { exposed, noted });
+  const publicity = {
+    ...openPublicity(sides, { diff, secrets }, request.all, { exposed, noted }),
+    ...openFileEdits(sides, edits.files),
+  };
   const details =
     addedRoles &&
     openDetails(compared, edits.origins, { roles: addedRoles, values: editedValues }, publicity);
@@ -297,17 +304,19 @@ function listDoubts(
   { request, edits, compared }: ComparedChange,
   others: CallFindings['readers'],
   tasks: CallFindings['tasks'],
-): readonly Doubt[] {
-  const uncompared = withoutCovered(request.uncompared, edits, compared);
+): Pick<CallFindings, 'doubts' | 'unpicked'> {
+  const uncovered = withoutCovered(request.uncompared, edits, compared);
+  const { uncompared, unpicked } = splitUnpicked(uncovered, edits, compared);
   const listed = new Set(uncompared.map(({ file }) => file));
   const retagged = listRetaggedFiles(sides, edits, compared).filter(
     ({ file }) => !listed.has(file),
   );
-  return [
+  const doubts = [
     ...doubtUncompared([...uncompared, ...retagged]),
     ...others.map((task): Doubt => ({ kind: 'other-task', ...task })),
     ...listAssumptions(sides, edits, compared, new Set(tasks.flatMap(({ hosts }) => hosts))),
   ];
+  return { doubts, unpicked };
 }
 
 /** The secrets among the parameters of missing and added roles, the variables of their plays, and those of skipped tasks. */

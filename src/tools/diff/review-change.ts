@@ -11,6 +11,7 @@ import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { isNowhere } from '../../base/source/source.js';
 import { anyHost } from '../../base/text/stand-in-names.js';
+import { withoutUnpicked } from './account/unclaimed-files.js';
 import { accountForChange, type Claimant } from './account-for-change.js';
 import { listLockedFiles } from './account/locked-files.js';
 import { compareLoneInventory } from './account/lone-inventory.js';
@@ -221,7 +222,12 @@ async function compareProjects(
       : undefined;
   if (options.depth === 'tasks') await decryptVariables(sides, options.openKeyring);
   const extent = findExtent(sides, diff, options.depth);
-  const { evidence, doubts, ...onHosts }: CallFindings = extent
+  const {
+    evidence,
+    doubts,
+    unpicked = [],
+    ...onHosts
+  }: CallFindings = extent
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,
@@ -259,7 +265,8 @@ async function compareProjects(
   };
   const compared = { comparison, changed, ofCalls: onHosts.warnings ?? [] };
   const warnings = forWarnings && (await listWarnings(sides, forWarnings, compared));
-  return { value: { comparison: { ...comparison, warnings }, claims, evidence }, diagnostics };
+  const uses = withoutUnpicked(sides, { claims, evidence }, unpicked);
+  return { value: { comparison: { ...comparison, warnings }, ...uses }, diagnostics };
 }
 
 /** For one inventory. With several, `publishSeveral` takes what `accountForChange` says about all of them. */

@@ -26,11 +26,20 @@ export function listNamedInputs(
   { step, module, args }: Pick<Call, 'step' | 'module' | 'args'>,
 ): Inputs {
   const isRemote = isOn(args.get('remote_src')) === 'yes' || namesNoFile(module);
-  const paths = [...(isRemote || writesFiles(step) ? [] : args)].flatMap(([key, value]) => {
+  const named = [...(isRemote || writesFiles(step) ? [] : args)].flatMap(([key, value]) => {
     const isSource = sourceKey.test(key) || module === 'script';
     return listLeaves(value).flatMap((leaf) => listPaths(renderer, step, leaf, isSource));
   });
-
+  const below = (path: string): readonly string[] =>
+    renderer.access.files.system.kindOf(path) === 'file'
+      ? [path]
+      : renderer.sources.listBelow(path);
+  const contents = [...new Set(named)].map((path) => ({ path, files: below(path) }));
+  const paths = contents.flatMap(({ files }) => files);
+  // The files of a folder keep their names on the host, unless `assemble` joins them.
+  const names = (module === 'assemble' ? [] : contents).flatMap(({ path, files }) =>
+    files.flatMap((file) => (file === path ? [] : decisive('', relativePath(path, file)))),
+  );
   const inputs = [...new Set(paths)].map((path): Inputs => {
     const content = renderer.sources.read(path);
     const bytes = content.unknown
@@ -45,7 +54,7 @@ export function listNamedInputs(
       'segments' in rendered ? inputsOf(rendered.segments) : [rendered.inputs, anything],
     ];
   });
-  return isOwnAction(step, module) ? [inputs, anything] : inputs;
+  return [...inputs, ...names, ...(isOwnAction(step, module) ? [anything] : [])];
 }
 
 /** An action plugin can read any variable. */
@@ -61,7 +70,7 @@ export function mayRender(module: string): boolean {
   return !/^(?:script|shell|command)$|(?:unarchive|synchronize|assemble|patch|copy)$/.test(module);
 }
 
-/** In a command, any word may be a path. */
+/** The files that an argument names, and for a source also the folders. In a command, any word may be a path. */
 function listPaths(
   { sources, access }: Renderer,
   step: Step,
@@ -81,10 +90,7 @@ function listPaths(
       ['files', 'templates'].flatMap((folder) => locate(placeOf(step), folder, word).paths),
     )
     .filter(sources.mayRead)
-    .flatMap((path) => {
-      if (access.files.system.kindOf(path) === 'file') return path;
-      return isSource ? sources.listBelow(path) : [];
-    });
+    .filter((path) => isSource || access.files.system.kindOf(path) === 'file');
 }
 
 /** Elsewhere, `name: app.service` does not mean the file of that name in the role. */

@@ -18,6 +18,7 @@ import { variablesAt } from '../../plays/read.js';
 import type { GapWrite, PlayRun, Step, TaskStep } from '../../plays/trace.js';
 import { nameOf } from '../host-files/contents.js';
 import type { Call, Unknown } from './model.js';
+import { isAbsentOption } from './optional-includes.js';
 import { liesIn } from '../../files/path-kind.js';
 
 export function toUnknown(gap: Gap, step: Step | undefined): Unknown {
@@ -93,7 +94,7 @@ export function indexGaps({
 
 /** A missing role may set the variables of its own condition, so only a condition on set variables rules it out. */
 export function mayRun({ gap, step }: GapWrite, host: string): boolean {
-  if (step.hasEnded?.(host) === 'yes') return false;
+  if (step.hasEnded?.(host) === 'yes' || isAbsentOption(gap, step, host)) return false;
   const own =
     gap.isRole === true && 'kind' in gap.span ? itemsOf(nodeAt(gap.span as Node, 'when')) : [];
   const variables = variablesAt({ step, host });
@@ -116,7 +117,9 @@ export function listBroken(step: Step, host: string): readonly Unknown[] {
     step.kind === 'file'
       ? checkTasks(step)
       : [
-          ...listVarsGaps(step, host).filter(({ kind }) => kind !== 'encrypted'),
+          ...listVarsGaps(step, host).filter(
+            (gap) => gap.kind !== 'encrypted' && !isAbsentOption(gap, step, host),
+          ),
           ...checkEntryPoint(step),
         ];
   return gaps.map((gap) => toUnknown(gap, step));

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { isPlay } from '../../../ansible/analysis/file-users.js';
 import type { Both } from '../both.js';
+import type { Evidence } from '../evidence.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 import type { ChangedFile, Coverage } from '../plays/changed-files.js';
@@ -52,6 +53,30 @@ export function findClaims(
     all,
     claimed: new Set(all.flatMap((file) => (unclaimed.has(file) ? [] : file.new))),
     unclaimed: [...unclaimed],
+  };
+}
+
+/** Gives up the claim to the files that only fit a computed name, and that no host picks. `unpicked` has their real paths. */
+export function withoutUnpicked(
+  sides: Both<PlaySide>,
+  { claims, evidence }: { readonly claims: Claims; readonly evidence: Evidence | undefined },
+  unpicked: readonly { readonly paths: Both<string> }[],
+): { readonly claims: Claims; readonly evidence: Evidence | undefined } {
+  if (unpicked.length === 0 || evidence === undefined) return { claims, evidence };
+  const realPaths = new Set(unpicked.flatMap(({ paths }) => [paths.old, paths.new]));
+  const { system } = sides.new.inventory.files;
+  const released = claims.all.filter((file) => realPaths.has(system.realPath(file.new)));
+  const releasedPaths = new Set(released.map((file) => file.new));
+  return {
+    claims: {
+      all: claims.all,
+      claimed: new Set([...claims.claimed].filter((path) => !releasedPaths.has(path))),
+      unclaimed: [...claims.unclaimed, ...released],
+    },
+    evidence: {
+      ...evidence,
+      kinds: new Map([...evidence.kinds].filter(([path]) => !realPaths.has(path))),
+    },
   };
 }
 

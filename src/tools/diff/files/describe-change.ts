@@ -27,6 +27,12 @@ import { openTemplates, type OpenedTemplates } from '../publish/looked-up-templa
 import { publishName } from '../publish/rendered-secrets.js';
 import { publishLines, type Publicity } from '../publish/publish-lines.js';
 import { describeReason, explainOnce } from './changed-inputs.js';
+import {
+  describeDeliveries,
+  listDeliveriesOfWrites,
+  withoutNamed,
+  type FileEdits,
+} from './delivered-files.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines' | 'isHidden'>;
 
@@ -34,8 +40,21 @@ interface Tools extends Publicity {
   readonly digests: Digests;
 }
 
-/** Undefined if there is nothing to say. */
+/** Undefined if there is nothing to say. With `findFileAction`, it names the changed files that the content reads. */
 export function describeChange(
+  writes: Both<FileWrite | undefined>,
+  tools: Tools & Partial<FileEdits>,
+): Description | undefined {
+  const { findFileAction, isForPeople } = tools;
+  const description = describeWrites(writes, tools);
+  if (description === undefined || description.status === 'fails' || findFileAction === undefined)
+    return description;
+  const deliveries = listDeliveriesOfWrites(writes, { findFileAction });
+  const named = describeDeliveries(withoutNamed(deliveries, description.remarks), isForPeople);
+  return { ...description, remarks: [...description.remarks, ...named] };
+}
+
+function describeWrites(
   { old, new: current }: Both<FileWrite | undefined>,
   tools: Tools,
 ): Description | undefined {

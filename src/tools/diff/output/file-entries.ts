@@ -61,7 +61,8 @@ function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
     group.map(({ path }) => path),
     isUnfolded || group.length <= 8 ? Infinity : 3,
   );
-  if (status === 'no longer written') return [row('-', [paths, status])];
+  if (status === 'no longer written')
+    return [row('-', [paths, status]), ...unite(group, (file) => file.remarks).map(remark)];
   const isBrief = status === 'added' || (remarks.length === 1 && isHidden === true);
   const namesSource =
     isCopy || isUnfolded || (status === 'may change' && group[0].labels.length > 0);

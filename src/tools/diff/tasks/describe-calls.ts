@@ -42,6 +42,8 @@ import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { describeMove } from './describe-order.js';
 import type { Difference, Move } from './differences.js';
 import { compareConditions } from './edited-conditions.js';
+import type { FileEdits } from '../files/delivered-files.js';
+import { withDeliveries } from './name-deliveries.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './refusals.js';
 import { describeRenamedSource } from './renamed-sources.js';
@@ -58,14 +60,15 @@ import { signLines, describeLone } from './describe-lone.js';
 export function describeDifference(
   difference: Difference,
   isInFiles: boolean,
-  publicity: Publicity,
+  publicity: Publicity & FileEdits,
 ): CallDescription | undefined {
   const { old, new: current } = difference.calls;
   const call = current ?? old;
-  const finding =
+  const ofArguments =
     old && current
       ? comparePair(difference, { old, new: current }, isInFiles, publicity)
       : call && describeLone(difference, call, isInFiles, publicity);
+  const finding = ofArguments && withDeliveries(difference, ofArguments, publicity);
   const whole = withFailure(difference, finding && withRefusal(difference, finding, publicity));
   return call && whole && toDescription(difference, call, withSwitches(difference, call, whole));
 }
@@ -300,7 +303,10 @@ function describeContents(
 }
 
 /** The publicity for calls without a counterpart. If the change encrypts something, a removed task may have the plain text of a secret that an added one reads. */
-export function forLoneCalls(all: readonly Difference[], publicity: Publicity): Publicity {
+export function forLoneCalls<Tools extends Publicity>(
+  all: readonly Difference[],
+  publicity: Tools,
+): Tools {
   if (!publicity.editsEncrypted) return publicity;
   const inputs = mapBoth({ old: all, new: all }, (differences, key) =>
     [...new Set(differences.flatMap(({ calls }) => calls[key] ?? []))].map(inputsOfArguments),

@@ -16,6 +16,9 @@ import { entryOf, listLayersAt, traceName } from '../../../ansible/analysis/cata
 import type { EditedFile } from './edits.js';
 import { wordOfPath, wordsIn } from '../../../ansible/analysis/catalog/words.js';
 import { listPossibleValues } from '../../../ansible/analysis/catalog/possible-values.js';
+import { listComputedWords } from '../../../ansible/analysis/catalog/computed-files.js';
+import { judgeHanding } from '../../../ansible/analysis/catalog/handed-files.js';
+import type { Verdict } from '../../../ansible/playbooks/value.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { findGivenValue } from '../../../ansible/analysis/plays/given-value.js';
 
@@ -85,15 +88,16 @@ const indexFiles = oncePerObject(
 );
 
 function findSuspectFile(
-  { files, spread }: Surroundings,
+  around: Surroundings,
   calls: Both<Call>,
   host: string,
   { kind, name }: Origin,
 ): Suspects | undefined {
   if (kind !== 'file' && kind !== 'near file') return undefined;
-  const file = indexFiles(files).get(name.replace(/^\.\//, ''));
+  const file = indexFiles(around.files).get(name.replace(/^\.\//, ''));
   if (file === undefined) return undefined;
-  if (calls.new.gap) return kind === 'file' ? findHandedFile(spread, calls, host, file) : undefined;
+  if (calls.new.gap)
+    return findHandedFile(around, calls, host, { file, isByName: kind === 'file' });
   if (kind === 'near file' && !isCodeUnread(calls.new)) return undefined;
   const mayRead =
     mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old);
@@ -105,10 +109,10 @@ function findSuspectFile(
  * A file of variables that the play loads counts through its variables.
  */
 function findHandedFile(
-  spread: Spread,
+  { spread, catalogs }: Surroundings,
   calls: Both<Call>,
   host: string,
-  file: EditedFile,
+  { file, isByName }: { readonly file: EditedFile; readonly isByName: boolean },
 ): Suspects | undefined {
   if (file.role !== undefined || file.kind === 'playbook' || !file.listHosts().includes(host))
     return undefined;
@@ -120,9 +124,18 @@ function findHandedFile(
   const { ofValue } = wordsIn(step.run.interpreter.project);
   const namesFile = (node: Node | undefined): boolean =>
     node !== undefined && ofValue(node).includes(word);
+  const judge = (name: string): Verdict =>
+    judgeHanding(catalogs[key], { step, host }, name, file.paths[key]);
+  if (!isByName) {
+    const words = file.kind === 'content' ? listComputedWords('near', file.paths[key]) : [];
+    const computing = new Set(words.flatMap((computed) => [...spread.readersOf(computed)]));
+    const handedBy = [...computing].filter((name) => judge(name) === 'yes');
+    return handedBy.length > 0 ? { suspects: [file.name], handedBy } : undefined;
+  }
   const namers = [...spread.readersOf(word)];
   const handedBy = namers.filter(
-    (name) => listPossibleValues({ step, host }, name)?.some(namesFile) ?? true,
+    (name) =>
+      (listPossibleValues({ step, host }, name)?.some(namesFile) ?? true) && judge(name) !== 'no',
   );
   // Without such variables, the name comes from a task, such as a `set_fact`.
   const isFromTask = namers.length === 0 && file.kind !== 'variables';

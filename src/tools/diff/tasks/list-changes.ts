@@ -10,6 +10,7 @@ import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { otherHost, type PlayRun, type Step } from '../../../ansible/analysis/plays/steps.js';
 import { mapBoth, type Both } from '../both.js';
 import { distinctLines } from '../change-line.js';
+import type { FileEdits } from '../files/delivered-files.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import type { Details } from './details.js';
@@ -36,7 +37,7 @@ import { isNewFailure } from '../verdict.js';
 import { mayBeAnyItem } from './pair-items.js';
 
 export interface Presentation {
-  readonly publicity: Publicity;
+  readonly publicity: Publicity & FileEdits;
   /** Whether the review shows this difference already, as a changed file of its host. */
   readonly isInFiles: (difference: Difference) => boolean;
   /** The failures that the entries of files show already. */

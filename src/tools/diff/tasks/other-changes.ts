@@ -3,9 +3,6 @@ import { endsRun } from '../../../ansible/analysis/catalog/faults/model.js';
 import { gathersOnlyIfAsked } from '../../../ansible/analysis/catalog/implicit-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listNotified } from '../../../ansible/analysis/catalog/stops.js';
-import { textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
-import { isVaultText } from '../../../base/secrecy/vault-text.js';
-import { listInputs } from '../../../inventory/expr/template-files.js';
 import { otherOf, mapBoth, type Both } from '../both.js';
 import { listSome } from '../change-line.js';
 import { hasNeverTag, haveSameModule, partsOfCall } from '../call-parts.js';
@@ -23,18 +20,6 @@ export function listOtherChanges(
     (call) => (call.step.task ? listNotified(call.step) : call.notifies).join(', ') || 'nothing',
   );
   const never = mapBoth(calls, hasNeverTag);
-  const files = mapBoth(
-    calls,
-    ({ inputs }) =>
-      new Map(
-        listInputs(inputs).flatMap(({ kind, name, text }) =>
-          kind === 'file' && !isVaultText(text) ? [[name, text] as const] : [],
-        ),
-      ),
-  );
-  const edited = [...files.new].flatMap(([name, text]) =>
-    files.old.has(name) && files.old.get(name) !== text ? name : [],
-  );
   return [
     ...(haveSameModule(calls) ? [] : [`module  ${old.module} → ${current.module}`]),
     ...(handlersOf(old) === handlersOf(current)
@@ -46,10 +31,6 @@ export function listOtherChanges(
       ? ['with `gathering = explicit`, a play gathers facts only if it says so']
       : []),
     ...(never.old === never.new ? [] : [`it ${never.new ? 'gains' : 'loses'} the tag never`]),
-    ...(edited.length === 0 ||
-    !(current.module === 'script' || textOfArgument(current.args.get('src')))
-      ? []
-      : [`${listSome(edited)} changed`]),
     ...(worksAgain(calls) ? ['it no longer fails'] : []),
   ];
 }

@@ -22,6 +22,7 @@ import type { CatalogDiff } from './differences.js';
 import { findEdited, findRespelled, identifyTask } from './edited-tasks.js';
 import { namePlaybook } from './list-changes.js';
 import { describeEdits } from './skipped-edits.js';
+import type { FileEdits } from '../files/delivered-files.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { describeDifference, forLoneCalls } from './describe-calls.js';
 import { signLines } from './describe-lone.js';
@@ -51,7 +52,7 @@ const reason = 'it is edited, and may run if a missing role or an unread file se
 export function describeSkippedTasks(
   sides: Both<PlaySide>,
   compared: CatalogDiff,
-  publicity: Publicity,
+  publicity: Publicity & FileEdits,
 ): SkippedTasks {
   const result: SkippedTasks = { notices: [], changes: [], doubtful: new Set() };
   const byTask = groupedBy(listEditedSteps(compared), ({ key, step }) =>
@@ -113,7 +114,10 @@ function classifyStep({ task }: Step): Subject {
 }
 
 /** One notice for each skipped task that a changed variable or file would change. */
-function listDormantNotices({ dormant }: CatalogDiff, publicity: Publicity): readonly TaskNotice[] {
+function listDormantNotices(
+  { dormant }: CatalogDiff,
+  publicity: Publicity & FileEdits,
+): readonly TaskNotice[] {
   const ofLone = forLoneCalls(dormant, publicity);
   const described = dormant.flatMap((difference) => {
     const { old, new: current } = difference.calls;

@@ -1,0 +1,47 @@
+/** Whether a variable hands a file to code that was not read. `files/{{ inventory_hostname }}/app.conf` is another file on each host. */
+import { basename } from 'node:path';
+import { nowhere } from '../../../base/source/source.js';
+import { listInputs, inputsOf } from '../../../inventory/expr/template-files.js';
+import { locate } from '../../playbooks/locate-files.js';
+import { placeOf } from '../../plays/find-files.js';
+import { mayNamePath } from '../../playbooks/name-pattern.js';
+import { templateAt } from '../../playbooks/nodes.js';
+import type { Verdict } from '../../playbooks/value.js';
+import type { Viewpoint } from '../../plays/trace.js';
+import { listLeaves } from '../host-files/arguments.js';
+import { nameOf } from '../host-files/contents.js';
+import type { Catalog } from './catalog.js';
+import { readVariables } from './stops.js';
+
+/**
+ * `path` is a real path. The answer is no only if the value has the name of the file, and each time in another folder.
+ */
+export function judgeHanding(
+  catalog: Catalog,
+  { step, host }: Viewpoint,
+  name: string,
+  path: string,
+): Verdict {
+  const { keep, project } = step.run.interpreter;
+  const definitions = keep(project, `value of ${name}`, () => [
+    { ...nowhere, key: name, value: templateAt(nowhere, `{{ ${name} }}`) },
+  ]);
+  const value = readVariables(catalog, step, host, definitions).get(name);
+  const leaves = value ? listLeaves(value) : [];
+  const namesakes = leaves.map((leaf) => nameOf(leaf)).filter((text) => text.includes(basename(path)));
+  const isPath = (text: string): boolean => /^[\w./@+-]+$/.test(text);
+  const { system } = project.files;
+  const locateAll = (text: string): readonly string[] =>
+    ['files', 'templates']
+      .flatMap((folder) => locate(placeOf(step), folder, text).paths)
+      .map((found) => system.realPath(found));
+  const fits = (text: string): boolean =>
+    mayNamePath(text, path, (folder) => system.realPath(folder)) || locateAll(text).includes(path);
+  if (namesakes.filter(isPath).some(fits)) return 'yes';
+  const readsFile = listInputs(leaves.map(inputsOf)).some(
+    (input) => input.kind === 'file' && basename(input.name) === basename(path),
+  );
+  const isRuledOut =
+    namesakes.length > 0 && namesakes.every(isPath) && !readsFile;
+  return isRuledOut ? 'no' : 'may';
+}

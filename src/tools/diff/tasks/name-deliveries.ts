@@ -1,0 +1,76 @@
+/** Adds to the entry of a task the names of the files that it starts or stops to read, or that are edited. */
+import { isPrivate } from '../../../ansible/analysis/catalog/make-call.js';
+import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
+import type { Inputs } from '../../../ansible/analysis/host-files/model.js';
+import { listProducers } from '../../../ansible/analysis/host-files/trace-writers.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
+import { mapBoth } from '../both.js';
+import { remarkLine } from '../change-line.js';
+import {
+  describeDeliveries,
+  listDeliveries,
+  readsFile,
+  withoutNamed,
+  type Delivery,
+  type FileEdits,
+} from '../files/delivered-files.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import type { Finding } from '../task-changes.js';
+import type { Difference } from './differences.js';
+
+export function withDeliveries(
+  difference: Difference,
+  finding: Finding,
+  tools: Publicity & FileEdits,
+): Finding {
+  const deliveries = difference.suspects ? [] : findDeliveries(difference, tools);
+  if (deliveries.length === 0) return finding;
+  const { old, new: current } = difference.calls;
+  const isCertain = finding.status === 'may change' && old && current && sendsSource(current);
+  const judged: Finding = isCertain ? { status: 'changed', lines: finding.lines } : finding;
+  const shown = [...judged.lines.map(({ text }) => text), judged.reason ?? ''];
+  const remarks = describeDeliveries(withoutNamed(deliveries, shown), tools.isForPeople);
+  return { ...judged, lines: [...judged.lines, ...remarks.map(remarkLine)] };
+}
+
+/** An item that only one side has is compared with another item of its loop, since all items share what the loop has read. */
+function findDeliveries(
+  { calls, fellow }: Difference,
+  tools: Publicity & FileEdits,
+): readonly Delivery[] {
+  const compared = mapBoth(calls, (call) => call ?? fellow);
+  const inputs = mapBoth(compared, (call) => (call ? listReadInputs(call) : []));
+  // The name of a file that the change leaves alone may come from a value that is hidden.
+  const namesUnchanged = [compared.old, compared.new].every(
+    (call) =>
+      call !== undefined &&
+      !isPrivate(call.keywords) &&
+      !listInputs(listReadInputs(call)).some(
+        (input) => input.kind !== 'file' && tools.isSecret(input),
+      ),
+  );
+  return listDeliveries(inputs, tools).filter(
+    ({ side, action }) =>
+      (side ? calls[side] : calls.old && calls.new) !== undefined &&
+      (action !== undefined || namesUnchanged),
+  );
+}
+
+/**
+ * The inputs of those parts of a call that read a file. What it only has through the result of another task is named
+ * in the entry of that task, and what `template` and `copy` read is named with their files.
+ */
+const listReadInputs = oncePerObject(({ args, inputs, files }: Call): Inputs => {
+  if (files.length > 0) return [];
+  const segments = [...args.values()].flatMap(listLeaves).flat();
+  return [inputs, ...segments.map((segment) => inputsOf([segment]))].filter(
+    (part) => readsFile(part) && listProducers(part).length === 0,
+  );
+});
+
+/** Whether a call sends the files that it names, as `script` and `synchronize` do. Other files are then a certain change. */
+function sendsSource({ module, args }: Call): boolean {
+  return module === 'script' || textOfArgument(args.get('src')) !== undefined;
+}
