@@ -95,10 +95,13 @@ export function openFileUses(
   return (path) => memo(answers, path, find);
 }
 
+/** The fixed part of a computed name, such as `'keys/'` in `'keys/' + item`, is also found as a vague word. */
 function hasOnlyComputedNames(project: Project, path: string, namers: readonly Namer[]): boolean {
+  const placeOf = ({ file, range }: Namer): string => `${file} ${range?.start ?? ''}`;
+  const computing = new Set(namers.filter(({ isComputed }) => isComputed).map(placeOf));
   return (
     namers.length > 0 &&
-    namers.every(({ isComputed }) => isComputed) &&
+    namers.every((namer) => namer.isComputed || (namer.isVague && computing.has(placeOf(namer)))) &&
     listUnseenReaders(project, path, namers).length === 0
   );
 }

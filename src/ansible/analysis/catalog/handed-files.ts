@@ -28,7 +28,10 @@ export function judgeHanding(
   ]);
   const value = readVariables(catalog, step, host, definitions).get(name);
   const leaves = value ? listLeaves(value) : [];
-  const namesakes = leaves.map((leaf) => nameOf(leaf)).filter((text) => text.includes(basename(path)));
+  const namesakes = leaves
+    .map((leaf) => nameOf(leaf))
+    .filter((text) => text.includes(basename(path)));
+  if (namesakes.length === 0) return 'may';
   const isPath = (text: string): boolean => /^[\w./@+-]+$/.test(text);
   const { system } = project.files;
   const locateAll = (text: string): readonly string[] =>
@@ -41,7 +44,5 @@ export function judgeHanding(
   const readsFile = listInputs(leaves.map(inputsOf)).some(
     (input) => input.kind === 'file' && basename(input.name) === basename(path),
   );
-  const isRuledOut =
-    namesakes.length > 0 && namesakes.every(isPath) && !readsFile;
-  return isRuledOut ? 'no' : 'may';
+  return namesakes.every(isPath) && !readsFile ? 'no' : 'may';
 }

@@ -64,9 +64,10 @@ export function listDeliveries(
     inputs,
     (ofSide) =>
       new Map(
-        listInputs(ofSide).flatMap(({ kind, name, text }) =>
-          kind === 'file' ? [[name, text] as const] : [],
-        ),
+        listInputs(ofSide)
+          .flatMap(({ kind, name, text }) => (kind === 'file' ? [[name, text] as const] : []))
+          // A name without a text gives way to the same name with one.
+          .sort(([, left], [, right]) => Math.sign(left.length) - Math.sign(right.length)),
       ),
   );
   const edited = [...texts.new].flatMap(([name, text]): Delivery | [] => {

@@ -2,6 +2,7 @@
  * Why a call that looks the same on both sides may differ: a part of it was not read, and a change can reach that. For
  * example, an encrypted template may read a changed `port`, or include a changed file in `templates/`.
  */
+import { basename, dirname } from 'node:path';
 import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
 import { mayReadAnyVariable } from '../../../ansible/analysis/catalog/compared-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
@@ -14,7 +15,7 @@ import type { Causes, Origin, Origins, Spread } from './causes.js';
 import { findChangedNames } from '../plays/changed-names.js';
 import { entryOf, listLayersAt, traceName } from '../../../ansible/analysis/catalog/stops.js';
 import type { EditedFile } from './edits.js';
-import { wordOfPath, wordsIn } from '../../../ansible/analysis/catalog/words.js';
+import { folderWord, wordOfPath, wordsIn } from '../../../ansible/analysis/catalog/words.js';
 import { listPossibleValues } from '../../../ansible/analysis/catalog/possible-values.js';
 import { listComputedWords } from '../../../ansible/analysis/catalog/computed-files.js';
 import { judgeHanding } from '../../../ansible/analysis/catalog/handed-files.js';
@@ -106,7 +107,7 @@ function findSuspectFile(
 
 /**
  * A role or file that was not read gets a file of the project only if its own entry or a variable of the host names it.
- * A file of variables that the play loads counts through its variables.
+ * A file of variables that the play loads counts through its variables. `isByName` is false if the file only fits a computed name.
  */
 function findHandedFile(
   { spread, catalogs }: Surroundings,
@@ -127,7 +128,7 @@ function findHandedFile(
   const judge = (name: string): Verdict =>
     judgeHanding(catalogs[key], { step, host }, name, file.paths[key]);
   if (!isByName) {
-    const words = file.kind === 'content' ? listComputedWords('near', file.paths[key]) : [];
+    const words = file.kind === 'content' ? listWordsOfComputed(file.paths[key]) : [];
     const computing = new Set(words.flatMap((computed) => [...spread.readersOf(computed)]));
     const handedBy = [...computing].filter((name) => judge(name) === 'yes');
     return handedBy.length > 0 ? { suspects: [file.name], handedBy } : undefined;
@@ -143,6 +144,11 @@ function findHandedFile(
   return handedBy.length > 0 || isFromTask || isInEntry
     ? { suspects: [file.name], handedBy }
     : undefined;
+}
+
+/** The words of a value that may compute this path, as `files/{{ inventory_hostname }}.conf` does. */
+function listWordsOfComputed(path: string): readonly string[] {
+  return [...listComputedWords('near', path), folderWord(basename(dirname(path)))];
 }
 
 function listSuspectVariables(

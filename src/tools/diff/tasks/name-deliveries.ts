@@ -1,10 +1,12 @@
 /** Adds to the entry of a task the names of the files that it starts or stops to read, or that are edited. */
+import { isAbsolute } from 'node:path';
 import { isPrivate } from '../../../ansible/analysis/catalog/make-call.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listLeaves, textOfArgument } from '../../../ansible/analysis/host-files/arguments.js';
 import type { Inputs } from '../../../ansible/analysis/host-files/model.js';
 import { listProducers } from '../../../ansible/analysis/host-files/trace-writers.js';
 import { oncePerObject } from '../../../base/data/memo.js';
+import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
 import { mapBoth } from '../both.js';
 import { remarkLine } from '../change-line.js';
@@ -62,13 +64,22 @@ function findDeliveries(
  * The inputs of those parts of a call that read a file. What it only has through the result of another task is named
  * in the entry of that task, and what `template` and `copy` read is named with their files.
  */
-const listReadInputs = oncePerObject(({ args, inputs, files }: Call): Inputs => {
+const listReadInputs = oncePerObject((call: Call): Inputs => {
+  const { args, inputs, files } = call;
   if (files.length > 0) return [];
   const segments = [...args.values()].flatMap(listLeaves).flat();
-  return [inputs, ...segments.map((segment) => inputsOf([segment]))].filter(
+  return [findFileOfItem(call), inputs, ...segments.map((segment) => inputsOf([segment]))].filter(
     (part) => readsFile(part) && listProducers(part).length === 0,
   );
 });
+
+/** The file that a glob has found, since a task may use only its name. Its content does not count. */
+function findFileOfItem({ item, step }: Call): Inputs {
+  const { files, root } = step.run.interpreter.project;
+  const path = textOfArgument(item) ?? '';
+  const isFile = isAbsolute(path) && isWithin(root, path) && files.system.kindOf(path) === 'file';
+  return isFile ? [{ kind: 'file', name: relativePath(root, path), text: '' }] : [];
+}
 
 /** Whether a call sends the files that it names, as `script` and `synchronize` do. Other files are then a certain change. */
 function sendsSource({ module, args }: Call): boolean {
