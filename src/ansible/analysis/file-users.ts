@@ -45,23 +45,12 @@ export function openFileUses(
         ? { users: ['all'], kind: 'variables', role: undefined }
         : joinUses(listPaths(path).flatMap((own) => findDirectUse(project, own) ?? [])),
     );
-  const searches = once(() => [searchProject(project), searchOthers(project, ownFiles)]);
-  const originsOf = openOrigins(project, findDirect);
-  const byFolder = new Map<string, NamerSearch>();
-  const searchNear = (folder: string): NamerSearch =>
-    indexNamers(files.all, root, listTemplatesAround(files.all, root, folder));
-  const byPath = new Map<string, readonly Namer[]>();
-  const listNamers = (path: string): readonly Namer[] =>
-    memo(byPath, path, () =>
-      [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
-        search(path, originsOf),
-      ),
-    );
+  const listNamers = openNamers(project, ownFiles, openOrigins(project, findDirect));
   // The roles of a file that a play is known to run have their users already.
   const listUnknownCallers = (path: string): readonly string[] =>
     listRoleCallers(files.all, root, path).filter((caller) => findDirect(caller) === undefined);
-  const mayBeUsed = (path: string): boolean =>
-    findDirect(path) !== undefined || listNamers(path).length + listUnknownCallers(path).length > 0;
+  const mayBeUsed = ({ file }: Namer): boolean =>
+    findDirect(file) !== undefined || listNamers(file).length + listUnknownCallers(file).length > 0;
   const find = (path: string): FileUse | undefined => {
     const direct = findDirect(path);
     // `{{ name }}.yml` fits the playbooks beside it, but does not mean them.
@@ -83,27 +72,52 @@ export function openFileUses(
     }
     if (users.size === 0) return undefined;
     const namers = ownPaths.flatMap(listNamers);
-    const readsText = namers.some(
-      (namer) => namer.readsText && findDirect(namer.file) !== undefined,
-    );
+    const readsText = namers.some((namer) => namer.readsText && findDirect(namer.file));
     const kind = readsText ? 'content' : (direct?.kind ?? 'content');
-    const isComputed = direct === undefined && hasOnlyComputedNames(project, path, namers);
-    const computedNamers = isComputed ? namers.filter(({ file }) => mayBeUsed(file)) : undefined;
-    return { users: [...users], kind, role: direct?.role, computedNamers };
+    if (direct !== undefined) return { users: [...users], kind, role: direct.role };
+    const computedNamers = keepIfComputed(project, path, namers)?.filter(mayBeUsed);
+    return { users: [...users], kind, role: undefined, computedNamers };
   };
   const answers = new Map<string, FileUse | undefined>();
   return (path) => memo(answers, path, find);
 }
 
-/** The fixed part of a computed name, such as `'keys/'` in `'keys/' + item`, is also found as a vague word. */
-function hasOnlyComputedNames(project: Project, path: string, namers: readonly Namer[]): boolean {
+/** Returns a function that gives the places which name a path. */
+function openNamers(
+  project: Project,
+  ownFiles: ReadonlySet<string>,
+  originsOf: (file: string) => Origins,
+): (path: string) => readonly Namer[] {
+  const { files, root } = project;
+  const searches = once(() => [searchProject(project), searchOthers(project, ownFiles)]);
+  const byFolder = new Map<string, NamerSearch>();
+  const searchNear = (folder: string): NamerSearch =>
+    indexNamers(files.all, root, listTemplatesAround(files.all, root, folder));
+  const byPath = new Map<string, readonly Namer[]>();
+  return (path) =>
+    memo(byPath, path, () =>
+      [...searches(), memo(byFolder, dirname(path), searchNear)].flatMap((search) =>
+        search(path, originsOf),
+      ),
+    );
+}
+
+/**
+ * Undefined unless only computed names lead to a file. The fixed part of one, such as `'keys/'` in `'keys/' + item`, is
+ * also found as a vague word.
+ */
+function keepIfComputed(
+  project: Project,
+  path: string,
+  namers: readonly Namer[],
+): readonly Namer[] | undefined {
   const placeOf = ({ file, range }: Namer): string => `${file} ${range?.start ?? ''}`;
   const computing = new Set(namers.filter(({ isComputed }) => isComputed).map(placeOf));
-  return (
-    namers.length > 0 &&
-    namers.every((namer) => namer.isComputed || (namer.isVague && computing.has(placeOf(namer)))) &&
-    listUnseenReaders(project, path, namers).length === 0
-  );
+  const isComputed = (namer: Namer): boolean =>
+    namer.isComputed || (namer.isVague && computing.has(placeOf(namer)));
+  return namers.every(isComputed) && listUnseenReaders(project, path, namers).length === 0
+    ? namers
+    : undefined;
 }
 
 /** A template of a role may be rendered from outside it too. */

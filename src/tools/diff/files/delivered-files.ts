@@ -13,6 +13,8 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { inputsOf, listInputs } from '../../../inventory/expr/template-files.js';
+import { displayName } from '../../../base/source/display-name.js';
+import type { Publicity } from '../publish/publish-lines.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { listSome } from '../change-line.js';
 import { actionOf, type SideKey } from '../model.js';
@@ -23,6 +25,8 @@ type FileAction = ReturnType<typeof actionOf>;
 export interface FileEdits {
   /** What the change does to the file that an input of this side names. Undefined if it leaves the file alone. */
   readonly findFileAction: (name: string, key: SideKey) => FileAction | undefined;
+  /** The name of an input as the review prints other files. */
+  readonly displayFile: (name: string) => string;
 }
 
 /** The `paths` of the changed files are real paths. */
@@ -44,7 +48,9 @@ export function openFileEdits(
     };
     return (name: string) => memo(actions, name, find);
   });
-  return { findFileAction: (name, key) => finders[key](name) };
+  const displayFile = (name: string): string =>
+    displayName(sides.new.inventory.files.system, resolve(sides.new.plays().project.root, name));
+  return { findFileAction: (name, key) => finders[key](name), displayFile };
 }
 
 /** One file in which the two sides of a task differ. */
@@ -126,13 +132,13 @@ const maxNamed = 20;
 /** Remarks such as "reads keys/ann.pub (added)" and "setup.sh changed". */
 export function describeDeliveries(
   deliveries: readonly Delivery[],
-  isForPeople: boolean,
+  { displayFile, isForPeople }: FileEdits & Pick<Publicity, 'isForPeople'>,
 ): readonly string[] {
   const alike = groupedBy(deliveries, ({ side, action }) => [side, action].join());
   return Array.from(alike.values(), (group) => {
     const [{ side, action }] = group;
     const names = listSome(
-      group.map(({ name }) => name),
+      group.map(({ name }) => displayFile(name)),
       isForPeople ? maxNamed : Infinity,
     );
     if (side === undefined) return `${names} changed`;

@@ -40,17 +40,16 @@ interface Tools extends Publicity {
   readonly digests: Digests;
 }
 
-/** Undefined if there is nothing to say. With `findFileAction`, it names the changed files that the content reads. */
+/** Undefined if there is nothing to say. With `FileEdits`, it names the changed files that the content reads. */
 export function describeChange(
   writes: Both<FileWrite | undefined>,
-  tools: Tools & Partial<FileEdits>,
+  tools: Tools | (Tools & FileEdits),
 ): Description | undefined {
-  const { findFileAction, isForPeople } = tools;
   const description = describeWrites(writes, tools);
-  if (description === undefined || description.status === 'fails' || findFileAction === undefined)
+  if (description === undefined || description.status === 'fails' || !('findFileAction' in tools))
     return description;
-  const deliveries = listDeliveriesOfWrites(writes, { findFileAction });
-  const named = describeDeliveries(withoutNamed(deliveries, description.remarks), isForPeople);
+  const deliveries = listDeliveriesOfWrites(writes, tools);
+  const named = describeDeliveries(withoutNamed(deliveries, description.remarks), tools);
   return { ...description, remarks: [...description.remarks, ...named] };
 }
 

@@ -33,7 +33,7 @@ export function withDeliveries(
   const isCertain = finding.status === 'may change' && old && current && sendsSource(current);
   const judged: Finding = isCertain ? { status: 'changed', lines: finding.lines } : finding;
   const shown = [...judged.lines.map(({ text }) => text), judged.reason ?? ''];
-  const remarks = describeDeliveries(withoutNamed(deliveries, shown), tools.isForPeople);
+  const remarks = describeDeliveries(withoutNamed(deliveries, shown), tools);
   return { ...judged, lines: [...judged.lines, ...remarks.map(remarkLine)] };
 }
 
