@@ -222,12 +222,7 @@ async function compareProjects(
       : undefined;
   if (options.depth === 'tasks') await decryptVariables(sides, options.openKeyring);
   const extent = findExtent(sides, diff, options.depth);
-  const {
-    evidence,
-    doubts,
-    unpicked = [],
-    ...onHosts
-  }: CallFindings = extent
+  const { evidence, doubts, unpicked, ...onHosts }: CallFindings = extent
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,

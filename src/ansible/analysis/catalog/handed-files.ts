@@ -37,7 +37,7 @@ export function judgeHanding(
   const locateAll = (text: string): readonly string[] =>
     ['files', 'templates']
       .flatMap((folder) => locate(placeOf(step), folder, text).paths)
-      .map((found) => system.realPath(found));
+      .map((located) => system.realPath(located));
   const fits = (text: string): boolean =>
     mayNamePath(text, path, (folder) => system.realPath(folder)) || locateAll(text).includes(path);
   if (namesakes.filter(isPath).some(fits)) return 'yes';

@@ -60,7 +60,7 @@ export function findClaims(
 export function withoutUnpicked(
   sides: Both<PlaySide>,
   { claims, evidence }: { readonly claims: Claims; readonly evidence: Evidence | undefined },
-  unpicked: readonly { readonly paths: Both<string> }[],
+  unpicked: readonly { readonly paths: Both<string> }[] = [],
 ): { readonly claims: Claims; readonly evidence: Evidence | undefined } {
   if (unpicked.length === 0 || evidence === undefined) return { claims, evidence };
   const realPaths = new Set(unpicked.flatMap(({ paths }) => [paths.old, paths.new]));
