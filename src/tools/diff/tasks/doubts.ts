@@ -2,6 +2,7 @@
  * Why a call that looks the same on both sides may differ: a part of it was not read, and a change can reach that. For
  * example, an encrypted template may read a changed `port`, or include a changed file in `templates/`.
  */
+import { basename, dirname } from 'node:path';
 import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
 import { mayReadAnyVariable } from '../../../ansible/analysis/catalog/compared-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
@@ -14,8 +15,11 @@ import type { Causes, Origin, Origins, Spread } from './causes.js';
 import { findChangedNames } from '../plays/changed-names.js';
 import { entryOf, listLayersAt, traceName } from '../../../ansible/analysis/catalog/stops.js';
 import type { EditedFile } from './edits.js';
-import { wordOfPath, wordsIn } from '../../../ansible/analysis/catalog/words.js';
+import { folderWord, wordOfPath, wordsIn } from '../../../ansible/analysis/catalog/words.js';
 import { listPossibleValues } from '../../../ansible/analysis/catalog/possible-values.js';
+import { listComputedWords } from '../../../ansible/analysis/catalog/computed-files.js';
+import { judgeHanding } from '../../../ansible/analysis/catalog/handed-files.js';
+import type { Verdict } from '../../../ansible/playbooks/value.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { findGivenValue } from '../../../ansible/analysis/plays/given-value.js';
 
@@ -85,15 +89,16 @@ const indexFiles = oncePerObject(
 );
 
 function findSuspectFile(
-  { files, spread }: Surroundings,
+  around: Surroundings,
   calls: Both<Call>,
   host: string,
   { kind, name }: Origin,
 ): Suspects | undefined {
   if (kind !== 'file' && kind !== 'near file') return undefined;
-  const file = indexFiles(files).get(name.replace(/^\.\//, ''));
+  const file = indexFiles(around.files).get(name.replace(/^\.\//, ''));
   if (file === undefined) return undefined;
-  if (calls.new.gap) return kind === 'file' ? findHandedFile(spread, calls, host, file) : undefined;
+  if (calls.new.gap)
+    return findHandedFile(around, calls, host, { file, isByName: kind === 'file' });
   if (kind === 'near file' && !isCodeUnread(calls.new)) return undefined;
   const mayRead =
     mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old);
@@ -102,13 +107,13 @@ function findSuspectFile(
 
 /**
  * A role or file that was not read gets a file of the project only if its own entry or a variable of the host names it.
- * A file of variables that the play loads counts through its variables.
+ * A file of variables that the play loads counts through its variables. `isByName` is false if the file only fits a computed name.
  */
 function findHandedFile(
-  spread: Spread,
+  { spread, catalogs }: Surroundings,
   calls: Both<Call>,
   host: string,
-  file: EditedFile,
+  { file, isByName }: { readonly file: EditedFile; readonly isByName: boolean },
 ): Suspects | undefined {
   if (file.role !== undefined || file.kind === 'playbook' || !file.listHosts().includes(host))
     return undefined;
@@ -120,9 +125,18 @@ function findHandedFile(
   const { ofValue } = wordsIn(step.run.interpreter.project);
   const namesFile = (node: Node | undefined): boolean =>
     node !== undefined && ofValue(node).includes(word);
+  const judge = (name: string): Verdict =>
+    judgeHanding(catalogs[key], { step, host }, name, file.paths[key]);
+  if (!isByName) {
+    const words = file.kind === 'content' ? listWordsOfComputed(file.paths[key]) : [];
+    const computing = new Set(words.flatMap((computed) => [...spread.readersOf(computed)]));
+    const handedBy = [...computing].filter((name) => judge(name) === 'yes');
+    return handedBy.length > 0 ? { suspects: [file.name], handedBy } : undefined;
+  }
   const namers = [...spread.readersOf(word)];
   const handedBy = namers.filter(
-    (name) => listPossibleValues({ step, host }, name)?.some(namesFile) ?? true,
+    (name) =>
+      (listPossibleValues({ step, host }, name)?.some(namesFile) ?? true) && judge(name) !== 'no',
   );
   // Without such variables, the name comes from a task, such as a `set_fact`.
   const isFromTask = namers.length === 0 && file.kind !== 'variables';
@@ -130,6 +144,11 @@ function findHandedFile(
   return handedBy.length > 0 || isFromTask || isInEntry
     ? { suspects: [file.name], handedBy }
     : undefined;
+}
+
+/** The words of a value that may compute this path, as `files/{{ inventory_hostname }}.conf` does. */
+function listWordsOfComputed(path: string): readonly string[] {
+  return [...listComputedWords('near', path), folderWord(basename(dirname(path)))];
 }
 
 function listSuspectVariables(
