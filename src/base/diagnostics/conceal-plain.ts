@@ -6,7 +6,7 @@
 import type { Diagnostic } from './diagnostic.js';
 import { memo } from '../data/memo.js';
 import { findWrittenSecrets } from '../secrecy/written-secrets.js';
-import { redactRanges } from '../secrecy/redact-text.js';
+import { findCopies, redactCopies, redactRanges } from '../secrecy/redact-text.js';
 import { redacted } from '../secrecy/secrecy.js';
 import { lineRange, positionAt } from '../source/position.js';
 import { overlapTest, overlappingRanges, type OffsetRange } from '../source/ranges.js';
@@ -114,12 +114,10 @@ function createRedactor(secrets: readonly Span[], isAboutValue: boolean): (text:
     .filter((text) => text !== '' && !keys.has(text));
   const isName = (character = ''): boolean => /[\p{L}\p{N}_]/u.test(character);
   return (message) => {
-    const ranges: OffsetRange[] = [];
-    for (const text of new Set(texts))
-      for (let start = message.indexOf(text); start >= 0; start = message.indexOf(text, start + 1))
-        if (!isName(message[start - 1]) && !isName(message[start + text.length]))
-          ranges.push({ start, end: start + text.length });
-    const hidden = redactRanges(message, withoutOwnWords(message, ranges)).replace(
+    const ranges = [...new Set(texts)]
+      .flatMap((text) => findCopies(message, text))
+      .filter(({ start, end }) => !isName(message[start - 1]) && !isName(message[end]));
+    const hidden = redactCopies(message, withoutOwnWords(message, ranges)).replace(
       /`[^`]*`/g,
       (quote) => (quote.includes('…') ? withoutWrittenSecrets(quote.slice(0, -1)) + '`' : quote),
     );

@@ -8,7 +8,7 @@ import { hasFallback } from './fallback-secrets.js';
 import { mayBePlainSecret } from './plain-secrets.js';
 import { findProgramSecrets } from './program-secrets.js';
 import type { SecretRange } from './redact-text.js';
-import { classifyName, isSwitch, secretHint } from './secret-names.js';
+import { classifyName, isSwitch, nameHint } from './secret-names.js';
 
 const quote = String.raw`\\?["']`;
 
@@ -21,7 +21,7 @@ const separators = {
   space: String.raw`(?:${quote})?(?:,[ \t]{0,99}|\r?\n {0,99}- )|[ \t]{1,99}`,
   element: '>',
 };
-const name = new RegExp(String.raw`(?<![\w.-])(?=[\w.-]*?(?:${secretHint.source}))[\w.-]+`, 'gi');
+const name = new RegExp(String.raw`(?<![\w.-])(?=[\w.-]*?(?:${nameHint.source}))[\w.-]+`, 'gi');
 const separator = new RegExp(
   Object.entries(separators)
     .map(([kind, pattern]) => `(?<${kind}>${pattern})`)
@@ -44,7 +44,7 @@ export function findInlineSecrets(text: string, commands: CommandReader): readon
   const secrets = findProgramSecrets(text, commands).filter((range) =>
     listReadings(text, range).some(isLiteral),
   );
-  if (!secretHint.test(text)) return secrets;
+  if (!nameHint.test(text)) return secrets;
   const pattern = new RegExp(name);
   for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
     const key = match[0].replace(/^-+/, '');

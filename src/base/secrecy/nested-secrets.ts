@@ -9,7 +9,7 @@ import type { Token } from '../yaml-tokens/token.js';
 import { scanTokens, streamTokens } from '../yaml-tokens/tokens.js';
 import { hasFallback } from './fallback-secrets.js';
 import type { SecretRange } from './redact-text.js';
-import { classifyName, isPrompt, secretHint } from './secret-names.js';
+import { classifyName, isPrompt, nameHint } from './secret-names.js';
 import { holderBelow, isSecretAt, nameParts, type Place } from './secret-places.js';
 
 /** The value of a secret in a text, without its quotes. */
@@ -31,7 +31,7 @@ export function isLiteralText(value: string, isQuoted: boolean): boolean {
 const maxBlocks = 4;
 
 export function findNestedSecrets(text: string, blocksAround = 0): readonly WrittenSecret[] {
-  if (!secretHint.test(text)) return [];
+  if (!nameHint.test(text)) return [];
   const masked = maskJinja(text);
   const tokens = scanTokens(masked);
   const blocks = blocksAround < maxBlocks ? tokens.filter(({ kind }) => kind === 'block') : [];
@@ -103,7 +103,7 @@ function findInOutline(text: string, root: Outline, rootName: string): readonly 
     for (const property of properties) anchors.set(property.replace(/^&/, '*'), value);
     const kind = properties.includes('!unsafe') ? 'unsafe' : 'string';
     const key = place.holder ?? place.name;
-    for (const token of place.holder !== undefined || secretHint.test(key) ? scalars : []) {
+    for (const token of place.holder !== undefined || nameHint.test(key) ? scalars : []) {
       const { value: written, ...range } = readScalar(text, token);
       const target = token.kind === 'alias' ? anchors.get(written) : undefined;
       if (!isLiteralText(written, token.kind === 'quoted')) continue;

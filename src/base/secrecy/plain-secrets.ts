@@ -4,7 +4,13 @@
  * and `written-secrets.ts` for text. Commands that print values on request hide nothing.
  */
 import { isSensitive, type InspectedValue } from './secrecy.js';
-import { classifyName, isDescription, isSetting, isSwitch } from './secret-names.js';
+import {
+  classifyName,
+  classifySpelledName,
+  isDescription,
+  isSetting,
+  isSwitch,
+} from './secret-names.js';
 import { isVaultText } from './vault-text.js';
 
 export interface KeyedValue extends InspectedValue {
@@ -71,7 +77,7 @@ function isEncrypted(text: string): boolean {
  * in it. A list or map called `secrets` usually has only their names.
  */
 export function listUnencrypted<T extends KeyedValue>(key: string, node: T): readonly T[] {
-  const name = classifyName(key);
+  const name = classifySpelledName(key);
   if ((name !== 'secret' && name !== 'secrets') || isSensitive(node)) return [];
   const values = node.entries?.flatMap((entry) =>
     isDescription(entry.key) || classifyName(entry.key) === 'secret' ? [] : entry.value,

@@ -2,6 +2,7 @@
 import { memo } from '../data/memo.js';
 import { mergeRanges, type OffsetRange } from '../source/ranges.js';
 import { redacted, type InspectedValue } from './secrecy.js';
+import { withWholeWords } from './whole-words.js';
 
 /** Lists the strings and numbers in a value, in the form that they have in messages. */
 export function textsIn({ kind, value, items, entries }: InspectedValue): readonly string[] {
@@ -13,8 +14,8 @@ export function textsIn({ kind, value, items, entries }: InspectedValue): readon
 const minBareLength = 4;
 
 /**
- * Returns a function that redacts all `secrets` in a message; overlapping secrets are redacted together. It looks up
- * substrings of the message, so a call does not iterate over the secrets. `choose` can spare some matches.
+ * Returns a function that redacts all `secrets` in a message, each with the longer word that it is a part of. It looks up
+ * substrings of the message, so a call does not iterate over the secrets. `choose` can spare or add matches.
  */
 export function textRedactor(
   secrets: ReadonlySet<string>,
@@ -37,8 +38,26 @@ export function textRedactor(
       for (let end = start + 1; end < start + minBareLength; end++)
         if (text[end] === '`') match(start, end);
     }
-    return redactRanges(text, choose(text, matches));
+    return redactCopies(text, choose(text, matches));
   };
+}
+
+/** Replaces the places at which a search has found the text of a secret, and the rest of their words. */
+export function redactCopies(
+  text: string,
+  copies: readonly OffsetRange[],
+  mask = redacted,
+): string {
+  return redactRanges(text, withWholeWords(text, copies), mask);
+}
+
+/** The places at which a text has `secret`. */
+export function findCopies(text: string, secret: string): readonly OffsetRange[] {
+  const copies: OffsetRange[] = [];
+  if (secret === '') return copies;
+  for (let start = text.indexOf(secret); start >= 0; start = text.indexOf(secret, start + 1))
+    copies.push({ start, end: start + secret.length });
+  return copies;
 }
 
 /** A secret in a text. */
@@ -50,13 +69,17 @@ export interface SecretRange extends OffsetRange {
 /** What follows a hidden range that may have more than the secret. */
 export const restNote = ' (rest not shown)';
 
-/** Replaces the given ranges of a string with `redacted`. */
-export function redactRanges(text: string, ranges: readonly SecretRange[]): string {
+/** Replaces the given ranges of a string with `mask`. */
+export function redactRanges(
+  text: string,
+  ranges: readonly SecretRange[],
+  mask = redacted,
+): string {
   const unclearEnds = new Set(ranges.flatMap(({ end, isRest }) => (isRest === true ? end : [])));
   let result = '';
   let offset = 0;
   for (const { start, end } of mergeRanges(ranges)) {
-    result += text.slice(offset, start) + redacted + (unclearEnds.has(end) ? restNote : '');
+    result += text.slice(offset, start) + mask + (unclearEnds.has(end) ? restNote : '');
     offset = end;
   }
   return result + text.slice(offset);

@@ -1,4 +1,5 @@
 /** What the name of a key says about its value. `dbPassword` and `db-password` count as `db_password`. */
+import { respell, slipHint } from './misspelled-names.js';
 
 /**
  * `secret`: the value is one, as in `db_password_prod`. `secrets`: the values in it are, as in
@@ -51,11 +52,24 @@ const vaultSetting = new RegExp(
   ].join('|'),
 );
 
-/** Most names and texts have none of these, and need no closer look. */
+/** Each name of a secret has one of these, unless it is misspelled. */
 export const secretHint =
   /pass|pw|psk|secret|token|key|credential|salt|pepper|auth|cookie|sig|vault_|communit(?:y|ies)(?!\.)/i;
 
+/** Most names and texts have none of these, and need no closer look. */
+export const nameHint = new RegExp(`${secretHint.source}|${slipHint}`, 'i');
+
+/** A misspelled name, such as `db_pasword`, counts as the one that is meant. */
 export function classifyName(key: string): SecretName | undefined {
+  const spelled = classifySpelledName(key);
+  if (spelled !== undefined || !nameHint.test(key)) return spelled;
+  const name = toSnakeCase(key);
+  const meant = respell(name);
+  return meant === name ? undefined : classifySpelledName(meant);
+}
+
+/** Takes a name as it is written. That is for findings, since a doubt is reason enough only to hide a value. */
+export function classifySpelledName(key: string): SecretName | undefined {
   if (!secretHint.test(key)) return undefined;
   if (isPrompt(key)) return 'likely';
   const name = toSnakeCase(key);
@@ -110,7 +124,9 @@ const settings: readonly (readonly [name: RegExp, value: RegExp])[] = [
 export function isSetting(key: string, text: string): boolean {
   return (
     text.length <= 200 &&
-    settings.some(([name, value]) => name.test(key) && value.test(text.trim()))
+    settings.some(
+      ([name, value]) => value.test(text.trim()) && (name.test(key) || name.test(respell(key))),
+    )
   );
 }
 

@@ -6,7 +6,7 @@ import { findInlineSecrets } from './inline-secrets.js';
 import { findNestedSecrets, isLiteralText, type WrittenSecret } from './nested-secrets.js';
 import { isPlainSecret } from './plain-secrets.js';
 import type { SecretRange } from './redact-text.js';
-import { classifyName, secretHint } from './secret-names.js';
+import { classifyName, nameHint } from './secret-names.js';
 import { findEncodedSecrets, findShapedSecrets } from './shaped-secrets.js';
 import { findUrlPasswords } from './url-passwords.js';
 import { findSecretFallbacks, isSecretAt } from './secret-places.js';
@@ -41,7 +41,7 @@ export function findWrittenSecrets(text: string, isCommand = false): readonly Wr
 export function findSecretsInString(text: string): readonly SecretRange[] {
   // Most strings are one short word.
   if (!/[^\w.-]|^.{20}/.test(text)) return [];
-  const isStructured = /[\n[{]/.test(text) && secretHint.test(text);
+  const isStructured = /[\n[{]/.test(text) && nameHint.test(text);
   const commands = readCommands(text, false);
   if (!isStructured) return findOnLines(text, commands);
   const blocks = findAssigned(text, commands).filter(({ isBelowKey }) => isBelowKey);

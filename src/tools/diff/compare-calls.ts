@@ -45,6 +45,7 @@ import {
   selectMissingRoles,
   type PlayVariables,
 } from './tasks/play-variables.js';
+import { findTasksOfMovedHosts } from './tasks/moved-hosts.js';
 import { listUnreadChanges } from './tasks/unread-changes.js';
 import { listRefusedChanges } from './failures/refused-changes.js';
 import { findAddedRoles, type AddedRoles } from './tasks/role-settings.js';
@@ -228,10 +229,11 @@ function openPresentation(
       : []),
     ...listPrintedSecrets(pairs, hasTasks ? differences : [], isInFiles),
   ];
-  const edited = listEditedTexts(pairs, [
-    ...(hasTasks ? differences.map(({ calls }) => calls) : []),
-    ...ofPlays,
-  ]);
+  const edited = listEditedTexts(
+    pairs,
+    [...(hasTasks ? differences.map(({ calls }) => calls) : []), ...ofPlays],
+    () => findTasksOfMovedHosts(sides, compared),
+  );
   const replacedTexts = [
     ...request.diff.replacedTexts,
     ...findReplacedInLines([...edited, ...joinRoleInputs(compared, ofPlays)]),
@@ -278,17 +280,29 @@ function listDistinct(calls: readonly Both<Call | undefined>[]): readonly Both<C
 function listEditedTexts(
   pairs: readonly WritePair[],
   calls: readonly Both<Call | undefined>[],
+  findTasks: () => ReturnType<typeof findTasksOfMovedHosts>,
 ): readonly EditedText[] {
-  const contents = listContents(pairs).map((pair) => mapBoth(pair, (segments) => segments ?? []));
+  const listSegments = (writes: readonly WritePair[]): readonly EditedText['contents'][] =>
+    listContents(writes).map((pair) => mapBoth(pair, (segments) => segments ?? []));
   const distinct = listDistinct(calls);
   const inputs = [
-    ...contents.map((pair) => mapBoth(pair, inputsOf)),
+    ...listSegments(pairs).map((pair) => mapBoth(pair, inputsOf)),
     ...distinct.map((pair) => mapBoth(pair, (call) => (call ? inputsOfArguments(call) : []))),
   ];
   if (inputs.every((pair) => listExposedSides(pair).length === 0)) return [];
+  const tasks = findTasks();
+  const taskOf = ({ old, new: current }: Both<Call | FileWrite['span'] | undefined>): string => {
+    const part = old ?? current;
+    return (part && !(old && current) && tasks.get(part)) || '';
+  };
+  const byTask = groupedBy(pairs, ({ writes }) => taskOf(mapBoth(writes, (write) => write?.span)));
   return [
-    ...contents.map((pair) => ({ label: '', contents: pair })),
-    ...distinct.flatMap(pairArguments),
+    ...[...byTask].flatMap(([task, writes]) =>
+      listSegments(writes).map((contents) => ({ label: '', contents, task })),
+    ),
+    ...distinct.flatMap((pair) =>
+      pairArguments(pair).map((text) => ({ ...text, task: taskOf(pair) })),
+    ),
   ];
 }
 

@@ -16,12 +16,13 @@ export function createCopyHiders(texts: readonly ReplacedText[]): Both<HideCopie
         .map(({ text }) => text),
     );
     if (hidden.size === 0) return (text) => text;
-    const redact = textRedactor(hidden);
-    const hideShort = (word: string): string => (hidden.has(word) ? redacted : word);
-    return (text) =>
-      hidden.has(text)
-        ? redacted
-        : redact(text).replaceAll(/(?<![\w.])\w{1,3}(?![\w.])/g, hideShort);
+    const redact = textRedactor(hidden, (text, matches) => [
+      ...matches,
+      ...[...text.matchAll(/(?<![\w.])\w{1,3}(?![\w.])/g)].flatMap(({ 0: word, index }) =>
+        hidden.has(word) ? { start: index, end: index + word.length } : [],
+      ),
+    ]);
+    return (text) => (hidden.has(text) ? redacted : redact(text));
   };
   return { old: forSide('old'), new: forSide('new') };
 }

@@ -1,7 +1,7 @@
 /** What may set a name without our seeing it. Each rule decides which of these doubts keep it quiet. */
 import { basename, join } from 'node:path';
 import { once, oncePerObject } from '../../../base/data/memo.js';
-import { classifyName } from '../../../base/secrecy/secret-names.js';
+import { classifySpelledName } from '../../../base/secrecy/secret-names.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Span } from '../../../base/source/source.js';
 import type { Layer, VarsKind } from '../../../inventory/resolve/layer.js';
@@ -44,7 +44,7 @@ export function listUnseenSetters(
 ): readonly UnseenSetter[] {
   const { project } = scope;
   const gaps = new Set(listGapsInUse(scope, name).map(({ kind }) => kind));
-  const isSecret = classifyName(name) !== undefined || name.includes('vault');
+  const isSecret = classifySpelledName(name) !== undefined || name.includes('vault');
   const isOfRole = compareWithMissingRoles(project, name) === 'same word';
   const isInAbsentFile = loadsAbsentVariables(scope, read);
   const candidates: readonly (readonly [boolean, UnseenSetter])[] = [

@@ -8,7 +8,7 @@ import { secretHint } from '../../../base/secrecy/secret-names.js';
 export interface Successor {
   readonly words: ReadonlySet<string>;
   /** The words after which it has a value that is not shown. The empty word stands for the start of a line. */
-  readonly labels: ReadonlySet<string>;
+  readonly labels: Pick<ReadonlySet<string>, 'has'>;
   /** Its words that stand in changed lines. */
   readonly changedWords: ReadonlySet<string>;
 }

@@ -9,6 +9,7 @@ import { nameOf } from '../../../ansible/analysis/host-files/contents.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
 import { lineOf } from '../../../ansible/playbooks/model.js';
 import type { Path } from '../../../ansible/templates/convert-value.js';
+import { findCopies, redactCopies } from '../../../base/secrecy/redact-text.js';
 import { endsWithSecret } from '../../../base/secrecy/secret-files.js';
 import { unquoted } from '../../../base/yaml-tokens/scalars.js';
 import { splitLines } from '../file-lines.js';
@@ -105,14 +106,17 @@ function hideValues(
   segments: readonly Segment[],
   isSecret: (input: Input) => boolean,
 ): string {
+  const values = segments.filter((segment) => segment.kind === 'value');
   let shown = text;
-  for (const segment of segments)
-    if (
-      segment.kind === 'value' &&
-      segment.text !== '' &&
-      listInputs(segment.inputs).some(isSecret)
-    )
-      shown = shown.replaceAll(segment.text, () => inBrackets(segment.written));
+  for (const value of values) {
+    if (value.text === '' || !listInputs(value.inputs).some(isSecret)) continue;
+    const [copies, code] = [findCopies(shown, value.text), inBrackets(value.written)];
+    // Where the template itself puts the value, the text around it says nothing about the value.
+    const isOnlyInPlace = copies.length <= values.filter(({ text }) => text === value.text).length;
+    shown = isOnlyInPlace
+      ? shown.replaceAll(value.text, () => code)
+      : redactCopies(shown, copies, code);
+  }
   return shown;
 }
 

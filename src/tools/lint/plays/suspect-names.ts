@@ -13,7 +13,7 @@ import { stringsIn } from '../../../ansible/playbooks/fields.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { listFilesOfPlays } from '../../../ansible/playbooks/reads.js';
 import { listRegistered } from '../../../ansible/playbooks/tasks.js';
-import { classifyName } from '../../../base/secrecy/secret-names.js';
+import { classifySpelledName } from '../../../base/secrecy/secret-names.js';
 import { listConditions } from '../conditions/written-conditions.js';
 import type { LintedFiles } from '../inputs.js';
 import { listWrittenTasks } from './written-tasks.js';
@@ -62,7 +62,7 @@ export function listSimilar(
   near: readonly NearName[],
   isResult: boolean,
 ): readonly string[] {
-  const mayLackWord = isResult || (name.includes('_') && classifyName(name) === undefined);
+  const mayLackWord = isResult || (name.includes('_') && classifySpelledName(name) === undefined);
   const longer = near.filter(
     ({ difference }) => difference === 'last word' || difference === 'added word',
   );
