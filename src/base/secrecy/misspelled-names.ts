@@ -28,7 +28,9 @@ export const slipHint = [
 
 /** Takes and returns a name in snake case. */
 export function respell(name: string): string {
-  const words = name.split('_').map((word) => correct(word.replace(garbledPassword, 'password'), nounForms));
+  const words = name
+    .split('_')
+    .map((word) => correct(word.replace(garbledPassword, 'password'), nounForms));
   const last = words.splice(-2).join('_');
   return [...words, correct(last, pairs)].join('_');
 }

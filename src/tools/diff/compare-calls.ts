@@ -45,7 +45,7 @@ import {
   selectMissingRoles,
   type PlayVariables,
 } from './tasks/play-variables.js';
-import { findTasksOfMovedHosts } from './tasks/moved-hosts.js';
+import { findTasksOfMovedHosts, type FindTask } from './tasks/moved-hosts.js';
 import { listUnreadChanges } from './tasks/unread-changes.js';
 import { listRefusedChanges } from './failures/refused-changes.js';
 import { findAddedRoles, type AddedRoles } from './tasks/role-settings.js';
@@ -232,7 +232,7 @@ function openPresentation(
   const edited = listEditedTexts(
     pairs,
     [...(hasTasks ? differences.map(({ calls }) => calls) : []), ...ofPlays],
-    () => findTasksOfMovedHosts(sides, compared),
+    () => findTasksOfMovedHosts(compared, edits.origins),
   );
   const replacedTexts = [
     ...request.diff.replacedTexts,
@@ -280,7 +280,7 @@ function listDistinct(calls: readonly Both<Call | undefined>[]): readonly Both<C
 function listEditedTexts(
   pairs: readonly WritePair[],
   calls: readonly Both<Call | undefined>[],
-  findTasks: () => ReturnType<typeof findTasksOfMovedHosts>,
+  findTasks: () => FindTask,
 ): readonly EditedText[] {
   const listSegments = (writes: readonly WritePair[]): readonly EditedText['contents'][] =>
     listContents(writes).map((pair) => mapBoth(pair, (segments) => segments ?? []));
@@ -290,11 +290,7 @@ function listEditedTexts(
     ...distinct.map((pair) => mapBoth(pair, (call) => (call ? inputsOfArguments(call) : []))),
   ];
   if (inputs.every((pair) => listExposedSides(pair).length === 0)) return [];
-  const tasks = findTasks();
-  const taskOf = ({ old, new: current }: Both<Call | FileWrite['span'] | undefined>): string => {
-    const part = old ?? current;
-    return (part && !(old && current) && tasks.get(part)) || '';
-  };
+  const taskOf = findTasks();
   const byTask = groupedBy(pairs, ({ writes }) => taskOf(mapBoth(writes, (write) => write?.span)));
   return [
     ...[...byTask].flatMap(([task, writes]) =>

@@ -15,7 +15,7 @@ import { describeMachine } from './machine.js';
 import { hostNames, renderProject, type Project } from './project.js';
 import { useRealEdits, type RealEdit } from './real-edits.js';
 import { buildSystemRole, systemEdits } from './system-role.js';
-import { secretPattern } from './templates.js';
+import { leakPattern } from './templates.js';
 import { startVerdicts, type Verdict } from '../law/verdict.js';
 import { testRepository } from '../repository.js';
 
@@ -104,7 +104,7 @@ async function judgeReview(
   if (json !== (await diff(['--tasks', '--json'], { INVENTORY_SCRIPT_COMPARE_ALL: '1' })).stdout)
     verdict.fail('skipping changes the output', edit);
   for (const shown of publicViews) {
-    const line = findLine(await diff(['--tasks', ...shown]), secretPattern);
+    const line = findLine(await diff(['--tasks', ...shown]), leakPattern);
     if (line !== undefined) verdict.fail('a secret is shown', `${edit}: ${line}`);
   }
 }
@@ -192,7 +192,7 @@ async function judgeWithoutHosts(
   if (differs && (exitCode !== 1 || answer === 'neither')) fail('a change is missed');
   for (const shown of publicViews) {
     const output = await diff([...flags, ...shown]);
-    const [secret, name] = [secretPattern, standInName].map((text) => findLine(output, text));
+    const [secret, name] = [leakPattern, standInName].map((text) => findLine(output, text));
     if (secret !== undefined) fail('a secret is shown', secret);
     if (name !== undefined) fail('a stand-in is named', name);
   }

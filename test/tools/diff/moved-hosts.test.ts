@@ -50,7 +50,10 @@ describe('diff hides no unrelated word', () => {
     it(title, async () => {
       const [old, current] = [project(before, '/srv/clay'), project(after, '/srv/pottery')];
       for (const text of [await review(old, current), await review(current, old)])
-        expect(text).to.include('/srv/clay').and.include('/srv/pottery').and.not.include('redacted');
+        expect(text)
+          .to.include('/srv/clay')
+          .and.include('/srv/pottery')
+          .and.not.include('redacted');
     });
 
   it('if the task that reads the secret is edited while its host is renamed', async () => {
@@ -87,6 +90,32 @@ describe('diff hides the copies of a value that a secret replaces while its host
     it(title, async () => {
       expect(await review({ ...old, ...vault }, { ...current, ...vault }))
         .to.include('note done')
+        .and.not.include('hush');
+    });
+});
+
+describe('diff hides the value that a secret replaces on a host that stays', () => {
+  const side = (hosts: string, play: string, line: string): Files => ({
+    'inventory.yaml': inventory(hosts),
+    'group_vars/all.yml': 'vault_x: !vault "6162"\n',
+    'roles/enrol/tasks/main.yml': '- command: enrol --with {{ vault_x }}\n',
+    'templates/a.j2': `${line}\n`,
+    'site.yml': `- {hosts: all, tasks: [template: {src: a.j2, dest: /etc/a}]}\n- {hosts: all, ${play}}`,
+  });
+  const old = side(kiln('first'), 'tasks: [command: join --with hush1]', 'one');
+  const hosts = `${kiln('first')}, ${kiln('second')}`;
+  const rows = {
+    'if a role replaces its task while a host is added': side(hosts, 'roles: [enrol]', 'one'),
+    'if a template replaces its task while a host is added': side(
+      hosts,
+      'tasks: []',
+      '--with {{ vault_x }}',
+    ),
+  };
+  for (const [title, current] of Object.entries(rows))
+    it(title, async () => {
+      expect(await review(old, current))
+        .to.include('--with <redacted>')
         .and.not.include('hush');
     });
 });

@@ -6,6 +6,7 @@ import { isStandInName } from '../../../base/text/stand-in-names.js';
 import { createAllowance, type Allowance } from '../derived/allowance.js';
 import type { Audience, Comparison, InventoryEntry, Remainder } from '../comparison.js';
 import type { Change } from '../model.js';
+import { createCopyHiders } from '../replaced-text.js';
 import type {
   ChangesForPeople,
   ChangesForPrograms,
@@ -50,6 +51,14 @@ export function publish<Reader extends Audience>(
 ): Review<ChangesFor<Reader>> {
   const { names, hosts, isUnconverted, files, tasks, taskNotices, readers } = comparison;
   const { changes, hiddenSides } = hidePlainText(comparison);
+  const hideCopies = createCopyHiders(comparison.replacedTexts).new;
+  const withoutCopies = <Entry extends Record<'conditions' | 'guards', readonly string[]>>(
+    entry: Entry,
+  ): Entry => ({
+    ...entry,
+    conditions: entry.conditions.map(hideCopies),
+    guards: entry.guards.map(hideCopies),
+  });
   return {
     ...publishRemainder(comparison, judge(comparison), changes.length > 0),
     names,
@@ -59,8 +68,8 @@ export function publish<Reader extends Audience>(
       (key) => hiddenSides.includes(key) || comparison.hiding?.hiddenSides.includes(key),
     ),
     changes: publishers[audience](changes, comparison.notices.map(displayChange), shared),
-    files: files.map(withPlace),
-    tasks: tasks.map(withPlace),
+    files: files.map(withoutCopies).map(withPlace),
+    tasks: tasks.map(withoutCopies).map(withPlace),
     loadFailures: comparison.loadFailures.map(withPlace),
     warnings: comparison.warnings?.map(withPlace) ?? [],
     taskNotices: taskNotices.map(withPlace),

@@ -14,8 +14,8 @@ export interface EditedText {
   readonly label: string;
   readonly contents: Both<readonly Segment[]>;
   /**
-   * Names its task if only one side has the text because a host comes, goes or changes its groups. Its references then
-   * replace nothing but what the same task gives to such hosts on the other side.
+   * Names its task if the text differs only because a host comes, goes or changes its groups. Its references then replace
+   * nothing but what the same task has on the other side.
    */
   readonly task?: string;
 }

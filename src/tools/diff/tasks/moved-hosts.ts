@@ -1,43 +1,46 @@
-/** Finds the calls and files that only one side has because hosts come, go or change their groups. */
+/** Finds the calls and files that differ because hosts come, go or change their groups. */
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { playHosts } from '../../../ansible/analysis/catalog/words.js';
 import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
-import { readInventory, type PlaySide } from '../plays/play-side.js';
-import type { CatalogDiff } from './differences.js';
+import type { Both } from '../both.js';
+import { commonOf, noCauses, type Origins } from './causes.js';
+import type { CatalogDiff, Difference } from './differences.js';
+
+/** A call, or the `span` of a file that it writes. */
+type Part = Call | FileWrite['span'];
 
 /**
- * Maps each such call, and the `span` of each file that it writes, to a key for its task, which is the same on both sides.
- * The calls of edited tasks are left out.
+ * Gives a key for the task of a pair, which is the same on both sides. It is empty unless hosts make the pair differ,
+ * and no edit of the task.
  */
-export function findTasksOfMovedHosts(
-  sides: Both<PlaySide>,
-  { differences, dormant, isEdited }: CatalogDiff,
-): ReadonlyMap<Call | FileWrite['span'], string> {
-  const moved = findMovedHosts(sides);
-  const tasks = new Map<Call | FileWrite['span'], string>();
-  const keyOf = oncePerObject(keyOfValue);
-  for (const { host, calls, fellow } of moved.size === 0 ? [] : [...differences, ...dormant]) {
-    const key = calls.new ? 'new' : 'old';
-    const call = calls[key];
-    if (call === undefined || calls[otherOf(key)] || isEdited(call.step, key)) continue;
-    // A loop over a group gains or loses an item on a host that stays.
-    if (!moved.has(host) && fellow === undefined) continue;
-    for (const part of [call, ...call.files.map(({ span }) => span)])
-      tasks.set(part, keyOf(call.step.node));
-  }
-  return tasks;
-}
+export type FindTask = (pair: Both<Part | undefined>) => string;
 
-/** The hosts that a group has on only one side. Each host is in `all`. */
-function findMovedHosts(sides: Both<PlaySide>): ReadonlySet<string> {
-  const { old, new: current } = mapBoth(sides, readInventory);
-  const moved = new Set<string>();
-  for (const group of new Set([...old.groups.keys(), ...current.groups.keys()])) {
-    const former = new Set(old.membersOf(group));
-    for (const host of current.membersOf(group)) if (!former.delete(host)) moved.add(host);
-    for (const host of former) moved.add(host);
+export function findTasksOfMovedHosts(
+  { differences, dormant, isEdited }: CatalogDiff,
+  origins: Origins,
+): FindTask {
+  if (origins.select(({ kind }) => kind === 'group') === noCauses) return () => '';
+  const ofHosts = origins.select(({ kind }) => kind === 'host' || kind === 'group');
+  const ofTexts = origins.select(
+    ({ kind, name }) => ['task', 'file', 'near file'].includes(kind) && name !== playHosts,
+  );
+  const tasks = new Map<Part | undefined, string>();
+  const keyOf = oncePerObject(keyOfValue);
+  const isOfHosts = ({ calls, causes }: Difference): boolean => {
+    if (commonOf(causes, ofHosts) === noCauses) return false;
+    if (calls.old && calls.new) return commonOf(causes, ofTexts) === noCauses;
+    // Each task of a play that gains its first host has a text as its cause, edited or not.
+    return (['old', 'new'] as const).every((key) => !calls[key] || !isEdited(calls[key].step, key));
+  };
+  for (const difference of [...differences, ...dormant]) {
+    const { old = [], new: current = [] } = difference.calls;
+    for (const call of [old, current].flat())
+      for (const part of [call, ...call.files.map(({ span }) => span)])
+        // Hosts share these objects, so another host may have had another cause.
+        if (tasks.get(part) !== '')
+          tasks.set(part, isOfHosts(difference) ? keyOf(call.step.node) : '');
   }
-  return moved;
+  return ({ old, new: current }) => tasks.get(current ?? old) ?? '';
 }
