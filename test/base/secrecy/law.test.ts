@@ -20,8 +20,11 @@ import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem, type MemorySystem } from '../../support/memory-system.js';
 import { printed } from '../../support/secret-fleet.js';
 
-/** Secret values and keys contain `zq`. Vault text is a long run of hex-encoded hex digits. */
-const secret = /zq[kv]|(?:[36]\d){12}/i;
+/**
+ * Secret values and keys contain `zq`. Vault text is a long run of hex-encoded hex digits. A mask before `post` is
+ * inside a longer word.
+ */
+const secret = /zq[kv]|(?:[36]\d){12}|>post/i;
 
 const login = '{user: string, key: {type: string, sensitive: true}}';
 
@@ -37,6 +40,7 @@ const shapes = [
     { user: 'app', keys: { zqk: 'zqv', key: 'zqv' } },
     '.keys.key',
   ],
+  ['type: string, sensitive: true', 'zqvgres', ''],
 ] as const;
 
 const values = [
@@ -50,8 +54,12 @@ const values = [
   `!vault "${'36'.repeat(20)}"`,
 ];
 
+/** Its error quotes a longer word that has the secret. */
+const longerWord = `ansible: {strict: true, compose: {c: "{}['ante' ~ w ~ 'post']"}}`;
+
 /** Further sections of the consumer; most are mistakes. */
 const extras = [
+  longerWord,
   'variables: {v: integer, w: {other: port}}',
   'variables: {v: {enum: [a]}, w: "map<boolean>"}',
   'ansible: {strict: true, compose: {c: "w.user ~ nope"}, keyed_groups: [{key: v}]}',
@@ -232,6 +240,16 @@ describe('secrecy', () => {
             extra: '',
             shape: shapes[4],
             storage: 'misspelt',
+          },
+        ],
+        [
+          {
+            lower: '1',
+            higher: '1',
+            order: 2,
+            extra: longerWord,
+            shape: shapes[6],
+            storage: 'unencrypted',
           },
         ],
       ],

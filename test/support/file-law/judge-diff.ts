@@ -6,7 +6,7 @@ import type { System } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../command-line.js';
 import { show, type Verdict } from '../law/verdict.js';
 import type { RealFile, RealRun } from './real-files.js';
-import { leakPattern } from './templates.js';
+import { secretPattern } from './templates.js';
 
 interface Comparison {
   readonly host_files: readonly {
@@ -69,7 +69,7 @@ export async function judgeDiff(
     return stdout + (format === 'json' ? '' : stderr);
   };
   for (const format of ['text', 'markdown']) {
-    const line = (await diff(format)).split('\n').find((one) => leakPattern.test(one));
+    const line = (await diff(format)).split('\n').find((one) => secretPattern.test(one));
     if (line !== undefined) verdict.fail(`law 3: ${format} shows a secret`, `${edit}: ${line}`);
   }
   const { host_files: files, host_sets: sets } = JSON.parse(await diff('json')) as Comparison;

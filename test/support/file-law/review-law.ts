@@ -11,11 +11,12 @@ import { callEdits, veil } from './call-edits.js';
 import { buildProjectWithCalls } from './calls.js';
 import { editProject, type Edit } from './edits.js';
 import { hideHosts } from './hide-hosts.js';
+import { buildSidesWithLongerWord, judgeLongerWord } from './longer-word.js';
 import { describeMachine } from './machine.js';
 import { hostNames, renderProject, type Project } from './project.js';
 import { useRealEdits, type RealEdit } from './real-edits.js';
 import { buildSystemRole, systemEdits } from './system-role.js';
-import { leakPattern } from './templates.js';
+import { secretPattern } from './templates.js';
 import { startVerdicts, type Verdict } from '../law/verdict.js';
 import { testRepository } from '../repository.js';
 
@@ -104,7 +105,7 @@ async function judgeReview(
   if (json !== (await diff(['--tasks', '--json'], { INVENTORY_SCRIPT_COMPARE_ALL: '1' })).stdout)
     verdict.fail('skipping changes the output', edit);
   for (const shown of publicViews) {
-    const line = findLine(await diff(['--tasks', ...shown]), leakPattern);
+    const line = findLine(await diff(['--tasks', ...shown]), secretPattern);
     if (line !== undefined) verdict.fail('a secret is shown', `${edit}: ${line}`);
   }
 }
@@ -192,7 +193,7 @@ async function judgeWithoutHosts(
   if (differs && (exitCode !== 1 || answer === 'neither')) fail('a change is missed');
   for (const shown of publicViews) {
     const output = await diff([...flags, ...shown]);
-    const [secret, name] = [leakPattern, standInName].map((text) => findLine(output, text));
+    const [secret, name] = [secretPattern, standInName].map((text) => findLine(output, text));
     if (secret !== undefined) fail('a secret is shown', secret);
     if (name !== undefined) fail('a stand-in is named', name);
   }
@@ -231,6 +232,9 @@ async function judgeBatch(
       if (real.error !== undefined) throw new Error(`${edit}: Ansible says ${real.error}`);
       await judgeReview(openDiff(ansible, sides), edit, real.changed, verdict);
       await judgeWithoutHosts(openDiff(ansible, hideHosts(sides), server), edit, real, verdict);
+      const planted = openDiff(ansible, buildSidesWithLongerWord(seed), server);
+      for (const shown of publicViews)
+        judgeLongerWord((await planted(['--tasks', ...shown])).stdout, verdict);
       const veiled = real.changed.length === 0 ? undefined : veil(sides, seed);
       if (veiled) verdict.count(`edits in which ${veiled.name}`);
       if (veiled)

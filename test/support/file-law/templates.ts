@@ -77,14 +77,6 @@ export function buildSecret({ unique, below }: Draft): string {
 
 export const secretPattern = /hush\d+x\d+/i;
 
-/** A word that has a secret in its middle. */
-export function buildLongerWord(secret: string): string {
-  return `ante${secret}post-15`;
-}
-
-/** Finds a secret, and what a mask leaves of a longer word. */
-export const leakPattern = new RegExp(`${secretPattern.source}|ante[<⟦]|[>⟧]post-15`, 'i');
-
 /** Lines of a script, whose ends change with a variable. */
 const commands = [
   `PGPASSWORD='SECRET "SECRET' psql -p`,

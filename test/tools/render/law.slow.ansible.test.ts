@@ -6,9 +6,11 @@
 import { delimiter, join } from 'node:path';
 import { expect } from 'chai';
 import { exampleVersions, projectRoot, type Ansible } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
 import { editProject } from '../../support/file-law/edits.js';
 import { judgeDiff } from '../../support/file-law/judge-diff.js';
 import { judgeRender } from '../../support/file-law/judge-render.js';
+import { buildSidesWithLongerWord, judgeLongerWord } from '../../support/file-law/longer-word.js';
 import { buildProject, renderProject } from '../../support/file-law/project.js';
 import { runProjects } from '../../support/file-law/real-files.js';
 import { startVerdicts } from '../../support/law/verdict.js';
@@ -48,6 +50,11 @@ async function judgeBatch(
       });
       const sides = { old: files, new: newFiles };
       await judgeDiff(system, { edit, sides, before, after }, verdict);
+      const [plain = {}, referring = {}] = buildSidesWithLongerWord(old.seed);
+      const planted = testRepository(plain);
+      planted.write(referring);
+      const plantedSystem = { ...planted.system(), env: system.env };
+      judgeLongerWord((await runCommandLine(plantedSystem, ['diff', '--files'])).stdout, verdict);
     } catch (error) {
       verdict.fail('a command fails', String(error instanceof Error ? error.stack : error));
     }
