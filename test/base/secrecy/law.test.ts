@@ -21,10 +21,10 @@ import { memorySystem, type MemorySystem } from '../../support/memory-system.js'
 import { printed } from '../../support/secret-fleet.js';
 
 /**
- * Secret values and keys contain `zq`. Vault text is a long run of hex-encoded hex digits. A mask before `post` is
- * inside a longer word.
+ * Secret values and keys contain `zq`. Vault text is a long run of hex-encoded hex digits. The secret `yqword` is
+ * also a part of a public word, which may be shown whole, but not with a mask inside.
  */
-const secret = /zq[kv]|(?:[36]\d){12}|>post/i;
+const secret = /zq[kv]|(?:[36]\d){12}|(?<!ante)yqword|>post/i;
 
 const login = '{user: string, key: {type: string, sensitive: true}}';
 
@@ -40,7 +40,7 @@ const shapes = [
     { user: 'app', keys: { zqk: 'zqv', key: 'zqv' } },
     '.keys.key',
   ],
-  ['type: string, sensitive: true', 'zqvgres', ''],
+  ['type: string, sensitive: true', 'yqword', ''],
 ] as const;
 
 const values = [
@@ -55,7 +55,7 @@ const values = [
 ];
 
 /** Its error quotes a longer word that has the secret. */
-const longerWord = `ansible: {strict: true, compose: {c: "{}['ante' ~ w ~ 'post']"}}`;
+const longerWord = 'ansible: {variables: anteyqwordpost}';
 
 /** Further sections of the consumer; most are mistakes. */
 const extras = [

@@ -232,9 +232,11 @@ async function judgeBatch(
       if (real.error !== undefined) throw new Error(`${edit}: Ansible says ${real.error}`);
       await judgeReview(openDiff(ansible, sides), edit, real.changed, verdict);
       await judgeWithoutHosts(openDiff(ansible, hideHosts(sides), server), edit, real, verdict);
-      const planted = openDiff(ansible, buildSidesWithLongerWord(seed), server);
-      for (const shown of publicViews)
-        judgeLongerWord((await planted(['--tasks', ...shown])).stdout, verdict);
+      if (build === buildProjectWithCalls) {
+        const planted = openDiff(ansible, buildSidesWithLongerWord(seed), server);
+        for (const shown of publicViews)
+          judgeLongerWord((await planted(['--tasks', ...shown])).stdout, verdict);
+      }
       const veiled = real.changed.length === 0 ? undefined : veil(sides, seed);
       if (veiled) verdict.count(`edits in which ${veiled.name}`);
       if (veiled)
