@@ -37,6 +37,9 @@ const descriptions: ReadonlySet<string> = new Set(
   uri url user username var version`.split(/\s+/),
 );
 
+/** A name such as `tokens_per_second`. */
+const rate = /_per_(?:sec|second|minute|hour|day|request)$/;
+
 /** The directives of nginx that name an upstream. */
 const upstream = /(?:(?:nginx|apache2?|httpd)_(?:[a-z]+_){0,3}proxy|fastcgi|uwsgi|scgi|grpc)_pass$/;
 
@@ -80,7 +83,7 @@ export function classifySpelledName(key: string): SecretName | undefined {
   if (likely.test(name)) return 'likely';
   if (key.startsWith('vault_') && !vaultSetting.test(name)) return 'vaulted';
   const last = [...name.matchAll(somewhere)].at(-1);
-  if (last === undefined) return undefined;
+  if (last === undefined || rate.test(name)) return undefined;
   const rest = name.slice(last.index + last[0].length).split('_');
   return rest.some((word) => descriptions.has(word)) ? undefined : 'possible';
 }

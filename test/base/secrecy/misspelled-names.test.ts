@@ -19,7 +19,7 @@ describe('a misspelled name', () => {
       });
 
   const others = `passed checks_passed taken woken secretary secrete passport passive keyword broken
-    apt_key db_path db_parts ssh_port tokenizer pasword_file tokn_ttl`;
+    apt_key db_path db_parts ssh_port tokenizer pasword_file tokn_ttl tokens_per_second`;
   for (const name of others.split(/\s+/))
     it(`${name} names none`, () => {
       expect(classifyName(name)).to.equal(undefined);
