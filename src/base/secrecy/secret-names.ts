@@ -1,4 +1,5 @@
 /** What the name of a key says about its value. `dbPassword` and `db-password` count as `db_password`. */
+import { respell, slipHint } from './misspelled-names.js';
 
 /**
  * `secret`: the value is one, as in `db_password_prod`. `secrets`: the values in it are, as in
@@ -36,6 +37,9 @@ const descriptions: ReadonlySet<string> = new Set(
   uri url user username var version`.split(/\s+/),
 );
 
+/** A name such as `tokens_per_second`. */
+const rate = /_per_(?:sec|second|minute|hour|day|request)$/;
+
 /** The directives of nginx that name an upstream. */
 const upstream = /(?:(?:nginx|apache2?|httpd)_(?:[a-z]+_){0,3}proxy|fastcgi|uwsgi|scgi|grpc)_pass$/;
 
@@ -51,11 +55,24 @@ const vaultSetting = new RegExp(
   ].join('|'),
 );
 
-/** Most names and texts have none of these, and need no closer look. */
+/** Each name of a secret has one of these, unless it is misspelled. */
 export const secretHint =
   /pass|pw|psk|secret|token|key|credential|salt|pepper|auth|cookie|sig|vault_|communit(?:y|ies)(?!\.)/i;
 
+/** Most names and texts have none of these, and need no closer look. */
+export const nameHint = new RegExp(`${secretHint.source}|${slipHint}`, 'i');
+
+/** A misspelled name, such as `db_pasword`, counts as the one that is meant. */
 export function classifyName(key: string): SecretName | undefined {
+  const spelled = classifySpelledName(key);
+  if (spelled !== undefined || !nameHint.test(key)) return spelled;
+  const name = toSnakeCase(key);
+  const meant = respell(name);
+  return meant === name ? undefined : classifySpelledName(meant);
+}
+
+/** Takes a name as it is written. That is for findings, since a doubt is reason enough only to hide a value. */
+export function classifySpelledName(key: string): SecretName | undefined {
   if (!secretHint.test(key)) return undefined;
   if (isPrompt(key)) return 'likely';
   const name = toSnakeCase(key);
@@ -66,7 +83,7 @@ export function classifyName(key: string): SecretName | undefined {
   if (likely.test(name)) return 'likely';
   if (key.startsWith('vault_') && !vaultSetting.test(name)) return 'vaulted';
   const last = [...name.matchAll(somewhere)].at(-1);
-  if (last === undefined) return undefined;
+  if (last === undefined || rate.test(name)) return undefined;
   const rest = name.slice(last.index + last[0].length).split('_');
   return rest.some((word) => descriptions.has(word)) ? undefined : 'possible';
 }
@@ -110,7 +127,9 @@ const settings: readonly (readonly [name: RegExp, value: RegExp])[] = [
 export function isSetting(key: string, text: string): boolean {
   return (
     text.length <= 200 &&
-    settings.some(([name, value]) => name.test(key) && value.test(text.trim()))
+    settings.some(
+      ([name, value]) => value.test(text.trim()) && (name.test(key) || name.test(respell(key))),
+    )
   );
 }
 

@@ -47,6 +47,7 @@ import {
   selectMissingRoles,
   type PlayVariables,
 } from './tasks/play-variables.js';
+import { findTasksOfMovedHosts, type FindTask } from './tasks/moved-hosts.js';
 import { listUnreadChanges } from './tasks/unread-changes.js';
 import { listRefusedChanges } from './failures/refused-changes.js';
 import { findAddedRoles, type AddedRoles } from './tasks/role-settings.js';
@@ -232,10 +233,11 @@ function openPresentation(
       : []),
     ...listPrintedSecrets(pairs, hasTasks ? differences : [], isInFiles),
   ];
-  const edited = listEditedTexts(pairs, [
-    ...(hasTasks ? differences.map(({ calls }) => calls) : []),
-    ...ofPlays,
-  ]);
+  const edited = listEditedTexts(
+    pairs,
+    [...(hasTasks ? differences.map(({ calls }) => calls) : []), ...ofPlays],
+    () => findTasksOfMovedHosts(compared, edits.origins),
+  );
   const replacedTexts = [
     ...request.diff.replacedTexts,
     ...findReplacedInLines([...edited, ...joinRoleInputs(compared, ofPlays)]),
@@ -285,17 +287,25 @@ function listDistinct(calls: readonly Both<Call | undefined>[]): readonly Both<C
 function listEditedTexts(
   pairs: readonly WritePair[],
   calls: readonly Both<Call | undefined>[],
+  findTasks: () => FindTask,
 ): readonly EditedText[] {
-  const contents = listContents(pairs).map((pair) => mapBoth(pair, (segments) => segments ?? []));
+  const listSegments = (writes: readonly WritePair[]): readonly EditedText['contents'][] =>
+    listContents(writes).map((pair) => mapBoth(pair, (segments) => segments ?? []));
   const distinct = listDistinct(calls);
   const inputs = [
-    ...contents.map((pair) => mapBoth(pair, inputsOf)),
+    ...listSegments(pairs).map((pair) => mapBoth(pair, inputsOf)),
     ...distinct.map((pair) => mapBoth(pair, (call) => (call ? inputsOfArguments(call) : []))),
   ];
   if (inputs.every((pair) => listExposedSides(pair).length === 0)) return [];
+  const taskOf = findTasks();
+  const byTask = groupedBy(pairs, ({ writes }) => taskOf(mapBoth(writes, (write) => write?.span)));
   return [
-    ...contents.map((pair) => ({ label: '', contents: pair })),
-    ...distinct.flatMap(pairArguments),
+    ...[...byTask].flatMap(([task, writes]) =>
+      listSegments(writes).map((contents) => ({ label: '', contents, task })),
+    ),
+    ...distinct.flatMap((pair) =>
+      pairArguments(pair).map((text) => ({ ...text, task: taskOf(pair) })),
+    ),
   ];
 }
 

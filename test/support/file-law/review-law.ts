@@ -11,6 +11,7 @@ import { callEdits, veil } from './call-edits.js';
 import { buildProjectWithCalls } from './calls.js';
 import { editProject, type Edit } from './edits.js';
 import { hideHosts } from './hide-hosts.js';
+import { buildSidesWithLongerWord, judgeLongerWord } from './longer-word.js';
 import { describeMachine } from './machine.js';
 import { hostNames, renderProject, type Project } from './project.js';
 import { useRealEdits, type RealEdit } from './real-edits.js';
@@ -231,6 +232,11 @@ async function judgeBatch(
       if (real.error !== undefined) throw new Error(`${edit}: Ansible says ${real.error}`);
       await judgeReview(openDiff(ansible, sides), edit, real.changed, verdict);
       await judgeWithoutHosts(openDiff(ansible, hideHosts(sides), server), edit, real, verdict);
+      if (build === buildProjectWithCalls) {
+        const planted = openDiff(ansible, buildSidesWithLongerWord(seed), server);
+        for (const shown of publicViews)
+          judgeLongerWord((await planted(['--tasks', ...shown])).stdout, verdict);
+      }
       const veiled = real.changed.length === 0 ? undefined : veil(sides, seed);
       if (veiled) verdict.count(`edits in which ${veiled.name}`);
       if (veiled)
