@@ -42,6 +42,11 @@ describe('a copy of a secret inside a longer word', () => {
       `{ping: {}, when: "'postgresql-15' in ansible_facts.packages"}`,
       "'<redacted>' in",
     ],
+    'a destination that is written out': [
+      '{{ vault_db }}',
+      'copy: {content: a, dest: /etc/postgresql-15/a}',
+      '/etc/<redacted>/a',
+    ],
     'a destination that also has the secret': [
       'postgres',
       'copy: {content: "password = {{ word }}", dest: "/etc/postgresql-15/{{ word }}"}',

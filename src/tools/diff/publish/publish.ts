@@ -68,7 +68,14 @@ export function publish<Reader extends Audience>(
       (key) => hiddenSides.includes(key) || comparison.hiding?.hiddenSides.includes(key),
     ),
     changes: publishers[audience](changes, comparison.notices.map(displayChange), shared),
-    files: files.map(withoutCopies).map(withPlace),
+    files: files
+      .map(withoutCopies)
+      .map((file) => ({
+        ...file,
+        path: hideCopies(file.path),
+        remarks: file.remarks.map(hideCopies),
+      }))
+      .map(withPlace),
     tasks: tasks.map(withoutCopies).map(withPlace),
     loadFailures: comparison.loadFailures.map(withPlace),
     warnings: comparison.warnings?.map(withPlace) ?? [],
