@@ -254,7 +254,12 @@ function openPresentation(
   };
   const details =
     addedRoles &&
-    openDetails(compared, edits.origins, { roles: addedRoles, values: editedValues }, publicity);
+    openDetails(
+      compared,
+      edits.origins,
+      { roles: addedRoles, values: editedValues, playVariables },
+      publicity,
+    );
   return { secrets, replacedTexts, noted, publicity, isInFiles, playVariables, details };
 }
 

@@ -104,7 +104,7 @@ interface Written {
   /** True if the change edits, adds or removes its text. */
   readonly isEdited: boolean;
   readonly notifies: readonly string[];
-  /** Empty unless it starts to run. */
+  /** Empty unless it starts to run, or has a part that was not read. */
   readonly settings: readonly Setting[];
 }
 
@@ -133,7 +133,7 @@ interface Recipients {
   readonly readers: readonly string[];
 }
 
-/** A value that the change gives a task or file which starts. A page shows it once for all that read it. */
+/** A value that the change gives a task or file, and that no pair of calls shows. A page shows it once for all that read it. */
 export type Setting = RoleSettings | EditedSetting;
 
 /** An edited variable of a role or play. */

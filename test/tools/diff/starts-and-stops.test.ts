@@ -161,6 +161,26 @@ describe('a task that starts to run shows the edited value', () => {
     });
 });
 
+describe('a role that is not installed', () => {
+  const play = {
+    'group_vars/all.yml': 'a: 1',
+    [defaults]: 'b: 1',
+    'site.yml': '- {hosts: all, vars_files: [apps.yml], roles: [acme.brew]}',
+  };
+
+  it('has the edit of a variable that it may use', async () => {
+    const text = await review({ ...play, 'apps.yml': 'apps: [git, «→vim, »zip]' });
+    expect(text)
+      .to.match(/^~ variable apps {2}apps.yml:1\n +\+ .*vim/m)
+      .and.include('may use apps');
+  });
+
+  it('has no text of an edited password', async () => {
+    const text = await review({ ...play, 'apps.yml': 'db_password: «Zq7old→Zq7new»' });
+    expect(text).to.include('variable db_password').and.not.include('Zq7');
+  });
+});
+
 describe('a role that gains a task', () => {
   it('shows the edited settings of its entry, and no others', async () => {
     const text = await review({

@@ -1,4 +1,4 @@
-/** The values that a change gives the tasks which start to run. Each has one entry, however many tasks and files read it. */
+/** The values that a change gives the tasks which start to run, or a part that was not read. Each has one entry, however many tasks and files read it. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Setting } from '../review.js';
 import type { Effect } from './effects.js';

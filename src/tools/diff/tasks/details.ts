@@ -23,6 +23,7 @@ import { forLoneCalls } from './describe-calls.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import { listNewConditions } from './edited-conditions.js';
 import { describeEditedValues, type EditedValue } from './edited-values.js';
+import type { PlayVariables } from './play-variables.js';
 import { describeSettings, type AddedRoles } from './role-settings.js';
 
 export interface Details {
@@ -39,6 +40,8 @@ export interface Details {
 interface FoundSettings {
   readonly roles: AddedRoles;
   readonly values: readonly EditedValue[];
+  /** The variables that the entries of added roles show, if these are not installed. */
+  readonly playVariables: PlayVariables;
 }
 
 export function openDetails(
@@ -95,12 +98,14 @@ export function openDetails(
 
 function describeAllSettings(
   compared: CatalogDiff,
-  { roles, values }: FoundSettings,
+  { roles, values, playVariables }: FoundSettings,
   publicity: Publicity,
 ): (difference: Difference) => readonly Setting[] {
-  // The settings of an added role have the changed variables of its play.
+  // An added role already shows the changed variables of its play.
   const ofPlays = new Set(
-    [...roles.playVariables.values()].flatMap((calls) => [...calls.new.args.keys()]),
+    [...roles.playVariables.values(), ...playVariables.values()].flatMap((calls) => [
+      ...calls.new.args.keys(),
+    ]),
   );
   const others = values.filter(({ entry }) => !ofPlays.has(entry.key));
   const ofRoles = describeSettings(compared, roles, publicity);

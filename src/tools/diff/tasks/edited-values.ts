@@ -1,6 +1,6 @@
 /**
- * Finds the edited variables that only tasks which start to run read. Such a task has no old call to be compared with, so
- * nothing else shows the edit:
+ * Finds the edited variables whose edit no pair of calls shows. Either only a part that was not read may use them, such as
+ * a role that is not installed, or only tasks that start to run and so have no old call:
  *
  *     # defaults/main.yml
  *     has_limit: true    # was false, so every host skipped the task that reads `limit`
@@ -50,16 +50,19 @@ export function findEditedValues(
   { differences }: CatalogDiff,
   listed: readonly Change[],
 ): readonly EditedValue[] {
-  const starting = differences.filter(startsUnshown);
-  if (starting.length === 0 || files.length === 0) return [];
+  const readers = differences.filter(
+    (difference) => difference.suspects ?? startsUnshown(difference),
+  );
+  if (readers.length === 0 || files.length === 0) return [];
   const listEdited = openEditedDefinitions(sides, files);
   const inReview = new Set(listed.map(({ subject, keys }) => subject === 'variable' && keys[0]));
   const values = new Map<Entry, EditedValue>();
-  for (const difference of starting) {
-    const { host, calls } = difference;
+  for (const difference of readers) {
+    const { host, calls, suspects } = difference;
     if (calls.new === undefined) continue;
     for (const { entry, old } of listEdited(difference, calls.new.step)) {
-      if (inReview.has(entry.key) || !listReadNames(calls.new).has(entry.key)) continue;
+      const isRead = suspects?.includes(entry.key) ?? listReadNames(calls.new).has(entry.key);
+      if (!isRead || inReview.has(entry.key)) continue;
       const { span: winner } = findGivenValue(calls.new.step, host, entry.key) ?? {};
       if (winner?.source !== entry.source || winner.start !== entry.start) continue;
       memo(values, entry, () => ({ entry, old, readers: [] })).readers.push(difference);
@@ -85,7 +88,7 @@ function startsUnshown({
   return fellow === undefined && !comparer.isEdited(current.step, 'new');
 }
 
-/** Returns a function that lists the edited definitions among the variables that plays and roles give a starting task. */
+/** Returns a function that lists the edited definitions among the variables that plays and roles give a step. */
 function openEditedDefinitions(
   sides: Both<PlaySide>,
   files: readonly EditedFile[],
@@ -107,13 +110,16 @@ function openEditedDefinitions(
       ({ vars }) => findFile[key](vars.source) && !ofRoles.has(vars),
     );
   };
-  const compare = ({ kind, vars }: Layer, { findOldStep, host }: Difference): readonly Edit[] => {
+  const compare = (
+    { kind, vars }: Layer,
+    { calls, findOldStep, host }: Difference,
+  ): readonly Edit[] => {
     const file = findFile.new(vars.source);
     if (file?.kind === 'variables') {
       const { root } = sides.old.plays().project.files.parseIf(file.paths.old);
       return root === undefined ? [] : compareMaps(mapsOf(root), vars);
     }
-    const oldStep = findOldStep?.();
+    const oldStep = calls.old?.step ?? findOldStep?.();
     if (oldStep === undefined) return [];
     const oldMaps = listLayers(oldStep, host, 'old')
       .filter((layer) => layer.kind === kind && findFile.old(layer.vars.source) === file)
