@@ -41,4 +41,31 @@ describe('diff past its limit on the work', function () {
       /^The gate passes: no new failure was found, but \d+ hosts were not compared in full\./,
     );
   });
+
+  it('stops within one host, shows what it has found, and calls no later edit harmless', async () => {
+    const values = (first: number) =>
+      `users: [${Array.from({ length: 10_000 }, (_, index) => first + index).join()}]\nlate: ${first}\nearly: ${first}\n`;
+    const tasks = Array.from(
+      { length: 400 },
+      (_, index) => `    - command: "add ${index} {{ users[ansible_user_uid] }}"\n`,
+    );
+    const project = {
+      'inventory.yaml': 'hosts: [{name: db1}]\n',
+      'users.yml': values(0),
+      'site.yml': `- hosts: all
+  vars_files: [users.yml]
+  tasks:
+    - command: first {{ early }}
+${tasks.join('')}    - command: last {{ late }}
+`,
+    };
+    const { stdout, exitCode } = await diffFolders(project, { 'users.yml': values(1) }, [
+      '--tasks',
+    ]);
+    expect(stdout)
+      .to.include('first 1')
+      .and.match(/too many tasks to compare.* on db1/);
+    expect(stdout).to.not.match(/last 1|change no task|changed, but/);
+    expect(exitCode).to.equal(1);
+  });
 });

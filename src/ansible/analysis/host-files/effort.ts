@@ -7,9 +7,12 @@ export interface Effort {
   expressions: number;
   /** The written values that these have read. Each scalar in a list or map is one. */
   reads: number;
+  /** The values and tasks whose formulas were built, because only a run knows their results. */
+  traces: number;
 }
 
 export const effortOf = oncePerObject((_project: Project): Effort => ({
   expressions: 0,
   reads: 0,
+  traces: 0,
 }));

@@ -44,6 +44,7 @@ import { findFactName } from '../../templates/fact-keys.js';
 export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' | 'isWritten'> {
   readonly controller: Controller;
   readonly isOldCore: boolean;
+  readonly effort: Effort;
   /** True if holes get all their inputs, so that they can be compared. */
   readonly isCompared: boolean;
   /** The variable whose value is this template, if one was read. */
@@ -139,6 +140,7 @@ export function createEngine({ project, hosts }: Interpreter, options: EngineOpt
   });
   return {
     ...evaluator,
+    effort: effortOf(project),
     controller: options.controller,
     isOldCore: options.controller.oldCore !== undefined,
     isCompared: options.isCompared === true,
@@ -307,9 +309,10 @@ function createInputs(
       inputs().push(input);
     },
     excuse(name, isLenient) {
-      const missed = listInputs(inputs()).findLast(
-        (one) => one.kind === 'unset' && one.name === name,
-      );
+      const isMissed = (input: Input | Inputs): input is Input =>
+        'kind' in input && input.kind === 'unset' && input.name === name;
+      // The name was mostly missed in this frame, and all that its variables have read may be far more.
+      const missed = inputs().findLast(isMissed) ?? listInputs(inputs()).findLast(isMissed);
       const unread = missed && excuses.get(missed)?.();
       if (unread === undefined || unread.length === 0) {
         if (isLenient) noteExcused(name);

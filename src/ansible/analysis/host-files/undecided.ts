@@ -146,6 +146,7 @@ export function createTracer(engine: Engine, open: Tools['open']): Tracer {
 }
 
 function traceValue(engine: Engine, scope: TemplateScope, name: string, node: Node): Inputs {
+  engine.effort.traces++;
   if (isSensitive(node) || !containsTemplate(node)) return [decisive(name, keyOfValue(node))];
   if (node.kind !== 'string') {
     const keys =

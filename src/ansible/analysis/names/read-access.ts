@@ -14,6 +14,8 @@ export interface Access {
   readonly through: NameRead['through'];
   /** The name that the text starts with, such as `vars`. A template may have bound it. */
   readonly root: string;
+  /** Set for an access through `hostvars`: the expression that names the host. */
+  readonly host?: JinjaNode | undefined;
   /** The variable, and then its keys. */
   readonly steps: readonly AccessStep[];
   /** The other expressions in it, such as computed keys. */
@@ -39,7 +41,12 @@ export function readAccess(node: JinjaNode): Access | undefined {
   if (access?.root === 'vars' && access.steps.length > 1)
     return { ...access, steps: access.steps.slice(1) };
   if (access?.root === 'hostvars' && access.steps.length > 2)
-    return { ...access, through: 'hostvars', steps: access.steps.slice(2) };
+    return {
+      ...access,
+      through: 'hostvars',
+      host: access.steps[1]?.node,
+      steps: access.steps.slice(2),
+    };
   return access;
 }
 
@@ -144,13 +151,26 @@ function withoutKeysCall(node: JinjaNode): JinjaNode {
   return isKeys ? node.callee.object : node;
 }
 
-/** For `extract(hostvars, KEYS)` and `map('extract', hostvars, KEYS)`. */
-function readExtraction(node: NodeOf<'filter' | 'test'>): Access | undefined {
+export interface Extraction {
+  /** The name `hostvars`. */
+  readonly container: JinjaNode;
+  readonly keys: JinjaNode | undefined;
+  readonly isMapped: boolean;
+}
+
+/** For `extract(hostvars, KEYS)` and `map('extract', hostvars, KEYS)`, also without the keys. */
+export function findExtraction(node: NodeOf<'filter' | 'test'>): Extraction | undefined {
   const isMapped = shortPluginName(node.name) === 'map';
   const filter = isMapped ? stringOf(node.args.positional[0]) : node.name;
   const [container, keys] = node.args.positional.slice(Number(isMapped));
-  if (shortPluginName(filter ?? '') !== 'extract' || keys === undefined) return undefined;
+  if (shortPluginName(filter ?? '') !== 'extract') return undefined;
   if (container?.type !== 'name' || container.name !== 'hostvars') return undefined;
+  return { container, keys, isMapped };
+}
+
+function readExtraction(node: NodeOf<'filter' | 'test'>): Access | undefined {
+  const { container, keys } = findExtraction(node) ?? {};
+  if (container === undefined || keys === undefined) return undefined;
   const steps = (keys.type === 'list' ? partsOf(keys) : [keys]).map(stepOf);
   return {
     through: 'name',

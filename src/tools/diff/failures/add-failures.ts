@@ -3,7 +3,7 @@ import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { memo } from '../../../base/data/memo.js';
 import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { CatalogDiff, Difference } from '../tasks/differences.js';
+import { startWork, type CatalogDiff, type Difference } from '../tasks/differences.js';
 import type { Extent } from '../tasks/edits.js';
 import { judgeCall } from './judge-call.js';
 
@@ -14,7 +14,9 @@ export function addFailures(
   { extent, findsWarnings = false }: { readonly extent: Extent; readonly findsWarnings?: boolean },
 ): CatalogDiff {
   const byCall = new Map<Call | undefined, Map<string, Difference>>();
+  const mayEvaluate = startWork(compared);
   for (const { difference, ...faulty } of compared.faulty) {
+    if (!mayEvaluate(faulty.call.step, faulty.host)) continue;
     const failure = judgeCall(sides, faulty, findsWarnings);
     if (failure !== undefined)
       memo(byCall, faulty.call, () => new Map()).set(faulty.host, { ...difference, failure });

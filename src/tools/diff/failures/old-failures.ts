@@ -65,11 +65,11 @@ function lackedNames(
 /** Whether a host or an item joins a task that has failed in the same way wherever it ran. A renamed host is such a host. */
 function failedOnAllHosts({ fault, old, oldStop, oldCalls }: FaultyCall): boolean {
   if (old !== undefined || oldStop === undefined) return false;
-  const common = listCommonFaults(oldCalls.listByHost(oldStop)).get(keyOfFault(fault));
+  const common = listCommonFaults(oldCalls.listByWitness(oldStop)).get(keyOfFault(fault));
   return common !== undefined && findEnding(common, fault) !== undefined;
 }
 
-/** For each fault that all hosts have, one call with it. */
+/** For each fault that all witnesses have, one call with it. */
 const listCommonFaults = oncePerObject(
   (byHost: readonly (readonly Call[])[]): ReadonlyMap<string, Call> => {
     const [first = [], ...others] = byHost.map(

@@ -18,9 +18,12 @@ import { openCatalogs, pairPlaybooks, type PlaybookPair } from './pair-playbooks
 import { findReach, type Reach } from './reach.js';
 import { findMoves, pairCalls } from './pair-calls.js';
 import { mayCallToo, listCallsAt } from '../../../ansible/analysis/catalog/stops.js';
-import { leaveOut, type CatalogDiff, type Difference } from './differences.js';
+import { leaveOut, startWork, type CatalogDiff, type Difference } from './differences.js';
 import { createConditionFinder, type ConditionFinder } from './edited-conditions.js';
 import { createEditTest } from './edited-tasks.js';
+import { evaluateRows, type CallsByRow } from './evaluate-rows.js';
+import { openHiddenFiles, type HiddenFiles } from './hidden-rows.js';
+import { openOldCalls, type OldCalls } from './old-calls.js';
 import { openLoneCalls } from './lone-calls.js';
 import { withoutLookupRows } from './lookup-rows.js';
 import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
@@ -47,6 +50,9 @@ interface Job extends PlaybookPair, Reach {
   readonly skips: boolean;
   readonly displaced: OrderRequest['displaced'][number][];
   readonly reachWithoutLookups: () => Reach;
+  readonly hiddenFiles: HiddenFiles;
+  readonly oldCalls: OldCalls;
+  readonly mayEvaluate: OrderRequest['mayEvaluate'];
 }
 
 /** With `skips`, the rows that no cause reaches are not evaluated. Without it, all are, which gives the same result. */
@@ -73,8 +79,10 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     work: createWorkCounter([catalogs.old.plays.project, catalogs.new.plays.project]),
     leftOut: new Map(),
     lookupReaders: new Map(),
+    hiddenCauses: new Set(),
   };
   const compared: ComparedRows[] = [];
+  const mayEvaluate = startWork(result);
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
     const alignment = align(pair.stops);
     const { rows } = alignment;
@@ -89,6 +97,9 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
       rows,
       skips,
       displaced: [],
+      hiddenFiles: openHiddenFiles(edits),
+      oldCalls: openOldCalls(pair, result.work),
+      mayEvaluate,
       findEditedCondition:
         edits.extent === 'tasks' ? createConditionFinder(rows, catalogs) : () => undefined,
       comparer: createComparer(digests, alignment, isEdited, edits.extent === 'tasks'),
@@ -113,7 +124,7 @@ function comparePlaybook(job: Job): void {
   noteTouched(job);
   const start = result.differences.length;
   for (const host of job.hosts) {
-    const rowsOfHost = indexes.filter((index) => !skips || causesAt(job, index, host) !== noCauses);
+    const rowsOfHost = indexes.filter((index) => isWanted(job, index, host));
     if (rowsOfHost.length === 0) continue;
     const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);
     const limit = result.work.findExceeded(step, host);
@@ -122,6 +133,15 @@ function comparePlaybook(job: Job): void {
   }
   const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
   if (edits.extent === 'tasks') pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
+}
+
+/** False for a row that no cause of the host reaches, and for one that the entry of an unreadable file stands for. */
+function isWanted(job: Job, row: number, host: string): boolean {
+  const causes = causesAt(job, row, host);
+  if (causes === noCauses) return !job.skips;
+  if (!job.hiddenFiles.covers(itemAt(job.rows, row), host, causes)) return true;
+  job.result.hiddenCauses.add(causes);
+  return false;
 }
 
 /** The rows to evaluate, of those that the causes of a host reach. */
@@ -196,6 +216,7 @@ function listCallsInRow(job: Job, row: number, host: string): Both<readonly Call
   return mapBoth(itemAt(job.rows, row), (stop, key) => {
     const calls = stop ? listCallsAt(job.catalogs[key], stop, host) : [];
     for (const call of calls) job.result.work.count(call, host);
+    if (calls.length === 0) job.result.work.countSkip();
     if (stop && stop.kind !== 'gap' && causesAt(job, row, host) !== noCauses)
       memo(job.result.reached[key], stop.step, () => new Map()).set(
         host,
@@ -212,14 +233,11 @@ interface SortedCalls {
   readonly changedRows: ReadonlySet<number>;
 }
 
-function sortCalls(job: Job, host: string, rows: readonly number[]): SortedCalls {
-  const { comparer } = job;
+function sortCalls(comparer: CallComparer, byRow: CallsByRow): SortedCalls {
   const unequal: Both<PlacedCall[]> = { old: [], new: [] };
   const [equal, changedRows]: [CallPair[], Set<number>] = [[], new Set()];
-  for (const row of rows) {
-    const calls = mapBoth(listCallsInRow(job, row, host), (own) =>
-      own.map((call) => ({ call, row })),
-    );
+  for (const [row, inRow] of byRow) {
+    const calls = mapBoth(inRow, (ofSide) => ofSide.map((call) => ({ call, row })));
     const isSame =
       calls.old.length === calls.new.length &&
       calls.old.every(({ call }, index) =>
@@ -236,9 +254,14 @@ function sortCalls(job: Job, host: string, rows: readonly number[]): SortedCalls
   return { equal, unequal, changedRows };
 }
 
-function compareHost(job: Job, host: string, rows: readonly number[]): readonly Difference[] {
+function compareHost(job: Job, host: string, wanted: readonly number[]): readonly Difference[] {
   const { comparer, standIn } = job;
-  const { equal, unequal, changedRows } = sortCalls(job, host, rows);
+  const byRow = evaluateRows(wanted, {
+    rows: job.rows,
+    mayEvaluate: (step) => job.mayEvaluate(step, host),
+    listCalls: (row) => listCallsInRow(job, row, host),
+  });
+  const { equal, unequal, changedRows } = sortCalls(comparer, byRow);
   const pairs = withoutIdleRefusals(pairCalls(comparer, unequal));
   for (const { old, new: current } of pairs)
     if (old && current && old.row !== current.row) job.displaced.push({ host, old, new: current });
@@ -259,7 +282,7 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
         ? keepIfSwitched(job, difference)
         : {
             ...difference,
-            hiddenBy: findHiddenFile(job, causes),
+            hiddenBy: job.hiddenFiles.findFile(causes),
             findOldStep: () => findOldStep(job, host, pair),
             ...(both === undefined && {
               ...describeLone(calls),
@@ -272,13 +295,13 @@ function compareHost(job: Job, host: string, rows: readonly number[]): readonly 
       ? []
       : { ...difference, ...doubt };
   });
-  return [...differences, ...compareSwitched(job, host, rows, pairs)];
+  return [...differences, ...compareSwitched(job, host, [...byRow.keys()], pairs)];
 }
 
 function noteFault(job: Job, pair: CallPair, difference: Difference): void {
   const { host, causes } = difference;
   const faulty = job.edits.extent === 'readers' ? undefined : findFaultyCall(job, host, pair);
-  if (faulty && !isIdleHandler(job, host, pair) && findHiddenFile(job, causes) === undefined)
+  if (faulty && !isIdleHandler(job, host, pair) && job.hiddenFiles.findFile(causes) === undefined)
     job.result.faulty.push({ ...faulty, difference });
 }
 
@@ -316,6 +339,7 @@ function findSuspects(
 ): Suspects | undefined {
   const isImagined = job.standIn !== undefined || isGuest(calls.new.step, host);
   if (causes === noCauses || isImagined || !isOpaque(calls.new)) return undefined;
+  if (!job.mayEvaluate(calls.new.step, host)) return undefined;
   const { origins, files } = job.edits;
   return listSuspects(
     { ...job, origins, files, digests: job.comparer.digests },
@@ -323,15 +347,4 @@ function findSuspects(
     host,
     causes,
   );
-}
-
-/** A file that only one side can read, if one of its variables is among the causes. */
-function findHiddenFile(
-  { edits: { files, origins, extent } }: Job,
-  causes: Causes,
-): string | undefined {
-  const isCause = (names: readonly string[]): boolean =>
-    names.length > 0 &&
-    origins.list(causes).some(({ kind, name }) => kind === 'variable' && names.includes(name));
-  return extent === 'tasks' ? files.find(({ hidden = [] }) => isCause(hidden))?.name : undefined;
 }

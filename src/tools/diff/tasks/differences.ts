@@ -9,7 +9,7 @@ import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Both } from '../both.js';
 import type { FileChange } from '../file-changes.js';
-import type { Causes } from './causes.js';
+import { allOf, noCauses, type Causes, type Origins } from './causes.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import type { WorkCounter, WorkLimit } from './work-limit.js';
 import type { FaultyCall } from './faulty-calls.js';
@@ -113,6 +113,8 @@ export interface CatalogDiff {
   readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
   /** The hosts with tasks that were not evaluated, because only a lookup reaches them. Each has a step of its playbook. */
   readonly lookupReaders: Map<string, Step>;
+  /** The causes of each row that was not evaluated, because the entry of an unreadable file stands for it. */
+  readonly hiddenCauses: Set<Causes>;
 }
 
 /** Why hosts were left out of the comparison, and what the user can do about it. */
@@ -130,6 +132,22 @@ export function leaveOut(
   host: string,
 ): void {
   memo(leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
+}
+
+/** Starts a stage of the work. The result says whether it may still evaluate a step for a host, and else leaves that host out. */
+export function startWork(compared: CatalogDiff): (step: Step, host: string) => boolean {
+  const isSpent = compared.work.startStage();
+  return (step, host) => {
+    if (!isSpent()) return true;
+    leaveOut(compared, 'calls', step, host);
+    return false;
+  };
+}
+
+/** The causes that may reach a row which was not evaluated. An entry says so, and nothing may call them harmless. */
+export function findUnfollowed({ hiddenCauses, leftOut }: CatalogDiff, origins: Origins): Causes {
+  const ofHosts = [...leftOut.values()].flatMap(({ hosts }) => [...hosts].map(origins.ofHost));
+  return [...hiddenCauses, ...ofHosts].reduce(allOf, noCauses);
 }
 
 export function listWrites({ calls }: Difference): readonly FileWrite[] {

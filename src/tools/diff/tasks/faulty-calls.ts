@@ -4,7 +4,7 @@ import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import type { Stop } from '../../../ansible/analysis/catalog/stops.js';
 import { getsTo, otherHost, type Step } from '../../../ansible/analysis/plays/steps.js';
 import type { Row } from './align-stops.js';
-import { openOldCalls, type OldCalls } from './old-calls.js';
+import type { OldCalls } from './old-calls.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import type { CallComparer, CallPair } from './call-comparer.js';
 
@@ -24,6 +24,7 @@ export interface FaultyCall {
 interface ComparedPlaybook extends PlaybookPair {
   readonly rows: readonly Row[];
   readonly comparer: CallComparer;
+  readonly oldCalls: OldCalls;
 }
 
 /** Undefined if the change leaves the call and its fault as they are. A missing role or file is left to `load-failures.ts`. */
@@ -51,7 +52,7 @@ export function findFaultyCall(
     old,
     findOldStep: () => findOldStep(playbook, host, pair),
     oldStop: playbook.rows[row]?.old,
-    oldCalls: openOldCalls(playbook),
+    oldCalls: playbook.oldCalls,
   };
 }
 

@@ -15,7 +15,7 @@ import type { Evidence, Finding } from '../evidence.js';
 import type { Change } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { Causes, Origin } from './causes.js';
-import type { CatalogDiff } from './differences.js';
+import { findUnfollowed, type CatalogDiff } from './differences.js';
 import type { EditedFile, Edits } from './edits.js';
 import { findingOf, judgeVisits, listVisits, runs, type Visit } from './visits.js';
 
@@ -29,7 +29,10 @@ export function followCauses(
   changes: readonly Change[],
 ): Pick<Evidence, 'variables' | 'files' | 'renderings'> {
   const { origins } = edits;
-  const differing = compared.differences.reduce((sum, { causes }) => sum | causes, 0n);
+  const differing = compared.differences.reduce(
+    (sum, { causes }) => sum | causes,
+    findUnfollowed(compared, origins),
+  );
   const visitsOf = (causes: Causes): Both<readonly Visit[]> =>
     mapBoth(compared.reached, (byStep, key) =>
       [...byStep.keys()].flatMap((step) => {

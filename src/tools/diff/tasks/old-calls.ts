@@ -1,34 +1,57 @@
 /** Finds the calls of the old side that can show whether the failure of a call without a counterpart is new. */
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { listCallsAt, type Stop } from '../../../ansible/analysis/catalog/stops.js';
+import { getsTo } from '../../../ansible/analysis/plays/steps.js';
 import { stringsIn } from '../../../ansible/playbooks/fields.js';
+import { itemAt } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import type { PlaybookPair } from './pair-playbooks.js';
+import type { WorkCounter } from './work-limit.js';
 
 export interface OldCalls {
-  /** The calls at a stop, with one list for each host that makes any. */
-  readonly listByHost: (stop: Stop) => readonly (readonly Call[])[];
+  /** The calls at a stop, with one list for each *witness*: a host that makes any. Of many hosts, only some are asked. */
+  readonly listByWitness: (stop: Stop) => readonly (readonly Call[])[];
   /** The calls of a host for the tasks that have a word in their text. */
   readonly listMentioning: (host: string, word: string) => readonly Call[];
 }
 
-export const openOldCalls = oncePerObject(({ catalogs, stops }: PlaybookPair): OldCalls => {
+/** A fault that so many hosts had counts as one that all had. */
+const maxWitnesses = 20;
+
+export function openOldCalls({ catalogs, stops }: PlaybookPair, work: WorkCounter): OldCalls {
   const mentioning = new Map<string, readonly Call[]>();
+  const listCalls = (stop: Stop, host: string): readonly Call[] => {
+    const calls = listCallsAt(catalogs.old, stop, host);
+    for (const call of calls) work.count(call, host);
+    return calls;
+  };
   return {
-    listByHost: oncePerObject((stop: Stop) =>
-      catalogs.old.interpreter.hosts
-        .listAll()
-        .map((host) => listCallsAt(catalogs.old, stop, host))
-        .filter((calls) => calls.length > 0),
-    ),
+    listByWitness: oncePerObject((stop: Stop) => {
+      const hosts = catalogs.old.interpreter.hosts.listAll();
+      const byWitness: (readonly Call[])[] = [];
+      for (const host of spreadEvenly(hosts.filter((name) => getsTo(stop.step, name) !== 'no'))) {
+        const calls = listCalls(stop, host);
+        if (calls.length > 0) byWitness.push(calls);
+        if (byWitness.length === maxWitnesses) break;
+      }
+      return byWitness;
+    }),
     listMentioning: (host, word) =>
       memo(mentioning, `${word} ${host}`, () =>
-        (indexTasks(stops.old).get(word) ?? []).flatMap((stop) =>
-          listCallsAt(catalogs.old, stop, host),
-        ),
+        (indexTasks(stops.old).get(word) ?? []).flatMap((stop) => listCalls(stop, host)),
       ),
   };
-});
+}
+
+/** Puts hosts from all over the list first, and then the others. Neighbours in an inventory tend to be alike. */
+function spreadEvenly(hosts: readonly string[]): ReadonlySet<string> {
+  const spread = new Set<string>();
+  // Each round doubles the number of places, which always include the first and the last host.
+  for (let gaps = maxWitnesses - 1; spread.size < hosts.length; gaps *= 2)
+    for (let place = 0; place <= gaps; place++)
+      spread.add(itemAt(hosts, Math.round((place * (hosts.length - 1)) / gaps)));
+  return spread;
+}
 
 const indexTasks = oncePerObject((stops: readonly Stop[]) => {
   const byWord = new Map<string, Stop[]>();

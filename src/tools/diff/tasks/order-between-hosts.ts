@@ -24,6 +24,8 @@ export interface OrderRequest extends PlaybookPair {
   readonly comparer: CallComparer;
   /** The paired calls of each host whose rows differ. */
   readonly displaced: readonly (Both<PlacedCall> & { readonly host: string })[];
+  /** False if the limit on the work keeps the host from being compared at the step. It is then noted as left out. */
+  readonly mayEvaluate: (step: Step, host: string) => boolean;
 }
 
 /** A task that both sides have, or the start of such a play. */
@@ -80,12 +82,13 @@ function hasFixedPlace(step: Step): boolean {
 
 /** In their new order. A host that only changes from one play to another moves no task. */
 function listItems(
-  { rows, displaced, hosts, catalogs }: OrderRequest,
+  { rows, displaced, hosts, catalogs, mayEvaluate }: OrderRequest,
   isWanted: (step: Step) => boolean,
 ): readonly Item[] {
   const inPlace = rows.flatMap(({ old, new: current }, row): Item | [] => {
     if (old?.kind !== 'step' || current?.kind !== 'step' || !isWanted(current.step)) return [];
     const findCalls = (host: string): (readonly [string, Both<Call>])[] => {
+      if (!mayEvaluate(current.step, host)) return [];
       const [before] = listCallsAt(catalogs.old, old, host);
       const [after] = before ? listCallsAt(catalogs.new, current, host) : [];
       return before && after ? [[host, { old: before, new: after }]] : [];

@@ -25,6 +25,7 @@ import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
 import type { Edits } from './edits.js';
 import {
   playHosts,
+  wordsIn,
   wordsOfHosts,
   anyGroup,
   type Words,
@@ -193,14 +194,15 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
   };
 }
 
-/** Returns a function that says whether any file of a play or its roles passes the test. */
+/** Returns a function that says whether any file of a play or its roles passes the test, or a file that one of them includes. */
 export function createTextTest(
   project: Project,
   test: (text: string) => boolean,
 ): (play: Play) => boolean {
   const [answers, ofScopes] = [new Map<string, boolean>(), new Map<unknown, boolean>()];
+  const hasText = (path: string): boolean => project.files.readIf(path, test) !== undefined;
   const passes = (path: string): boolean =>
-    memo(answers, path, () => project.files.readIf(path, test) !== undefined);
+    memo(answers, path, () => hasText(path) || wordsIn(project).listIncluded(path).some(hasText));
   return (play) =>
     passes(play.node.source.path) ||
     listDistinctScopes(project, [play]).some((scope) =>

@@ -35,9 +35,10 @@ export function pairChangedWrites(
   const paths = new Set(writing.flatMap(listWrites).map(({ path }) => path));
   const byHost = indexChangedPaths(sides, writing);
   const unfinished = new Set<string>();
+  const isSpent = work.startStage();
   const listOthers: Within['listOthers'] = (step, host, evaluate) => {
     if (!isDelegated(step) && byHost.get(host)?.mayBeWrittenAt(step) !== true) return [];
-    if (work.isReserveSpent()) {
+    if (isSpent()) {
       unfinished.add(host);
       leaveOut(compared, 'calls', step, host);
       return [];

@@ -45,7 +45,7 @@ export function compareSkippedReaders(
   const { catalogs, differences, dormant } = compared;
   const shown = differences.reduce(
     (sum, { causes, suspects }) => (suspects ? sum : allOf(sum, causes)),
-    noCauses,
+    [...compared.hiddenCauses].reduce(allOf, noCauses),
   );
   const shownNames = new Set(origins.list(shown).map(({ name }) => name));
   const unshown = origins.select(
@@ -57,7 +57,14 @@ export function compareSkippedReaders(
       (host) =>
         mayRunTask(catalogs.new, steps.new, host) || mayRunTask(catalogs.old, steps.old, host),
     );
+  const isSpent = compared.work.startStage();
   for (const ofTask of groupedBy(readers, ({ steps }) => steps.new.node).values()) {
+    if (isSpent()) {
+      for (const reader of ofTask)
+        for (const host of listCausedHosts(origins, reader))
+          leaveOut(compared, 'calls', reader.steps.new, host);
+      continue;
+    }
     if (ofTask.some(runs)) continue;
     let triesLeft = maxTried;
     for (const reader of ofTask)
@@ -100,14 +107,18 @@ function listReaders(
 function listSkippingHosts(
   { catalogs }: CatalogDiff,
   origins: Origins,
-  { steps, hosts, causes }: Reader,
+  reader: Reader,
 ): readonly string[] {
+  const { steps } = reader;
+  return listCausedHosts(origins, reader).filter(
+    (host) => findGate(catalogs.new, steps.new, host) && findGate(catalogs.old, steps.old, host),
+  );
+}
+
+/** The hosts that a cause of the task counts for. */
+function listCausedHosts(origins: Origins, { hosts, causes }: Reader): readonly string[] {
   return hosts.filter(
-    (host) =>
-      host !== otherHost &&
-      commonOf(causes, origins.ofHost(host)) !== noCauses &&
-      findGate(catalogs.new, steps.new, host) &&
-      findGate(catalogs.old, steps.old, host),
+    (host) => host !== otherHost && commonOf(causes, origins.ofHost(host)) !== noCauses,
   );
 }
 

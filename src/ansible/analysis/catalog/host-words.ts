@@ -1,0 +1,101 @@
+/** The words for what a text may read of hosts, through `hostvars`, `groups` and the hosts of the play. `words.ts` has all others. */
+import { checkSyntax, type TemplateForm } from '../../../inventory/expr/template-files.js';
+import { findHostvarsReads, type HostvarsRead } from '../names/read-hostvars.js';
+
+export type Words = readonly string[];
+
+export const anyVariable = '*';
+export const anyGroup = 'group *';
+/** The hosts of the play, or the first of them. */
+export const playHosts = 'play hosts';
+
+export function ofOtherHost(name: string): string {
+  return `hostvars ${name}`;
+}
+
+export function groupWord(name: string): string {
+  return `group ${name}`;
+}
+
+/** The word `hostvars` itself stands for which hosts and groups there are. */
+export const anyOfOtherHosts: Words = ['hostvars', ofOtherHost(anyVariable)];
+
+/** A template binds a name to the entry of a host, or binds `inventory_hostname`. */
+const boundHost = 'bound host';
+
+/** What a text reads through `hostvars`. `code` is its Jinja, which is only scanned if the text has no `form` or cannot be parsed. */
+export function wordsOfHostvars(code: string, text: string, form: TemplateForm | undefined): Words {
+  const mayBindForOthers =
+    code.includes('inventory_hostname') && /\b(?:include|import|extends)\b/.test(code);
+  if (!code.includes('hostvars') && !mayBindForOthers) return [];
+  const statements = form ? checkSyntax(text, form, new Map()).statements : [];
+  if (statements.length === 0) return scanHostvars(code);
+  const { reads, bindsHosts, seesOtherHosts } = findHostvarsReads(statements);
+  return [
+    ...reads.flatMap(wordsOfRead),
+    ...(bindsHosts ? [boundHost] : []),
+    ...(seesOtherHosts ? ['hostvars'] : []),
+  ];
+}
+
+function wordsOfRead({ name = anyVariable, isOfSameHost }: HostvarsRead): Words {
+  if (!isOfSameHost) return ['hostvars', ofOtherHost(name)];
+  // Each entry also has all groups.
+  return name === anyVariable || name === 'groups' ? ['hostvars', name] : [name];
+}
+
+/** Takes the words of a template with those of its files. A name that one of them binds to a host may be read in another. */
+export function withSharedHosts(words: Words): Words {
+  const isShared =
+    words.includes(boundHost) &&
+    ['include', 'import', 'extends'].some((word) => words.includes(word));
+  return isShared ? [...words, ...anyOfOtherHosts] : words;
+}
+
+/** `hostvars[host].name`, `hostvars[host]['name']`, `hostvars[host].get('name')` or `map('extract', hostvars, 'name')`. */
+const fixedRead =
+  /\bhostvars(?:\[(?:[^[\]]|\[[^[\]]{0,99}\]){1,99}\](?:\.(\w+)\b(?!\()|(?:\[|\.get\()["'](\w+)["'](?=[\],)]))|, *\[?["'](\w+)["'](?= *[\],)]))/g;
+
+/** `map('extract', hostvars) | selectattr('a', …) | map(attribute='b')`. */
+const extractedRead =
+  /\bhostvars\)(?:\s*\|\s*(?:select|reject)attr\(["'][\w.]+["'](?:,[^|()]{0,99})?\))*\s*\|\s*map\(attribute=["'][\w.]+["']/g;
+
+/**
+ * `groups.web`, `groups['web']` or `groups.get('web')`, which capture the name, or `groups[name]`, which does not. The
+ * argument in `dict(groups=names)` is no match, nor is the key in `user.groups`.
+ */
+const groupRead =
+  /(?<![\w'"]|\w(?<!vars(?:\.\w{1,64})?)\.)groups\b(?! *[:=][^=])(?:(?:\.get\( *|\[ *)["']([^"'\n]{1,200})["'] *[\]),]|\.(\w+)\b(?!\())?/g;
+
+/** What any text may read of other hosts, as through `hostvars[host]`, `groups.web` or `ansible_play_hosts`. It is not parsed. */
+export function wordsOfHosts(text: string): Words {
+  return [...scanHostvars(text), ...wordsOfGroups(text)];
+}
+
+/** For a text that cannot be parsed as one template, such as a whole file of tasks. */
+function scanHostvars(code: string): Words {
+  if (!code.includes('hostvars')) return [];
+  const chains = code.match(extractedRead) ?? [];
+  const rest = code
+    .replaceAll(extractedRead, '')
+    .replaceAll(fixedRead, (read) => read.slice('hostvars'.length));
+  return [
+    ...Array.from(code.matchAll(fixedRead), (match) => ofOtherHost(match.slice(1).join(''))),
+    // The first word of each string, such as `db` in `map(attribute='db.port')`.
+    ...chains.flatMap((chain) => chain.match(/(?<=["'])\w+/g) ?? []).map(ofOtherHost),
+    'hostvars',
+    // Any other use, such as `hostvars[host][name]`, may read every variable.
+    ...(/\bhostvars\b/.test(rest) ? [ofOtherHost(anyVariable)] : []),
+  ];
+}
+
+export function wordsOfGroups(code: string): Words {
+  if (!/groups|play_(?:hosts|batch)/.test(code)) return [];
+  return [
+    ...Array.from(code.matchAll(groupRead), ([, quoted, name = quoted]) =>
+      name === undefined ? anyGroup : groupWord(name),
+    ),
+    // `ansible_play_hosts_all` or `ansible_play_batch`, for example.
+    ...(/play_(?:hosts|batch)/.test(code) ? [playHosts] : []),
+  ];
+}
