@@ -53,12 +53,12 @@ export function findHostvarsReads(statements: readonly JinjaStatement[]): Hostva
   const holders = new Map<string, Part>([['hostvars', 'hostvars']]);
   const search: Search = { reads: [], holders, rebindsHost, seesOtherHosts: false };
   searchTemplate(search, statements);
-  const found = holders.size;
+  const holderCount = holders.size;
   // A macro or a loop may use a name above the place that binds it.
-  if (found > 1) searchTemplate(search, statements);
-  if (holders.size > found) noteRead(search, 'entry', undefined);
+  if (holderCount > 1) searchTemplate(search, statements);
+  if (holders.size > holderCount) noteRead(search, 'entry', undefined);
   const { reads, seesOtherHosts } = search;
-  return { reads, seesOtherHosts, bindsHosts: rebindsHost || found > 1 };
+  return { reads, seesOtherHosts, bindsHosts: rebindsHost || holderCount > 1 };
 }
 
 function searchTemplate(search: Search, statements: readonly JinjaStatement[]): void {
@@ -68,7 +68,10 @@ function searchTemplate(search: Search, statements: readonly JinjaStatement[]): 
       for (const { test } of statement.branches) if (test) takers.set(test, () => undefined);
     if ((statement.type !== 'set' && statement.type !== 'for') || statement.targets.unpack) return;
     const [name = ''] = statement.targets.names;
-    if (statement.type === 'set') takers.set(statement.value, (part) => bind(search, name, part));
+    if (statement.type === 'set')
+      takers.set(statement.value, (part) => {
+        bind(search, name, part);
+      });
     else
       takers.set(statement.iterable, (part) => {
         if (part === 'entries') bind(search, name, 'entry');

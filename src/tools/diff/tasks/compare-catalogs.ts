@@ -18,7 +18,13 @@ import { openCatalogs, pairPlaybooks, type PlaybookPair } from './pair-playbooks
 import { findReach, type Reach } from './reach.js';
 import { findMoves, pairCalls } from './pair-calls.js';
 import { mayCallToo, listCallsAt } from '../../../ansible/analysis/catalog/stops.js';
-import { leaveOut, startWork, type CatalogDiff, type Difference } from './differences.js';
+import {
+  leaveOut,
+  startWork,
+  type CatalogDiff,
+  type Difference,
+  type MayEvaluate,
+} from './differences.js';
 import { createConditionFinder, type ConditionFinder } from './edited-conditions.js';
 import { createEditTest } from './edited-tasks.js';
 import { evaluateRows, type CallsByRow } from './evaluate-rows.js';
@@ -52,7 +58,7 @@ interface Job extends PlaybookPair, Reach {
   readonly reachWithoutLookups: () => Reach;
   readonly hiddenFiles: HiddenFiles;
   readonly oldCalls: OldCalls;
-  readonly mayEvaluate: OrderRequest['mayEvaluate'];
+  readonly mayEvaluate: MayEvaluate;
 }
 
 /** With `skips`, the rows that no cause reaches are not evaluated. Without it, all are, which gives the same result. */

@@ -134,8 +134,11 @@ export function leaveOut(
   memo(leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
 }
 
-/** Starts a stage of the work. The result says whether it may still evaluate a step for a host, and else leaves that host out. */
-export function startWork(compared: CatalogDiff): (step: Step, host: string) => boolean {
+/** False if the limit on the work keeps a step from being evaluated for a host. That host is then noted as left out. */
+export type MayEvaluate = (step: Step, host: string) => boolean;
+
+/** Starts a stage of the work, which has a reserve of its own. */
+export function startWork(compared: CatalogDiff): MayEvaluate {
   const isSpent = compared.work.startStage();
   return (step, host) => {
     if (!isSpent()) return true;

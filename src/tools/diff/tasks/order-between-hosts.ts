@@ -15,7 +15,7 @@ import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
 import { memo, once } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../both.js';
 import type { Row } from './align-stops.js';
-import type { Difference, Move } from './differences.js';
+import type { Difference, MayEvaluate, Move } from './differences.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import type { CallComparer, PlacedCall } from './call-comparer.js';
 
@@ -24,8 +24,7 @@ export interface OrderRequest extends PlaybookPair {
   readonly comparer: CallComparer;
   /** The paired calls of each host whose rows differ. */
   readonly displaced: readonly (Both<PlacedCall> & { readonly host: string })[];
-  /** False if the limit on the work keeps the host from being compared at the step. It is then noted as left out. */
-  readonly mayEvaluate: (step: Step, host: string) => boolean;
+  readonly mayEvaluate: MayEvaluate;
 }
 
 /** A task that both sides have, or the start of such a play. */

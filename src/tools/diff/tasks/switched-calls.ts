@@ -10,7 +10,7 @@ import { listChain } from '../../../ansible/analysis/plays/steps.js';
 import { mapBoth, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import type { Row } from './align-stops.js';
-import type { CatalogDiff } from './differences.js';
+import type { CatalogDiff, MayEvaluate } from './differences.js';
 import { pairCalls } from './pair-calls.js';
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 
@@ -18,6 +18,7 @@ interface Request {
   readonly catalogs: Both<Catalog>;
   readonly rows: readonly Row[];
   readonly comparer: CallComparer;
+  readonly mayEvaluate: MayEvaluate;
   readonly result: Pick<CatalogDiff, 'touched'>;
 }
 
@@ -28,7 +29,7 @@ export interface SwitchedPair extends CallPair {
 
 /** `indexes` are the rows that the change reaches on the host, and `pairs` the calls that differ in them. */
 export function pairSwitchedCalls(
-  { catalogs, rows, comparer, result }: Request,
+  { catalogs, rows, comparer, result, mayEvaluate }: Request,
   host: string,
   indexes: readonly number[],
   pairs: readonly CallPair[],
@@ -38,12 +39,15 @@ export function pairSwitchedCalls(
     indexes.flatMap((row): readonly PlacedCall[] => {
       const stop = rows[row]?.[key];
       if (stop?.kind !== 'step' || stop.step.isHandler || !result.touched.has(stop.step)) return [];
+      if (!mayEvaluate(stop.step, host)) return [];
       const { names = [], calls = [] } = findSwitchedOff(catalog, stop.step, host) ?? {};
       for (const call of calls) switches.set(call, names);
       return calls.map((call) => ({ call, row }));
     }),
   );
-  if (switches.size === 0) return [];
+  const [first] = switches.keys();
+  // Beyond the limit on the work, a call may lack its counterpart.
+  if (first === undefined || !mayEvaluate(first.step, host)) return [];
   // A task that gains or loses its switch is already listed as one that stops or starts running.
   const all = mapBoth(switched, (calls, key) => [
     ...calls,
