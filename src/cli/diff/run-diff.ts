@@ -150,7 +150,7 @@ async function runSeveral(
   const { system } = machine;
   const { options } = request;
   const { colour } = request.command;
-  const settings = { ...options, colour, mainSources, isImplied };
+  const settings = { ...options, colour, mainSources, isImplied, work: [] };
   const compared = await diffSeveral(machine, pairs, settings);
   if (!compared.ok) return refuse(system, request, compared.error);
   const { inventories, stderr, ignoredPassword } = compared.value;

@@ -63,6 +63,7 @@ import type { GateWarning } from './gate-warning.js';
 import { listUnparsableFiles } from './warnings/unparsable-files.js';
 import { pairChangedWrites } from './tasks/pair-writes.js';
 import type { WritePair } from './files/pair-files.js';
+import type { ReviewWork } from './tasks/work-limit.js';
 import { listEditedFacts } from './tasks/edited-facts.js';
 
 export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
@@ -77,6 +78,7 @@ export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   readonly bumps: readonly Bump[];
   /** False to evaluate every call. The output is the same. */
   readonly skips: boolean;
+  readonly work: ReviewWork;
   /** True for `--fail-on warning`. */
   readonly findsWarnings?: boolean;
 }
@@ -104,7 +106,7 @@ interface ComparedChange {
 
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
   const edits = findEdits(sides, request);
-  const compared = compareCatalogs(sides, edits, request.skips);
+  const compared = compareCatalogs(sides, edits, request);
   if (request.extent === 'readers') return findReaders(sides, request, compared);
   const judged = addFailures(sides, compared, request);
   const writes = pairChangedWrites(sides, judged);

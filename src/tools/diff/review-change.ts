@@ -59,6 +59,7 @@ import {
   type StandInSettings,
 } from './stand-ins/load-with-stand-ins.js';
 import type { Machine } from './sides/snapshots.js';
+import type { ReviewWork } from './tasks/work-limit.js';
 import { findBumps } from './versions/find-bumps.js';
 import { withGate } from './gate.js';
 import { listWarnings, type WarningRequest } from './list-warnings.js';
@@ -73,6 +74,8 @@ export interface CompareSettings extends LoadOptions, StandInSettings {
   readonly openOrdinaryKeyring: DiffPlayOptions['openKeyring'];
   /** Set for `--fail-on warning`, which compares the findings of `lint`. */
   readonly openLinter?: OpenLinter | undefined;
+  /** Set if several inventories share the limit on the work. */
+  readonly work?: ReviewWork;
 }
 
 export interface ComparedSides {
@@ -110,13 +113,13 @@ export async function compare(
   if (!inGit.ok) return inGit;
   const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
-  const { openLinter, play } = settings;
+  const { openLinter, play, work = [] } = settings;
   const playOptions = { ...play, inGit: inGit.value };
   const projects = openLoadedSides(system, loaded, origins, playOptions);
   const completed = addUntrackedFiles(system, projects, origins, playOptions);
   if (completed) return await compare({ system, analysis }, completed, given, changed);
   const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
-  const change = { listed: diff, names, inGit: inGit.value, forWarnings };
+  const change = { listed: diff, names, inGit: inGit.value, forWarnings, work };
   const compareAlone = (): Findings =>
     compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.depth);
   const { value, diagnostics } = projects
@@ -204,13 +207,14 @@ interface ProjectChange {
   readonly inGit: readonly string[];
   /** Set for `--fail-on warning`. */
   readonly forWarnings: WarningRequest | undefined;
+  readonly work: ReviewWork;
 }
 
 /** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
 async function compareProjects(
   system: System,
   sides: Both<PlaySide>,
-  { listed, names, inGit, forWarnings }: ProjectChange,
+  { listed, names, inGit, forWarnings, work }: ProjectChange,
   options: DiffPlayOptions,
 ): Promise<Outcome<Findings>> {
   const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
@@ -228,6 +232,7 @@ async function compareProjects(
         files: changed.reachable,
         changes: [...listed.changes, ...listed.reordered],
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
+        work,
         extent,
         findsWarnings: forWarnings !== undefined,
         diff,

@@ -35,7 +35,7 @@ import { withoutLookupRows } from './lookup-rows.js';
 import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
 import { withoutIdleRefusals } from './refusals.js';
 import { pairSwitchedCalls } from './switched-calls.js';
-import { countSegments, createWorkCounter } from './work-limit.js';
+import { countSegments, createWorkCounter, type ReviewWork } from './work-limit.js';
 import { findOldStep, findFaultyCall } from './faulty-calls.js';
 import { allOf, commonOf, noCauses, type Causes } from './causes.js';
 import {
@@ -62,7 +62,11 @@ interface Job extends PlaybookPair, Reach {
 }
 
 /** With `skips`, the rows that no cause reaches are not evaluated. Without it, all are, which gives the same result. */
-export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: boolean): CatalogDiff {
+export function compareCatalogs(
+  sides: Both<PlaySide>,
+  edits: Edits,
+  { skips, work }: { readonly skips: boolean; readonly work: ReviewWork },
+): CatalogDiff {
   const catalogs = openCatalogs(sides);
   const digests = createDigests({
     roots: sides.old.root === sides.new.root ? [] : [sides.old.root, sides.new.root],
@@ -82,7 +86,7 @@ export function compareCatalogs(sides: Both<PlaySide>, edits: Edits, skips: bool
     causes: new Map(),
     idleHandlers: new Map(),
     playbooks: [],
-    work: createWorkCounter([catalogs.old.plays.project, catalogs.new.plays.project]),
+    work: createWorkCounter([catalogs.old.plays.project, catalogs.new.plays.project], work),
     leftOut: new Map(),
     lookupReaders: new Map(),
     hiddenCauses: new Set(),
@@ -347,10 +351,9 @@ function findSuspects(
   if (causes === noCauses || isImagined || !isOpaque(calls.new)) return undefined;
   if (!job.mayEvaluate(calls.new.step, host)) return undefined;
   const { origins, files } = job.edits;
-  return listSuspects(
-    { ...job, origins, files, digests: job.comparer.digests },
-    calls,
-    host,
-    causes,
+  const suspects = job.result.work.searchDoubts(() =>
+    listSuspects({ ...job, origins, files, digests: job.comparer.digests }, calls, host, causes),
   );
+  if (suspects === undefined) leaveOut(job.result, 'calls', calls.new.step, host);
+  return suspects;
 }
