@@ -44,8 +44,8 @@ describe('the limit on the work', () => {
   it('ends the search for doubts first, and tells later inventories what it has spent', () => {
     const ofReview: ReviewWork = [() => 900_000];
     const counter = createWorkCounter([], ofReview);
-    const search = (): number | undefined => counter.searchDoubts(() => spend(counter, 3000));
-    expect([search(), search(), search()]).to.deep.equal([3000, 3000, undefined]);
-    expect(ofReview[1]?.()).to.be.closeTo(6000, 1);
+    const search = (): number | undefined => counter.searchDoubts(() => spend(counter, 2000));
+    expect([search(), search(), search()]).to.deep.equal([2000, 2000, undefined]);
+    expect(ofReview[1]?.()).to.be.closeTo(4000, 1);
   });
 });
