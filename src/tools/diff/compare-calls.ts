@@ -32,7 +32,7 @@ import {
   listExposedByFiles,
   listSecretsOfFiles,
 } from './tasks/changed-writes.js';
-import { compareCatalogs } from './tasks/compare-catalogs.js';
+import { compareCatalogs, type WorkRequest } from './tasks/compare-catalogs.js';
 import { inputsOfArguments, pairArguments } from './tasks/describe-calls.js';
 import { describeRenames } from './tasks/describe-renames.js';
 import { openDetails } from './tasks/details.js';
@@ -63,10 +63,9 @@ import type { GateWarning } from './gate-warning.js';
 import { listUnparsableFiles } from './warnings/unparsable-files.js';
 import { pairChangedWrites } from './tasks/pair-writes.js';
 import type { WritePair } from './files/pair-files.js';
-import type { ReviewWork } from './tasks/work-limit.js';
 import { listEditedFacts } from './tasks/edited-facts.js';
 
-export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
+export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 'secrets'> {
   /** The changes of the inventory and of the plays' variables. */
   readonly diff: Diff;
   /** All changed files, also those of the inventory. */
@@ -76,9 +75,6 @@ export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   /** The changed files whose effect is not known so far. */
   readonly uncompared: readonly UncomparedFile[];
   readonly bumps: readonly Bump[];
-  /** False to evaluate every call. The output is the same. */
-  readonly skips: boolean;
-  readonly work: ReviewWork;
   /** True for `--fail-on warning`. */
   readonly findsWarnings?: boolean;
 }

@@ -47,6 +47,12 @@ import {
 import { compareSkippedReaders, type ComparedRows } from './skipped-readers.js';
 import { isIdleHandler, keepIfSwitched } from './idle-handlers.js';
 
+export interface WorkRequest {
+  /** False to evaluate every call. The output is the same. */
+  readonly skips: boolean;
+  readonly work: ReviewWork;
+}
+
 interface Job extends PlaybookPair, Reach {
   readonly edits: Edits;
   readonly result: CatalogDiff;
@@ -65,7 +71,7 @@ interface Job extends PlaybookPair, Reach {
 export function compareCatalogs(
   sides: Both<PlaySide>,
   edits: Edits,
-  { skips, work }: { readonly skips: boolean; readonly work: ReviewWork },
+  { skips, work }: WorkRequest,
 ): CatalogDiff {
   const catalogs = openCatalogs(sides);
   const digests = createDigests({
