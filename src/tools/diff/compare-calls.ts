@@ -32,7 +32,7 @@ import {
   listExposedByFiles,
   listSecretsOfFiles,
 } from './tasks/changed-writes.js';
-import { compareCatalogs } from './tasks/compare-catalogs.js';
+import { compareCatalogs, type WorkRequest } from './tasks/compare-catalogs.js';
 import { inputsOfArguments, pairArguments } from './tasks/describe-calls.js';
 import { describeRenames } from './tasks/describe-renames.js';
 import { openDetails } from './tasks/details.js';
@@ -65,7 +65,7 @@ import { pairChangedWrites } from './tasks/pair-writes.js';
 import type { WritePair } from './files/pair-files.js';
 import { listEditedFacts } from './tasks/edited-facts.js';
 
-export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
+export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 'secrets'> {
   /** The changes of the inventory and of the plays' variables. */
   readonly diff: Diff;
   /** All changed files, also those of the inventory. */
@@ -75,8 +75,6 @@ export interface CallRequest extends EditRequest, Pick<Comparison, 'secrets'> {
   /** The changed files whose effect is not known so far. */
   readonly uncompared: readonly UncomparedFile[];
   readonly bumps: readonly Bump[];
-  /** False to evaluate every call. The output is the same. */
-  readonly skips: boolean;
   /** True for `--fail-on warning`. */
   readonly findsWarnings?: boolean;
 }
@@ -104,7 +102,7 @@ interface ComparedChange {
 
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
   const edits = findEdits(sides, request);
-  const compared = compareCatalogs(sides, edits, request.skips);
+  const compared = compareCatalogs(sides, edits, request);
   if (request.extent === 'readers') return findReaders(sides, request, compared);
   const judged = addFailures(sides, compared, request);
   const writes = pairChangedWrites(sides, judged);
