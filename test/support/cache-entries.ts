@@ -6,9 +6,9 @@ export const names = Array.from({ length: 30 }, (_, index) => `host${index}`);
 
 export const inventory = `hosts: [${names.map((name, index) => `{name: ${name}, vars: {at: ${index}, text: "${'x'.repeat(index)}"}}`).join(', ')}]\n`;
 
-export function warm(): Sandbox {
+export async function warm(): Promise<Sandbox> {
   const sandbox = createSandbox({ 'inventory.yaml': inventory });
-  run(sandbox);
-  expect(run(sandbox).from).to.equal('cache');
+  await run(sandbox);
+  expect((await run(sandbox)).from).to.equal('cache');
   return sandbox;
 }

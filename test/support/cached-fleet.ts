@@ -18,10 +18,10 @@ export const files = {
 };
 
 /** Creates a sandbox whose `--list` output is already cached. */
-export function warm(extraFiles: Readonly<Record<string, string>> = {}): Sandbox {
+export async function warm(extraFiles: Readonly<Record<string, string>> = {}): Promise<Sandbox> {
   const sandbox = createSandbox({ ...files, ...extraFiles });
   symlinkSync('link-a.yaml', sandbox.pathOf('link.yaml'));
-  run(sandbox);
-  expect(run(sandbox).from).to.equal('cache');
+  await run(sandbox);
+  expect((await run(sandbox)).from).to.equal('cache');
   return sandbox;
 }

@@ -63,16 +63,15 @@ export function host(name: string, compact = false): HotRequest {
  * Handles a request as the program does. `takes` limits how much the reader accepts before it
  * closes the pipe.
  */
-export function run(
+export async function run(
   sandbox: Sandbox,
   request: HotRequest = list,
   options: { later?: number; disk?: Disk; takes?: number } = {},
-): Answer {
+): Promise<Answer> {
   const { later = 0, disk = nodeDisk, takes = Infinity } = options;
   const system = systemOf(sandbox, later);
   const stored = answerFromCache(system, request, sandbox.pathOf('script'), disk);
-  const result = stored ?? answerAnsible(system, request, sandbox.pathOf('script'), disk);
-  if (result instanceof Promise) throw new Error('the run waits for states of upstreams');
+  const result = stored ?? (await answerAnsible(system, request, sandbox.pathOf('script'), disk));
   const { exitCode, stderr } = result;
   return {
     from: stored === undefined ? 'computed' : 'cache',
@@ -83,8 +82,8 @@ export function run(
 }
 
 /** Returns the output of a run without a cache. */
-export function fresh(sandbox: Sandbox, request: HotRequest = list): string {
-  return run(sandbox, { ...request, cache: 'avoid' }).text;
+export async function fresh(sandbox: Sandbox, request: HotRequest = list): Promise<string> {
+  return (await run(sandbox, { ...request, cache: 'avoid' })).text;
 }
 
 /** All names in the cache's folder; none if it does not exist. */

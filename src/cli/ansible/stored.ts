@@ -8,14 +8,9 @@ import type { Delivery } from '../../tools/cache/write-entry.js';
 import { includesDisabled } from '../../base/platform/include-disabled.js';
 import type { System } from '../../base/platform/system.js';
 import type { HotRequest } from './hot-arguments.js';
+import { failureVariable } from './plugin-failure.js';
 import { findInventory } from '../../ansible/environments/find-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
-
-/**
- * The inventory plugin sets this to the path of an inventory that it could not read. Ansible then
- * runs that file as a script, which must not hide the failure, nor repeat a slow fetch.
- */
-export const failureVariable = 'INVENTORY_SCRIPT_PLUGIN_FAILED';
 
 /**
  * The cached output for Ansible; undefined if it must be computed, or if there are errors to

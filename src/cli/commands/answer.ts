@@ -99,9 +99,12 @@ function showLine(
   return commandFor(file)(['show', ...flags].join(' '));
 }
 
-function answer(
+async function answer(
   { system, scriptPath }: Context,
   request: HotRequest,
-): CommandResult | Promise<CommandResult> {
-  return answerFromCache(system, request, scriptPath) ?? answerAnsible(system, request, scriptPath);
+): Promise<CommandResult> {
+  return (
+    answerFromCache(system, request, scriptPath) ??
+    (await answerAnsible(system, request, scriptPath))
+  );
 }

@@ -15,17 +15,17 @@ function ask(cacheTimeout?: number, cache?: 'renew'): ListRequest {
 }
 
 describe('the output for the plugin', () => {
-  it('is not cached unless a setting asks for it, even if it is renewed', () => {
+  it('is not cached unless a setting asks for it, even if it is renewed', async () => {
     const sandbox = sandboxWith();
-    for (const request of [ask(), ask(undefined, 'renew')]) run(sandbox, request);
+    for (const request of [ask(), ask(undefined, 'renew')]) await run(sandbox, request);
     expect(filesOf(sandbox)).to.deep.equal([]);
   });
 
-  it('is cached apart from that of the script', () => {
+  it('is cached apart from that of the script', async () => {
     const sandbox = sandboxWith('ansible: {cache: true}\n');
-    const first = [list, ask()].map((request) => run(sandbox, request));
+    const first = [await run(sandbox, list), await run(sandbox, ask())];
     expect(first[1]?.text).to.match(/^\{"format": 1\}\n/);
-    expect([list, ask()].map((request) => run(sandbox, request))).to.deep.equal(
+    expect([await run(sandbox, list), await run(sandbox, ask())]).to.deep.equal(
       first.map((answer) => ({ ...answer, from: 'cache' })),
     );
   });
@@ -36,27 +36,27 @@ describe('the output for the plugin', () => {
     ['ansible: {cache: {timeout: 60}}\n', 600, 60],
     ['ansible: {cache: {timeout: 60}}\n', 0, 60],
   ] as const)
-    it(`lasts ${lifetime} s with a cache_timeout of ${timeout} and ${settings.trim() || 'no setting'}`, () => {
+    it(`lasts ${lifetime} s with a cache_timeout of ${timeout} and ${settings.trim() || 'no setting'}`, async () => {
       const sandbox = sandboxWith(settings);
-      const sources = [0, lifetime - 20, lifetime + 1].map(
-        (seconds) => run(sandbox, ask(timeout), { later: seconds * 1000 }).from,
-      );
+      const sources = [];
+      for (const seconds of [0, lifetime - 20, lifetime + 1])
+        sources.push((await run(sandbox, ask(timeout), { later: seconds * 1000 })).from);
       expect(sources).to.deep.equal(['computed', 'cache', 'computed']);
     });
 
-  it('starts a new lifetime when it is renewed, and follows an edit at once', () => {
+  it('starts a new lifetime when it is renewed, and follows an edit at once', async () => {
     const sandbox = sandboxWith();
-    run(sandbox, ask(60));
-    expect(run(sandbox, ask(60, 'renew'), { later: 50_000 }).from).to.equal('computed');
-    expect(run(sandbox, ask(60), { later: 90_000 }).from).to.equal('cache');
+    await run(sandbox, ask(60));
+    expect((await run(sandbox, ask(60, 'renew'), { later: 50_000 })).from).to.equal('computed');
+    expect((await run(sandbox, ask(60), { later: 90_000 })).from).to.equal('cache');
     writeFileSync(sandbox.pathOf('inventory.yaml'), 'hosts: [{name: lanst}]\n');
-    expect(run(sandbox, ask(60), { later: 90_000 }).text).to.include('lanst');
+    expect((await run(sandbox, ask(60), { later: 90_000 })).text).to.include('lanst');
   });
 
-  it('is not cached if the environment turns the cache off', () => {
+  it('is not cached if the environment turns the cache off', async () => {
     const sandbox = sandboxWith();
     sandbox.env.INVENTORY_SCRIPT_CACHE = '0';
-    for (const request of [ask(60), ask(60, 'renew')]) run(sandbox, request);
+    for (const request of [ask(60), ask(60, 'renew')]) await run(sandbox, request);
     expect(filesOf(sandbox)).to.deep.equal([]);
   });
 });

@@ -41,12 +41,12 @@ describe('a second run', () => {
     ],
   ];
   for (const [title, act] of harmlessChanges) {
-    it(`is answered from the cache if ${title}`, () => {
-      const sandbox = warm();
+    it(`is answered from the cache if ${title}`, async () => {
+      const sandbox = await warm();
       act(sandbox);
-      const second = run(sandbox);
+      const second = await run(sandbox);
       expect(second.from).to.equal('cache');
-      expect(second.text).to.equal(fresh(sandbox));
+      expect(second.text).to.equal(await fresh(sandbox));
     });
   }
 
@@ -126,13 +126,13 @@ describe('a second run', () => {
     ],
   ];
   for (const [title, act] of changes) {
-    it(`is computed if ${title}, and cached again`, () => {
-      const sandbox = warm();
+    it(`is computed if ${title}, and cached again`, async () => {
+      const sandbox = await warm();
       act(sandbox);
-      const second = run(sandbox);
+      const second = await run(sandbox);
       expect(second).to.include({ from: 'computed', exitCode: 0 });
-      expect(second.text).to.equal(fresh(sandbox));
-      expect(run(sandbox)).to.deep.equal({ ...second, from: 'cache' });
+      expect(second.text).to.equal(await fresh(sandbox));
+      expect(await run(sandbox)).to.deep.equal({ ...second, from: 'cache' });
     });
   }
 
@@ -167,52 +167,58 @@ describe('a second run', () => {
     ],
   ];
   for (const [title, act, message] of faults) {
-    it(`fails as without a cache if ${title}, and caches no failure`, () => {
-      const sandbox = warm();
+    it(`fails as without a cache if ${title}, and caches no failure`, async () => {
+      const sandbox = await warm();
       act(sandbox);
       const inFolder = { ...list, file: '.' };
       for (let round = 0; round < 2; round++) {
-        const answer = run(sandbox, inFolder);
+        const answer = await run(sandbox, inFolder);
         expect(answer).to.include({ from: 'computed', exitCode: 1, text: '' });
         expect(answer.stderr).to.include(message);
       }
     });
   }
 
-  it('detects a file that did not exist before', () => {
-    const sandbox = warm({ 'conf.d/two.yaml': 'include: ["more/*.yaml"]\n' });
+  it('detects a file that did not exist before', async () => {
+    const sandbox = await warm({ 'conf.d/two.yaml': 'include: ["more/*.yaml"]\n' });
     mkdirSync(sandbox.pathOf('conf.d/more'));
     writeFileSync(sandbox.pathOf('conf.d/more/three.yaml'), 'tags: {three: {}}\n');
-    const second = run(sandbox);
+    const second = await run(sandbox);
     expect(second.from).to.equal('computed');
-    expect(second.text).to.include('"three"').and.to.equal(fresh(sandbox));
+    expect(second.text)
+      .to.include('"three"')
+      .and.to.equal(await fresh(sandbox));
   });
 
-  it('detects that a broken link now leads to a file that a glob matches', () => {
+  it('detects that a broken link now leads to a file that a glob matches', async () => {
     const sandbox = createSandbox(files);
     symlinkSync('link-a.yaml', sandbox.pathOf('link.yaml'));
     symlinkSync('../late', sandbox.pathOf('conf.d/late.yaml'));
-    run(sandbox);
-    expect(run(sandbox).from).to.equal('cache');
+    await run(sandbox);
+    expect((await run(sandbox)).from).to.equal('cache');
     writeFileSync(sandbox.pathOf('late'), 'tags: {late: {}}\n');
-    const second = run(sandbox);
+    const second = await run(sandbox);
     expect(second.from).to.equal('computed');
-    expect(second.text).to.include('"late"').and.to.equal(fresh(sandbox));
+    expect(second.text)
+      .to.include('"late"')
+      .and.to.equal(await fresh(sandbox));
   });
 
-  it('detects that a link to an included file now leads to another one', () => {
+  it('detects that a link to an included file now leads to another one', async () => {
     const sandbox = createSandbox({
       ...files,
       'inventory.yaml': 'include: [link-a.yaml, link.yaml]\nhosts: []\n',
     });
     symlinkSync('link-a.yaml', sandbox.pathOf('link.yaml'));
-    run(sandbox);
-    expect(run(sandbox).from).to.equal('cache');
+    await run(sandbox);
+    expect((await run(sandbox)).from).to.equal('cache');
     unlinkSync(sandbox.pathOf('link.yaml'));
     symlinkSync('link-b.yaml', sandbox.pathOf('link.yaml'));
-    const second = run(sandbox);
+    const second = await run(sandbox);
     expect(second.from).to.equal('computed');
-    expect(second.text).to.include('"link_b"').and.to.equal(fresh(sandbox));
+    expect(second.text)
+      .to.include('"link_b"')
+      .and.to.equal(await fresh(sandbox));
   });
 
   it('does not trust recent time stamps: an edit that changes none of them is detected by the content', () => {
@@ -244,20 +250,20 @@ describe('a second run', () => {
     );
   });
 
-  it('needs no hash of a file once its time stamp is reliable', () => {
-    const sandbox = warm();
+  it('needs no hash of a file once its time stamp is reliable', async () => {
+    const sandbox = await warm();
     const hashes = (): number =>
       readFileSync(entryOf(sandbox), 'latin1').split('sha256').length - 1;
     expect(hashes()).to.be.greaterThan(0);
-    expect(run(sandbox, list, { later: 10_000 }).from).to.equal('cache');
+    expect((await run(sandbox, list, { later: 10_000 })).from).to.equal('cache');
     expect(hashes()).to.equal(0);
-    expect(run(sandbox)).to.deep.include({ from: 'cache', text: fresh(sandbox) });
+    expect(await run(sandbox)).to.deep.include({ from: 'cache', text: await fresh(sandbox) });
   });
 
-  it('is the same from every working directory', () => {
-    const sandbox = warm();
+  it('is the same from every working directory', async () => {
+    const sandbox = await warm();
     const elsewhere = { ...sandbox, folder: '/' };
-    const answer = run(elsewhere, { ...list, file: sandbox.pathOf('inventory.yaml') });
-    expect(answer).to.deep.include({ from: 'cache', text: fresh(sandbox) });
+    const answer = await run(elsewhere, { ...list, file: sandbox.pathOf('inventory.yaml') });
+    expect(answer).to.deep.include({ from: 'cache', text: await fresh(sandbox) });
   });
 });

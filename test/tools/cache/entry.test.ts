@@ -30,17 +30,17 @@ const header = {
 };
 
 describe('an entry', () => {
-  it('is accessible only to the user, like its folder', () => {
-    const sandbox = warm();
+  it('is accessible only to the user, like its folder', async () => {
+    const sandbox = await warm();
     expect(statSync(entryOf(sandbox)).mode & 0o777).to.equal(0o600);
     expect(statSync(sandbox.cache).mode & 0o777).to.equal(0o700);
   });
 
-  it('returns the correct output or none, whichever byte of it is damaged', () => {
-    const sandbox = warm();
+  it('returns the correct output or none, whichever byte of it is damaged', async () => {
+    const sandbox = await warm();
     const path = entryOf(sandbox);
     const whole = readFileSync(path);
-    const expected = fresh(sandbox);
+    const expected = await fresh(sandbox);
     const damage = fc.oneof(
       fc
         .record({ offset: fc.nat(whole.length - 1), bits: fc.integer({ min: 1, max: 255 }) })
@@ -67,74 +67,74 @@ describe('an entry', () => {
       fc.constant(Buffer.alloc(0)),
     );
     let used = 0;
-    fc.assert(
-      fc.property(damage, fc.constantFrom(...names), (bytes, name) => {
+    await fc.assert(
+      fc.asyncProperty(damage, fc.constantFrom(...names), async (bytes, name) => {
         writeFileSync(path, bytes);
-        const hostAnswer = run(sandbox, host(name));
-        expect(hostAnswer.text).to.equal(fresh(sandbox, host(name)));
+        const hostAnswer = await run(sandbox, host(name));
+        expect(hostAnswer.text).to.equal(await fresh(sandbox, host(name)));
         used += hostAnswer.from === 'cache' ? 1 : 0;
-        const listAnswer = run(sandbox);
+        const listAnswer = await run(sandbox);
         expect(listAnswer.text).to.equal(expected);
         expect(listAnswer.from === 'cache').to.equal(
           bytes.equals(whole) || isIndexOnly(bytes, whole),
         );
-        expect(run(sandbox)).to.deep.equal({ ...listAnswer, from: 'cache' });
+        expect(await run(sandbox)).to.deep.equal({ ...listAnswer, from: 'cache' });
       }),
       { numRuns: 150 },
     );
     expect(used).to.be.greaterThan(0);
   });
 
-  it('is not used if its key differs, even if its name is the same', () => {
-    const sandbox = warm();
+  it('is not used if its key differs, even if its name is the same', async () => {
+    const sandbox = await warm();
     const path = entryOf(sandbox);
     const otherRequest = { ...list, tags: [], compact: true };
-    run(sandbox, otherRequest);
+    await run(sandbox, otherRequest);
     const second =
       filesOf(sandbox)
         .map((name) => join(sandbox.cache, name))
         .find((each) => each !== path) ?? '';
     copyFileSync(path, second);
-    expect(run(sandbox, otherRequest)).to.include({
+    expect(await run(sandbox, otherRequest)).to.include({
       from: 'computed',
-      text: fresh(sandbox, otherRequest),
+      text: await fresh(sandbox, otherRequest),
     });
-    expect(run(sandbox, otherRequest).from).to.equal('cache');
+    expect((await run(sandbox, otherRequest)).from).to.equal('cache');
   });
 
-  it('is checked completely after a restart of the machine, and if it was copied', () => {
-    const sandbox = warm();
+  it('is checked completely after a restart of the machine, and if it was copied', async () => {
+    const sandbox = await warm();
     const path = entryOf(sandbox);
     const bytes = readFileSync(path);
     const rebooted: Disk = { ...nodeDisk, uptime: () => 0 };
-    expect(run(sandbox, list, { disk: rebooted }).from).to.equal('cache');
+    expect((await run(sandbox, list, { disk: rebooted })).from).to.equal('cache');
     const { atimeMs, mtimeMs } = statSync(path);
     writeFileSync(path, flipped(bytes, 100, 1));
     utimesSync(path, atimeMs / 1000, mtimeMs / 1000);
-    expect(run(sandbox, list, { disk: rebooted })).to.include({
+    expect(await run(sandbox, list, { disk: rebooted })).to.include({
       from: 'computed',
-      text: fresh(sandbox),
+      text: await fresh(sandbox),
     });
     writeFileSync(path, bytes);
-    expect(run(sandbox).from).to.equal('cache');
+    expect((await run(sandbox)).from).to.equal('cache');
   });
 
-  it('is not renewed if it may be damaged', () => {
-    const sandbox = warm();
+  it('is not renewed if it may be damaged', async () => {
+    const sandbox = await warm();
     const path = entryOf(sandbox);
     const bytes = readFileSync(path);
     writeFileSync(path, flipped(bytes, 100, 1));
-    run(sandbox, host('host29'), { later: 10_000 });
+    await run(sandbox, host('host29'), { later: 10_000 });
     expect(readFileSync(path).equals(flipped(bytes, 100, 1))).to.equal(true);
-    expect(run(sandbox)).to.include({ from: 'computed', text: fresh(sandbox) });
+    expect(await run(sandbox)).to.include({ from: 'computed', text: await fresh(sandbox) });
   });
 
-  it('is not cached if the reader disconnects at any point', () => {
-    const length = fresh(warm()).length;
-    fc.assert(
-      fc.property(fc.nat(length - 1), (takes) => {
+  it('is not cached if the reader disconnects at any point', async () => {
+    const length = (await fresh(await warm())).length;
+    await fc.assert(
+      fc.asyncProperty(fc.nat(length - 1), async (takes) => {
         const sandbox = createSandbox({ 'inventory.yaml': inventory });
-        run(sandbox, list, { takes });
+        await run(sandbox, list, { takes });
         expect(filesOf(sandbox)).to.deep.equal([]);
       }),
       { numRuns: 10 },
@@ -156,15 +156,15 @@ describe('an entry', () => {
     expect(readdirSync(folder)).to.deep.equal([]);
   });
 
-  it('is not cached if the disk is full at any point, but the output is complete', () => {
-    const reference = warm();
+  it('is not cached if the disk is full at any point, but the output is complete', async () => {
+    const reference = await warm();
     const size = statSync(entryOf(reference)).size;
-    fc.assert(
-      fc.property(fc.nat(size - 1), (room) => {
+    await fc.assert(
+      fc.asyncProperty(fc.nat(size - 1), async (room) => {
         const sandbox = createSandbox({ 'inventory.yaml': inventory });
-        expect(run(sandbox, list, { disk: diskWith(room) })).to.deep.equal({
+        expect(await run(sandbox, list, { disk: diskWith(room) })).to.deep.equal({
           from: 'computed',
-          text: fresh(sandbox),
+          text: await fresh(sandbox),
           exitCode: 0,
           stderr: '',
         });
@@ -173,19 +173,19 @@ describe('an entry', () => {
       { numRuns: 20 },
     );
     expect(
-      run(reference, { ...list, cache: 'refresh' }, { disk: diskWith(size) }).exitCode,
+      (await run(reference, { ...list, cache: 'refresh' }, { disk: diskWith(size) })).exitCode,
     ).to.equal(0);
-    expect(run(reference).from).to.equal('cache');
+    expect((await run(reference)).from).to.equal('cache');
   });
 
   for (const refused of ['create', 'rename'] as const) {
-    it(`is not cached if the disk fails to ${refused}`, () => {
+    it(`is not cached if the disk fails to ${refused}`, async () => {
       const sandbox = createSandbox({ 'inventory.yaml': inventory });
       const disk: Disk = {
         ...nodeDisk,
         [refused]: refused === 'create' ? (): undefined => undefined : (): boolean => false,
       };
-      expect(run(sandbox, list, { disk }).text).to.equal(fresh(sandbox));
+      expect((await run(sandbox, list, { disk })).text).to.equal(await fresh(sandbox));
       expect(filesOf(sandbox)).to.deep.equal([]);
     });
   }

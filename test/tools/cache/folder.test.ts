@@ -62,13 +62,13 @@ describe('the cache folder', () => {
     ],
   ];
   for (const [title, act] of states) {
-    it(`is silently ignored if it is ${title}`, () => {
+    it(`is silently ignored if it is ${title}`, async () => {
       const sandbox = createSandbox({ 'inventory.yaml': inventory });
       act(sandbox.cache);
       for (let round = 0; round < 2; round++)
-        expect(run(sandbox)).to.deep.equal({
+        expect(await run(sandbox)).to.deep.equal({
           from: 'computed',
-          text: fresh(sandbox),
+          text: await fresh(sandbox),
           exitCode: 0,
           stderr: '',
         });
@@ -78,23 +78,23 @@ describe('the cache folder', () => {
     });
   }
 
-  it('is not created if this is impossible', () => {
+  it('is not created if this is impossible', async () => {
     const sandbox = createSandbox({ 'inventory.yaml': inventory, file: '' });
     const env = { ...sandbox.env, INVENTORY_SCRIPT_CACHE_DIR: sandbox.pathOf('file/cache') };
     for (let round = 0; round < 2; round++)
-      expect(run({ ...sandbox, env })).to.include({
+      expect(await run({ ...sandbox, env })).to.include({
         from: 'computed',
-        text: fresh(sandbox),
+        text: await fresh(sandbox),
         stderr: '',
       });
   });
 
-  it('can be a link to a folder that the user owns', () => {
+  it('can be a link to a folder that the user owns', async () => {
     const sandbox = createSandbox({ 'inventory.yaml': inventory });
     mkdirSync(`${sandbox.cache}-real`, { mode: 0o700 });
     symlinkSync(`${sandbox.cache}-real`, sandbox.cache);
-    run(sandbox);
-    expect(run(sandbox).from).to.equal('cache');
+    await run(sandbox);
+    expect((await run(sandbox)).from).to.equal('cache');
   });
 
   const unsafeEntries: [what: string, act: (path: string) => void][] = [
@@ -122,12 +122,12 @@ describe('the cache folder', () => {
     ],
   ];
   for (const [title, act] of unsafeEntries) {
-    it(`ignores an entry that ${title}`, () => {
-      const sandbox = warm();
+    it(`ignores an entry that ${title}`, async () => {
+      const sandbox = await warm();
       act(entryOf(sandbox));
-      expect(run(sandbox)).to.deep.equal({
+      expect(await run(sandbox)).to.deep.equal({
         from: 'computed',
-        text: fresh(sandbox),
+        text: await fresh(sandbox),
         exitCode: 0,
         stderr: '',
       });

@@ -16,17 +16,17 @@ import { warm } from '../../support/cached-fleet.js';
 
 describe('cached output', () => {
   for (const name of readdirSync(fixtureFolder('list'))) {
-    it(`equals what was printed, for the list and every host: fixture ${name}`, () => {
+    it(`equals what was printed, for the list and every host: fixture ${name}`, async () => {
       const sandbox = createSandbox({});
       cpSync(fixtureFolder('list', name), sandbox.folder, { recursive: true });
       const { tags, services } = readRequest(sandbox.folder);
       for (const request of [list, { ...list, compact: true }, { ...list, tags, services }]) {
-        const first = run(sandbox, request);
+        const first = await run(sandbox, request);
         expect(first.exitCode).to.equal(0);
-        expect(run(sandbox, request)).to.deep.equal({ ...first, from: 'cache' });
-        expect(first.text).to.equal(fresh(sandbox, request));
+        expect(await run(sandbox, request)).to.deep.equal({ ...first, from: 'cache' });
+        expect(first.text).to.equal(await fresh(sandbox, request));
       }
-      expectEveryHost(sandbox);
+      await expectEveryHost(sandbox);
     });
   }
 
@@ -62,9 +62,9 @@ describe('cached output', () => {
     tagged: fc.dictionary(fc.stringMatching(/^w[a-z]{1,5}$/), value, { maxKeys: 4 }),
   });
 
-  it('equals what was printed, for the list and every host: random inventories', () => {
-    fc.assert(
-      fc.property(inventory, ({ vars, names, tagged }) => {
+  it('equals what was printed, for the list and every host: random inventories', async () => {
+    await fc.assert(
+      fc.asyncProperty(inventory, async ({ vars, names, tagged }) => {
         const hosts = names.map((name, index) => ({
           name,
           tags: index % 2 === 0 ? ['Tag'] : [],
@@ -73,41 +73,43 @@ describe('cached output', () => {
         const sandbox = createSandbox({
           'inventory.yaml': JSON.stringify({ hosts, vars, tags: { Tag: { vars: tagged } } }),
         });
-        const first = run(sandbox);
+        const first = await run(sandbox);
         expect(first.exitCode, first.stderr).to.equal(0);
-        expect(run(sandbox)).to.deep.equal({ ...first, from: 'cache' });
-        run(sandbox, { ...list, compact: true });
-        expectEveryHost(sandbox);
+        expect(await run(sandbox)).to.deep.equal({ ...first, from: 'cache' });
+        await run(sandbox, { ...list, compact: true });
+        await expectEveryHost(sandbox);
       }),
       { numRuns: 60 },
     );
   });
 
-  it('does not answer for unknown hosts', () => {
-    const sandbox = warm();
-    expect(run(sandbox, host('gen'))).to.deep.include({ from: 'computed', text: '{}\n' });
-    expect(run(sandbox, host('gena')).from).to.equal('cache');
-    expect(run(sandbox, host('gena', true)).from).to.equal('computed');
+  it('does not answer for unknown hosts', async () => {
+    const sandbox = await warm();
+    expect(await run(sandbox, host('gen'))).to.deep.include({ from: 'computed', text: '{}\n' });
+    expect((await run(sandbox, host('gena'))).from).to.equal('cache');
+    expect((await run(sandbox, host('gena', true))).from).to.equal('computed');
   });
 
-  it('is neither used nor written for a selection', () => {
-    const sandbox = warm();
+  it('is neither used nor written for a selection', async () => {
+    const sandbox = await warm();
     const tagged = { ...list, tags: ['home'] };
-    expect(run(sandbox, tagged).from).to.equal('computed');
-    expect(run(sandbox, tagged).from).to.equal('cache');
-    expect(run(sandbox, { ...list, services: ['app'] }).from).to.equal('computed');
+    expect((await run(sandbox, tagged)).from).to.equal('computed');
+    expect((await run(sandbox, tagged)).from).to.equal('cache');
+    expect((await run(sandbox, { ...list, services: ['app'] })).from).to.equal('computed');
     expect(filesOf(sandbox)).to.have.length(3);
   });
 });
 
 /** Asserts that the cached list gives the same variables for every host as an uncached `--host`. */
-function expectEveryHost(sandbox: Sandbox): void {
-  const { _meta } = JSON.parse(fresh(sandbox)) as { _meta: { hostvars: Record<string, unknown> } };
+async function expectEveryHost(sandbox: Sandbox): Promise<void> {
+  const { _meta } = JSON.parse(await fresh(sandbox)) as {
+    _meta: { hostvars: Record<string, unknown> };
+  };
   for (const name of Object.keys(_meta.hostvars)) {
     for (const compact of [false, true]) {
-      const answer = run(sandbox, host(name, compact));
+      const answer = await run(sandbox, host(name, compact));
       expect(answer.from, name).to.equal('cache');
-      expect(answer.text).to.equal(fresh(sandbox, host(name, compact)));
+      expect(answer.text).to.equal(await fresh(sandbox, host(name, compact)));
     }
   }
 }

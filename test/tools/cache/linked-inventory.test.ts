@@ -5,7 +5,7 @@ import { fresh, host, run, createSandbox } from '../../support/cached.js';
 import { inventory, files } from '../../support/linked-inventory.js';
 
 describe('the cache of an inventory that is a symbolic link', () => {
-  function cachedLink(): ReturnType<typeof createSandbox> {
+  async function cachedLink(): Promise<ReturnType<typeof createSandbox>> {
     const texts: Readonly<Record<string, string>> = {
       ...files,
       'inventory.yaml': inventory.replace(/^upstreams: .*\n/m, ''),
@@ -15,9 +15,9 @@ describe('the cache of an inventory that is a symbolic link', () => {
       Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${folder}/${name}`, text]));
     const sandbox = createSandbox({ ...copies('real'), ...copies('next') });
     symlinkSync('real/inventory.yaml', sandbox.pathOf('inventory.yaml'));
-    expect(run(sandbox).from).to.equal('computed');
-    expect(run(sandbox).from).to.equal('cache');
-    expect(run(sandbox, host('web1')).from).to.equal('cache');
+    expect((await run(sandbox)).from).to.equal('computed');
+    expect((await run(sandbox)).from).to.equal('cache');
+    expect((await run(sandbox, host('web1'))).from).to.equal('cache');
     return sandbox;
   }
 
@@ -59,15 +59,15 @@ describe('the cache of an inventory that is a symbolic link', () => {
     ],
   ];
   for (const [title, change] of changes) {
-    it(`is not used once ${title}`, () => {
-      const sandbox = cachedLink();
-      const before = run(sandbox).text;
+    it(`is not used once ${title}`, async () => {
+      const sandbox = await cachedLink();
+      const before = (await run(sandbox)).text;
       change(sandbox.pathOf);
-      const after = run(sandbox);
+      const after = await run(sandbox);
       expect(after.from).to.equal('computed');
-      expect(after.text).to.equal(fresh(sandbox));
+      expect(after.text).to.equal(await fresh(sandbox));
       expect(after.text).to.not.equal(before);
-      expect(run(sandbox).from).to.equal('cache');
+      expect((await run(sandbox)).from).to.equal('cache');
     });
   }
 });

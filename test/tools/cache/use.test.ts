@@ -14,9 +14,9 @@ import {
 import { memorySystem } from '../../support/memory-system.js';
 
 /** Creates a sandbox whose list is cached because the environment enables the cache. */
-function enabledByEnvironment(): Sandbox {
+async function enabledByEnvironment(): Promise<Sandbox> {
   const sandbox = createSandbox({ 'inventory.yaml': 'hosts: [{name: gena}]\n' });
-  run(sandbox);
+  await run(sandbox);
   return sandbox;
 }
 
@@ -69,69 +69,72 @@ describe('the cache', () => {
     });
   }
 
-  it('creates nothing unless it is enabled', () => {
+  it('creates nothing unless it is enabled', async () => {
     for (const ansible of ['{}', '{cache: false}']) {
       const sandbox = configuredByInventory(ansible);
-      expect([run(sandbox).from, run(sandbox).from]).to.deep.equal(['computed', 'computed']);
-      run(sandbox, host('gena'));
+      expect([(await run(sandbox)).from, (await run(sandbox)).from]).to.deep.equal([
+        'computed',
+        'computed',
+      ]);
+      await run(sandbox, host('gena'));
       expect(filesOf(sandbox)).to.deep.equal([]);
     }
-    const forbidden = enabledByEnvironment();
+    const forbidden = await enabledByEnvironment();
     rmSync(forbidden.cache, { recursive: true });
-    run(forbidden, { ...list, cache: 'avoid' });
-    run({ ...forbidden, env: { ...forbidden.env, INVENTORY_SCRIPT_CACHE: '0' } });
+    await run(forbidden, { ...list, cache: 'avoid' });
+    await run({ ...forbidden, env: { ...forbidden.env, INVENTORY_SCRIPT_CACHE: '0' } });
     expect(filesOf(forbidden)).to.deep.equal([]);
   });
 
-  it('is used if the inventory enables it, unless the user disables it', () => {
+  it('is used if the inventory enables it, unless the user disables it', async () => {
     const sandbox = configuredByInventory('{cache: true}');
-    run(sandbox);
-    expect(run(sandbox).from).to.equal('cache');
-    expect(run(sandbox, host('gena')).from).to.equal('cache');
-    expect(run(sandbox, { ...list, cache: 'avoid' }).from).to.equal('computed');
+    await run(sandbox);
+    expect((await run(sandbox)).from).to.equal('cache');
+    expect((await run(sandbox, host('gena'))).from).to.equal('cache');
+    expect((await run(sandbox, { ...list, cache: 'avoid' })).from).to.equal('computed');
     sandbox.env.INVENTORY_SCRIPT_CACHE = '0';
-    expect(run(sandbox).from).to.equal('computed');
+    expect((await run(sandbox)).from).to.equal('computed');
   });
 
-  it('is no longer used once the environment stops enabling it', () => {
+  it('is no longer used once the environment stops enabling it', async () => {
     const sandbox = configuredByInventory('{}');
     sandbox.env.INVENTORY_SCRIPT_CACHE = '1';
-    run(sandbox);
-    expect(run(sandbox).from).to.equal('cache');
+    await run(sandbox);
+    expect((await run(sandbox)).from).to.equal('cache');
     delete sandbox.env.INVENTORY_SCRIPT_CACHE;
-    expect(run(sandbox).from).to.equal('computed');
-    expect(run(sandbox, host('gena')).from).to.equal('computed');
+    expect((await run(sandbox)).from).to.equal('computed');
+    expect((await run(sandbox, host('gena'))).from).to.equal('computed');
     sandbox.env.INVENTORY_SCRIPT_CACHE = '1';
-    expect(run(sandbox).from).to.equal('cache');
+    expect((await run(sandbox)).from).to.equal('cache');
   });
 
-  it('is skipped by --refresh-cache, which writes a new entry regardless of the environment', () => {
-    const sandbox = enabledByEnvironment();
+  it('is skipped by --refresh-cache, which writes a new entry regardless of the environment', async () => {
+    const sandbox = await enabledByEnvironment();
     const before = entryOf(sandbox);
     writeFileSync(before, 'damaged');
     sandbox.env.INVENTORY_SCRIPT_CACHE = '0';
-    expect(run(sandbox, { ...list, cache: 'refresh' }).from).to.equal('computed');
+    expect((await run(sandbox, { ...list, cache: 'refresh' })).from).to.equal('computed');
     sandbox.env.INVENTORY_SCRIPT_CACHE = '1';
-    expect(run(sandbox).from).to.equal('cache');
+    expect((await run(sandbox)).from).to.equal('cache');
   });
 
-  it('expires after the timeout', () => {
+  it('expires after the timeout', async () => {
     const sandbox = configuredByInventory('{cache: {timeout: 300}}');
-    run(sandbox);
-    expect(run(sandbox, list, { later: 299_000 }).from).to.equal('cache');
-    expect(run(sandbox, host('gena'), { later: 302_000 }).from).to.equal('computed');
-    expect(run(sandbox, list, { later: -60_000 }).from).to.equal('computed');
-    expect(run(sandbox, list, { later: 302_000 }).from).to.equal('computed');
+    await run(sandbox);
+    expect((await run(sandbox, list, { later: 299_000 })).from).to.equal('cache');
+    expect((await run(sandbox, host('gena'), { later: 302_000 })).from).to.equal('computed');
+    expect((await run(sandbox, list, { later: -60_000 })).from).to.equal('computed');
+    expect((await run(sandbox, list, { later: 302_000 })).from).to.equal('computed');
   });
 
-  it('returns the whole list with `variables: groups`, and never a host without the values of its groups', () => {
+  it('returns the whole list with `variables: groups`, and never a host without the values of its groups', async () => {
     const sandbox = createSandbox({
       'inventory.yaml':
         'tags: {web: {vars: {a: {b: 1}}}}\nhosts: [{name: x, tags: [web]}, {name: y, tags: [web]}]\nansible: {variables: groups}\n',
     });
-    const computed = run(sandbox);
-    expect(run(sandbox)).to.deep.equal({ ...computed, from: 'cache' });
+    const computed = await run(sandbox);
+    expect(await run(sandbox)).to.deep.equal({ ...computed, from: 'cache' });
     expect(computed.text).to.include('inventory_values_');
-    expect(JSON.parse(run(sandbox, host('x')).text)).to.have.property('a');
+    expect(JSON.parse((await run(sandbox, host('x'))).text)).to.have.property('a');
   });
 });

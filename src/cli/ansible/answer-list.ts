@@ -1,0 +1,64 @@
+/** The answer to `--list` for a loaded inventory. */
+import { emitListChunks } from '../../ansible/output/list.js';
+import { emitForPlugin } from '../../ansible/output/plugin-output.js';
+import { hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { listSourceWarnings } from '../../inventory/host-sources/add-source-hosts.js';
+import { inReadingOrder, resolveHosts } from '../../inventory/pipeline.js';
+import { findNewerStates } from '../../tools/refresh/newer-states.js';
+import type { CommandResult } from '../terminal/output.js';
+import { diagnosticsText, failure } from '../terminal/report-failure.js';
+import { cacheList } from './cache-list.js';
+import type { ListRequest } from './hot-arguments.js';
+import type { AnsibleCall, ObservedInventory } from './load-for-ansible.js';
+import { refuseUnknownValues } from './unknown-values.js';
+
+/** Every play shows the warnings, so the others are only counted. */
+const maxWarnings = 5;
+
+export function answerList(
+  call: AnsibleCall<ListRequest>,
+  inventory: ObservedInventory,
+): CommandResult {
+  const { system, request } = call;
+  const { tags, services, plugin, compact } = request;
+  const { loaded } = inventory;
+
+  // 1. Give each selected host its tags, variables and groups.
+  const resolution = resolveHosts(loaded.value, { hosts: [], tags, services });
+  const resolved = resolution.value;
+  const diagnostics = [...loaded.diagnostics, ...resolution.diagnostics];
+
+  // 2. Print nothing for Ansible if there is an error.
+  const faults = hasErrors(diagnostics) ? diagnostics : refuseUnknownValues(resolved);
+  if (faults.length > 0) return failure(system, inReadingOrder(loaded.value, faults));
+
+  // 3. Make the JSON. Its chunks are computed one by one while they are printed.
+  const chunks = plugin ? emitForPlugin(resolved) : emitListChunks(resolved, compact);
+
+  // 4. Let the cache copy them on the way, unless there are warnings, which a cached answer would lose.
+  const warnings = listWarnings(call, inventory, diagnostics);
+  const cached = warnings.length === 0 ? cacheList(call, inventory, resolved, chunks) : undefined;
+  if (cached !== undefined)
+    return { exitCode: 0, stdout: cached.output, stderr: '', onDelivered: cached.finish };
+  const stderr = diagnosticsText(system, warnings, undefined, maxWarnings);
+  return { exitCode: 0, stdout: textsOf(chunks), stderr };
+}
+
+/** Ansible is told only of the warnings about host sources, such as a Terraform state that is newer than its snapshot. */
+function listWarnings(
+  { system, path }: AnsibleCall,
+  { loaded, observer }: ObservedInventory,
+  diagnostics: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  const { hostSources, workspace } = loaded.value;
+  if (hostSources === undefined) return [];
+  const { sources } = hostSources;
+  // The observer must see the states being read, so that a change of one ends the cached output.
+  const context = { system: observer?.system ?? system, outside: system, inventory: path };
+  const newer = sources.some(({ state }) => state) ? findNewerStates(context, sources) : [];
+  return listSourceWarnings(hostSources, workspace.documents, [...newer, ...diagnostics]);
+}
+
+function* textsOf(chunks: Iterable<{ readonly text: string }>): Generator<string> {
+  for (const { text } of chunks) yield text;
+}

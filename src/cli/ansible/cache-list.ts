@@ -1,0 +1,48 @@
+/** Hands a computed output of `--list` to the cache, with all that tells a later run whether it is still valid. */
+import type { LoadedInventory } from '../../inventory/pipeline.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { planCache, recordList, type CacheSetting } from '../../tools/cache/cache.js';
+import type { Delivery } from '../../tools/cache/write-entry.js';
+import type { ListRequest } from './hot-arguments.js';
+import { findExpiry, listLive } from './live-sources.js';
+import type { AnsibleCall, ObservedInventory } from './load-for-ansible.js';
+
+/** Returns the same output, which is stored while it is printed. Undefined if it is not to be cached. */
+export function cacheList(
+  { system, request, path, disk, includeDisabled }: AnsibleCall<ListRequest>,
+  { loaded, observer }: ObservedInventory,
+  resolved: ResolvedInventory,
+  chunks: Parameters<typeof recordList>[3]['chunks'],
+): Delivery | undefined {
+  const { tags, services, plugin, compact } = request;
+  const plan = planCache(system, request.cache);
+  if (plan === undefined) return undefined;
+  const live = listLive(loaded.value);
+  const options = { path, compact, tags, services, includeDisabled, plugin };
+  return recordList(system, { disk, plan }, options, {
+    setting: chooseCacheSetting(resolved, loaded.value, request),
+    observations: observer?.observations(),
+    chunks,
+    expiresAt: findExpiry(live),
+    environments: live.map(({ hostSource: { type, source }, environment }) => ({
+      type,
+      source: { path: source.path },
+      digest: environment,
+    })),
+  });
+}
+
+/** The inventory's setting `ansible.cache`, or `never`, which no flag and no variable of the environment overrides. */
+function chooseCacheSetting(
+  resolved: ResolvedInventory,
+  { workspace: { upstreams } }: LoadedInventory,
+  { plugin }: ListRequest,
+): CacheSetting {
+  const setting = resolved.inventory.ansible.cache ?? 'none';
+  if (upstreams === undefined) return setting;
+  if (upstreams.holdsSecrets()) return 'never';
+  // Nothing tells the cache when a remote state changes, so only a timeout can end such an output.
+  const hasTimeout =
+    (setting !== 'none' && setting.timeout !== undefined) || (plugin?.cacheTimeout ?? 0) > 0;
+  return upstreams.isRemote && !hasTimeout ? 'never' : setting;
+}
