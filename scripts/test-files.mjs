@@ -22,6 +22,11 @@ export function findTier(path) {
   return tiers.find((tier) => path.split('.').slice(1).includes(tier)) ?? 'quick';
 }
 
+/** Whether a file needs at most the built program, however slow it is. */
+export function needsNoTools(path) {
+  return !/\.(?:release|host|system|ansible)\./.test(path);
+}
+
 export function mentions(path, pattern) {
   return pattern.test(readFileSync(join(root, path), 'utf8'));
 }

@@ -14,7 +14,7 @@
  * `--release --list` prints the parts of a release, and `--release PART…` runs only those.
  * `--records` only runs the files that keep what Ansible has answered, and renews their records.
  * Otherwise, except with `--quick`, the linter runs beside the tests, and so do the tests on the throw-away host.
- * Each run ends with a list of its slowest files.
+ * A run prints its progress, the failures, a summary and its slowest files. `--reporter spec` prints every title.
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -23,7 +23,15 @@ import { availableParallelism } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { startTiming } from './slowest-files.mjs';
-import { findPart, findTier, mentions, releaseParts, root, testFiles } from './test-files.mjs';
+import {
+  findPart,
+  findTier,
+  mentions,
+  needsNoTools,
+  releaseParts,
+  root,
+  testFiles,
+} from './test-files.mjs';
 import { findAnsibles } from './tools/ansible-core.mjs';
 import { findHostObstacle } from './tools/host-support.mjs';
 import { findOtherNodes } from './tools/other-nodes.mjs';
@@ -101,7 +109,7 @@ function listParts() {
   for (const { name, files, summary } of releaseParts) {
     const { length } = files
       ? testFiles.filter((path) => findPart(path) === name)
-      : listFiles('program', 'quick');
+      : testFiles.filter(needsNoTools);
     console.log(
       `${name.padEnd(13)}${String(length).padStart(4)} ${length === 1 ? 'file ' : 'files'}  ${summary}`,
     );
@@ -136,11 +144,11 @@ function isInParts(path) {
 
 async function runOnOtherNodes(isRelease) {
   const repeated = isRelease
-    ? listFiles('program', 'quick')
+    ? listFiles('slow', 'program', 'quick').filter(needsNoTools)
     : ['test/tools/cache/process.program.test.ts', 'test/golden.test.ts'];
   for (const { version, path } of await findOtherNodes()) {
     console.log(`Node.js ${version}: repeating tests that need no other tools`);
-    await runMocha(path, ['--reporter=dot', ...repeated]);
+    await runMocha(path, repeated);
   }
 }
 
@@ -222,6 +230,8 @@ async function runMocha(node, args, { isQuiet = false, omitted = [] } = {}) {
     '--require=./test/support/time-files.mjs',
     // One job more than there are cores, because many tests wait for timers or other programs.
     `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
+    `--reporter=${join(root, 'scripts/progress-reporter.mjs')}`,
+    `--reporter-option=files=${args.filter((word) => word.endsWith('.test.ts')).length}`,
     ...options.filter((option) => ![...modes, ...omitted].includes(option)),
     ...args,
   ];

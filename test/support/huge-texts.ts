@@ -1,4 +1,4 @@
-/** Tests that `huge-files.ansible.test.ts` runs in a process of their own. */
+/** Tests that `huge-files.slow.ansible.test.ts` runs in a process of their own. */
 import { expect } from 'chai';
 import { findWrittenSecrets } from '../../src/base/secrecy/written-secrets.js';
 import { shellWords } from '../../src/base/text/shell-words.js';

@@ -1,4 +1,4 @@
-/** Real sops, age and `community.sops` confirm the rules that `sops.ansible.test.ts` expects of us. */
+/** Real sops, age and `community.sops` confirm the rules that `sops.slow.ansible.test.ts` expects of us. */
 import { execFileSync } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { expect } from 'chai';

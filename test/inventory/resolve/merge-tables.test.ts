@@ -1,4 +1,4 @@
-/** The merge rules for rare kinds of values, which the random values of `merge.test.ts` seldom combine. */
+/** The merge rules for rare kinds of values, which the random values of `merge.slow.test.ts` seldom combine. */
 import { expect } from 'chai';
 import { clashesAt } from '../../../src/inventory/resolve/conflicts.js';
 import { keepsLower, overlayAlone, settle } from '../../../src/inventory/resolve/overlay.js';

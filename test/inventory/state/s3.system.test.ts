@@ -1,6 +1,6 @@
 /**
  * S3 states on a real S3-compatible server that checks signatures, policies and conditions. See
- * `s3-service.test.ts` for servers that misbehave.
+ * `s3-service.slow.test.ts` for servers that misbehave.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

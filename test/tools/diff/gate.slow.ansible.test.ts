@@ -1,4 +1,4 @@
-/** Plays both sides of the rows of `gate.test.ts` with real Ansible. */
+/** Plays both sides of the rows of `gate.slow.test.ts` with real Ansible. */
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import { ansibleVersions } from '../../support/ansible.js';

@@ -1,4 +1,4 @@
-/** Where `lint` looks for words that ansible-core lacks, and how the installed version decides. `words.ansible.test.ts` has the words. */
+/** Where `lint` looks for words that ansible-core lacks, and how the installed version decides. `words.slow.ansible.test.ts` has the words. */
 import { expect } from 'chai';
 import { temporaryFolder } from '../../support/ansible.js';
 import {
