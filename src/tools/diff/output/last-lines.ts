@@ -23,7 +23,7 @@ export function listLastLines(
     (quote) => [
       warnOfLeftovers(pool),
       explainTemplates(pool, shown, quote),
-      ...unite(pool.reviews, (review) => [explainHidden(review)]),
+      explainHidden(pool),
       ...unite(pool.reviews, ({ changes: { derived } }) =>
         derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [],
       ),
@@ -102,14 +102,24 @@ function explainTemplates(
   return hasTemplates ? `${quote('{{ … }}')} hides unchanged text, which may be a secret` : '';
 }
 
-function explainHidden({ changes, tasks, hiddenSides }: Review): string {
-  if (hiddenSides.length === 0) return '';
-  // Such an edit may have added or removed a secret.
-  const hasUnreadEdit =
+function explainHidden({ reviews }: Pool): string {
+  const hiding = reviews.filter(({ hiddenSides }) => hiddenSides.length > 0);
+  if (hiding.length === 0) return '';
+  const sides = (['old', 'new'] as const).filter((key) =>
+    hiding.some(({ hiddenSides }) => hiddenSides.includes(key)),
+  );
+  const reasons = unite(hiding, (review) => [
+    hasUnreadEdit(review)
+      ? 'a file that cannot be read has changed'
+      : 'they may be the plain text of a secret',
+  ]);
+  return `Some ${sides.join(' and ')} values are hidden because ${reasons.join(', or because ')}`;
+}
+
+/** Such an edit may have added or removed a secret. */
+function hasUnreadEdit({ changes, tasks }: Review): boolean {
+  return (
     tasks.some(({ kind }) => kind === 'vault') ||
-    changes.others.some(({ subject, action }) => subject === 'file' && action === 'changed');
-  const reason = hasUnreadEdit
-    ? 'a file that cannot be read has changed'
-    : 'they may be the plain text of a secret';
-  return `Some ${hiddenSides.join(' and ')} values are hidden because ${reason}`;
+    changes.others.some(({ subject, action }) => subject === 'file' && action === 'changed')
+  );
 }

@@ -24,6 +24,7 @@ import {
 } from '../file-lines.js';
 import { createBranchFinder } from './find-branch.js';
 import { isCutFrom, losesNoSecret, splitWords, type Successor } from './lost-words.js';
+import { isBarePath } from './written-code.js';
 import { obstacleOf } from '../../../ansible/templates/obstacles.js';
 import type { HideCopies } from '../replaced-text.js';
 
@@ -209,10 +210,13 @@ function isWritten({ kind }: Input): boolean {
   return kind === 'string' || kind === 'scalar' || kind === 'file';
 }
 
-/** A line as the template has it. */
+/** A line as the template has it. The name of a variable that has no value is left out, since it is no secret. */
 function outlineOf({ pieces }: FileLine): string {
   return pieces
-    .map(({ text, segment }) => (segment.kind === 'value' ? `{{ ${segment.written} }}` : text))
+    .map(({ text, segment }) => {
+      if (segment.kind === 'hole' && isBarePath(segment.written)) return '⟦⟧';
+      return segment.kind === 'value' ? `{{ ${segment.written} }}` : text;
+    })
     .join('');
 }
 

@@ -18,15 +18,16 @@ import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { mapParts } from '../../../formats/yaml/walk.js';
 import type { Inputs } from '../../../inventory/expr/template-files.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
 import { listChangedParts } from '../call-parts.js';
 import { line, type ChangeLine } from '../change-line.js';
-import { actionOf } from '../model.js';
+import { actionOf, type SideKey } from '../model.js';
 import { hasSecretArgument } from './publish-arguments.js';
 import { publishChecks, publishWhen } from './publish-conditions.js';
 import { listExposedSides } from './publicity.js';
 import type { Publicity } from './publish-lines.js';
 import { publishInput } from './publish-role-inputs.js';
+import { listLiterals } from './written-code.js';
 
 /** The arguments and keywords of a task, or the settings of a role, by their names. */
 type Values = ReadonlyMap<string, Node>;
@@ -46,10 +47,11 @@ const feedsArguments = /^(?:vars$|loop$|with_)/;
 /** These arguments end up in the file that their task names. */
 const fillsFile = /^(?:content|line|block|value|replace|regexp|search_string)$/;
 
-/** The arguments and keywords in which two versions of a task differ. A side may lack the task. */
+/** The arguments and keywords in which two versions of a task differ. A side may lack the task. The sides in `exposed` lack a secret that the other reads. */
 export function publishEdit(
   steps: Both<Step | undefined>,
   publicity: Publicity,
+  exposed: readonly SideKey[],
 ): readonly ChangeLine[] {
   const step = steps.new ?? steps.old;
   if (step === undefined) return [];
@@ -64,7 +66,34 @@ export function publishEdit(
     (isPrivate && !/^(?:module|when|no_log|diff)$/.test(name)) ||
     (writesSecret && fillsFile.test(name)) ||
     (takesSecret && feedsArguments.test(name));
-  return publishValues(step, values, isHidden, publicity);
+  const literalsOf = (name: string, key: SideKey): readonly string[] =>
+    isNameInCode(name, values[key]) ? [] : listLiterals(values[key].get(name), name);
+  const literals = mapBoth(
+    values,
+    (version, key) => new Set([...version.keys()].flatMap((name) => literalsOf(name, key))),
+  );
+  // Only a text that the other version lacks can have given way to a reference.
+  const losing = exposed.filter((key) =>
+    [...literals[key]].some((text) => !literals[otherOf(key)].has(text)),
+  );
+  const publicityOf = (name: string): Publicity => {
+    const suspected = losing.filter((key) => literalsOf(name, key).length > 0);
+    return { ...publicity, hiddenSides: new Set([...publicity.hiddenSides, ...suspected]) };
+  };
+  return publishValues(step, values, isHidden, publicityOf);
+}
+
+/** Whether a part of a task only names a module, a file of tasks or a variable. */
+function isNameInCode(name: string, task: Values): boolean {
+  const [module, node] = [task.get('module'), task.get(name)];
+  if (module === undefined || node === undefined) return false;
+  if (name === 'loop_control') return entriesOf(node).every(({ key }) => key.endsWith('_var'));
+  if (name === 'file')
+    return (
+      /^(?:include|import)_tasks$/.test(textOfScalar(module)) &&
+      /^[\w./-]+\.ya?ml$/.test(textOfScalar(node))
+    );
+  return name === 'module';
 }
 
 /**
@@ -124,22 +153,23 @@ function publishValues(
   step: Step,
   values: Both<Values>,
   isHidden: (name: string) => boolean,
-  publicity: Publicity,
+  publicity: Publicity | ((name: string) => Publicity),
 ): readonly ChangeLine[] {
   const calls = mapBoth(values, (version) => toCall(step, version));
   const digests = createDigests({ roots: [], countsUnread: false });
   const parts = groupedBy(listChangedParts(digests, calls), ({ keys }) => keys[0]);
   return [...new Set([...values.new.keys(), ...values.old.keys()])].flatMap((name) => {
+    const ofName = typeof publicity === 'function' ? publicity(name) : publicity;
     const nodes = mapBoth(values, (version) => version.get(name));
     if (nodes.old && nodes.new && keyOfValue(nodes.old) === keyOfValue(nodes.new)) return [];
     const isSecret = [nodes.old, nodes.new].some(
-      (node) => node && (holdsRedacted(node) || isUsedAsSecret(name, node, publicity)),
+      (node) => node && (holdsRedacted(node) || isUsedAsSecret(name, node, ofName)),
     );
     if (isSecret || isHidden(name))
       return line(' ', [name, `${actionOf(nodes.old, nodes.new)} (not shown)`]);
     return holdsConditions.test(name)
-      ? publishConditions(name, nodes, publicity)
-      : (parts.get(name) ?? []).flatMap((part) => publishInput(calls, part, publicity));
+      ? publishConditions(name, nodes, ofName)
+      : (parts.get(name) ?? []).flatMap((part) => publishInput(calls, part, ofName));
   });
 }
 

@@ -1,7 +1,7 @@
 /** Finds the text in files and arguments that a reference to a secret replaces, or is replaced by. */
 import type { Input, Segment } from '../../../ansible/analysis/host-files/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { memo } from '../../../base/data/memo.js';
+import { secretHint } from '../../../base/secrecy/secret-names.js';
 import { listInputs, type Inputs } from '../../../inventory/expr/template-files.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import { compareLines, splitLines, type FileLine } from '../file-lines.js';
@@ -55,7 +55,19 @@ interface Reference {
   readonly secrets: readonly string[];
   /** Equal for the same code after the same label, also if another host gives it other secrets. */
   readonly form: string;
+  readonly line: FileLine;
 }
+
+/** The new references that follow one label. */
+interface Labelled {
+  readonly forms: ReadonlySet<string>;
+  /** The literal words that all their lines have. */
+  readonly words: ReadonlySet<string>;
+  /** The values that all their lines read. */
+  readonly values: ReadonlySet<string>;
+}
+
+type ByLabel = ReadonlyMap<string, Labelled>;
 
 /** A changed line counts as replaced if it stands where a new reference does, or has the same label anywhere. */
 export function findReplacedInLines(texts: readonly EditedText[]): readonly ReplacedText[] {
@@ -64,46 +76,84 @@ export function findReplacedInLines(texts: readonly EditedText[]): readonly Repl
       text,
       references: findNewReferences(text, otherOf(side)),
     }));
-    const formsByTask = new Map<string, Map<string, Set<string>>>();
-    for (const { text, references } of withReferences)
-      for (const { label, form } of references) {
-        const byLabel = memo(formsByTask, text.task ?? '', () => new Map());
-        memo(byLabel, label, () => new Set()).add(form);
-      }
-    if (formsByTask.size === 0) return [];
+    const byTask = new Map(
+      Array.from(
+        groupedBy(withReferences, ({ text }) => text.task ?? ''),
+        ([task, ofTask]) => [task, ofTask.flatMap(({ references }) => references)],
+      ),
+    );
+    const indexes = new Map(Array.from(byTask, ([task, list]) => [task, indexByLabel(list)]));
+    // A task that only gains or loses a host is on both sides, so a vague reference in another task has not replaced it.
+    const ofOtherTasks = indexByLabel(
+      withReferences.flatMap(({ text, references }) =>
+        text.task ? [] : references.filter((reference) => !isVague(reference, text)),
+      ),
+    );
     const replaced = withReferences.flatMap(({ text, references }) => {
-      const inReach = [...new Set(['', text.task ?? ''])].flatMap(
-        (task) => formsByTask.get(task) ?? [],
-      );
+      const inReach = [indexes.get(text.task ?? '') ?? [], text.task ? ofOtherTasks : []]
+        .flat()
+        .filter(({ size }) => size > 0);
       if (inReach.length === 0) return [];
       const hunks = new Set(references.map(({ hunk }) => hunk));
-      const lines = listEditedLines(text, side).filter(
-        (edited) => hunks.has(edited.hunk) || lacksReference(text, side, edited, inReach),
-      );
       const labels = { has: (word: string) => inReach.some((byLabel) => byLabel.has(word)) };
+      const isLone = text.contents[otherOf(side)].length === 0;
+      const lines = listEditedLines(text, side).flatMap((edited) => {
+        const lacked = listLacked(text, side, edited, inReach);
+        if (!hunks.has(edited.hunk) && lacked.length === 0) return [];
+        // The lines with the references stand in for the side that a text lacks.
+        return { line: edited.line, successors: isLone ? lacked : [] };
+      });
       return lines.length === 0 ? [] : listLostTexts(text, side, lines, labels);
     });
     return [...new Set(replaced)].map((text) => ({ text, side }));
   });
 }
 
-/** Whether a line has the label of a new reference, but not that reference. Each map gives the forms after each label. */
-function lacksReference(
+/** Whether a reference starts an argument such as `name`, and counts as a secret only because an unread vault may set it. */
+function isVague({ label, secrets, line }: Reference, text: EditedText): boolean {
+  const unset = listInputs(inputsOfLine(line)).flatMap(({ kind, name }) =>
+    kind === 'unset' ? name : [],
+  );
+  return (
+    label === text.label &&
+    secrets.every((name) => unset.includes(name)) &&
+    ![label, ...secrets].some((name) => secretHint.test(name))
+  );
+}
+
+function indexByLabel(references: readonly Reference[]): ByLabel {
+  return new Map(
+    Array.from(
+      groupedBy(references, ({ label }) => label),
+      ([label, alike]) => {
+        const lines = [...new Set(alike.map(({ line }) => line))];
+        const forms = new Set(alike.map(({ form }) => form));
+        const words = intersect(lines.map((line) => splitWords(literalOf(line))));
+        return [label, { forms, words, values: intersect(lines.map(listValues)) }];
+      },
+    ),
+  );
+}
+
+function intersect([first, ...others]: readonly (readonly string[])[]): ReadonlySet<string> {
+  let common = new Set(first);
+  for (const texts of others) common = new Set(texts.filter((text) => common.has(text)));
+  return common;
+}
+
+/** The new references whose label a line has, although it lacks one of them. */
+function listLacked(
   text: EditedText,
   side: SideKey,
   edited: EditedLine,
-  formsByLabel: readonly ReadonlyMap<string, ReadonlySet<string>>[],
-): boolean {
+  inReach: readonly ByLabel[],
+): readonly Labelled[] {
   // An argument that has a counterpart was replaced by that one.
   const ownLabel = text.contents[otherOf(side)].length === 0 ? text.label : '';
   const forms = new Set(listReferences(text.label, edited).map(({ form }) => form));
-  return [ownLabel, ...splitWords(edited.line.text)].some(
-    (word) =>
-      word !== '' &&
-      formsByLabel.some((byLabel) =>
-        [...(byLabel.get(word) ?? [])].some((form) => !forms.has(form)),
-      ),
-  );
+  return [...new Set([ownLabel, ...splitWords(edited.line.text)])]
+    .flatMap((word) => (word === '' ? [] : inReach.flatMap((byLabel) => byLabel.get(word) ?? [])))
+    .filter((labelled) => [...labelled.forms].some((form) => !forms.has(form)));
 }
 
 function listEditedLines({ contents }: EditedText, key: SideKey): readonly EditedLine[] {
@@ -153,7 +203,7 @@ function listReferences(
       kind === 'secret' && name !== '' ? nameOfSecret(name) : [],
     );
     const form = `${label} ${new Set(secrets).size} ${code}`;
-    return secrets.length === 0 ? [] : { label, hunk, secrets, form };
+    return secrets.length === 0 ? [] : { label, hunk, secrets, form, line };
   });
 }
 
@@ -161,24 +211,41 @@ function listReferences(
 function listLostTexts(
   { contents, label }: EditedText,
   side: SideKey,
-  lines: readonly EditedLine[],
+  lines: readonly { readonly line: FileLine; readonly successors: readonly Labelled[] }[],
   labels: Successor['labels'],
 ): readonly string[] {
   const others = splitLines(contents[otherOf(side)]);
   const words = new Set(others.flatMap(({ text }) => splitWords(text)));
   const edited = listEditedLines({ contents, label }, otherOf(side));
-  const changedWords = new Set(edited.flatMap(({ line }) => splitWords(line.text)));
+  const changedWords = new Set(
+    edited.flatMap(({ line }) => splitWords(`${line.text} ${literalOf(line)}`)),
+  );
   const stillRead = new Set(listInputs(others.map(inputsOfLine)).map(({ text }) => text));
-  return lines.flatMap(({ line }) => {
-    const literal = line.pieces
-      .map(({ segment, text }) => (segment.kind === 'text' ? text : ' '))
-      .join('');
-    const values = listInputs(inputsOfLine(line))
-      .filter(({ kind, text }) => (kind === 'string' || kind === 'scalar') && !stillRead.has(text))
-      .map(({ text }) => text);
-    const lost = listLostWords(`${label} ${literal}`, { words, changedWords, labels });
-    return [...lost.filter((word) => word !== label && !labels.has(word)), ...values].filter(
+  return lines.flatMap(({ line, successors }) => {
+    const isKept = (part: 'words' | 'values', text: string): boolean =>
+      successors.length > 0 && successors.every((successor) => successor[part].has(text));
+    const values = listValues(line).filter(
+      (text) => !stillRead.has(text) && !isKept('values', text),
+    );
+    const lost = listLostWords(`${label} ${literalOf(line)}`, {
+      words,
+      changedWords,
+      labels,
+    }).filter((word) => word !== label && !labels.has(word) && !isKept('words', word));
+    return [...lost, ...values].filter(
       (text) => /[\p{L}\d]/u.test(text) && !/^(?:true|false)$/i.test(text),
     );
   });
+}
+
+/** A line with a space in the place of each template. */
+function literalOf({ pieces }: FileLine): string {
+  return pieces.map(({ segment, text }) => (segment.kind === 'text' ? text : ' ')).join('');
+}
+
+/** The strings and numbers that a line reads. */
+function listValues(line: FileLine): readonly string[] {
+  return listInputs(inputsOfLine(line)).flatMap(({ kind, text }) =>
+    kind === 'string' || kind === 'scalar' ? text : [],
+  );
 }

@@ -3,12 +3,12 @@ import { traceName } from '../../../ansible/analysis/catalog/stops.js';
 import { callOf } from '../../../ansible/analysis/catalog/keywords.js';
 import { writtenName } from '../../../ansible/analysis/catalog/picked-handlers.js';
 import type { Step } from '../../../ansible/analysis/plays/steps.js';
+import { findLoop, listLoopVariables } from '../../../ansible/playbooks/tasks.js';
 import { textsIn } from '../../../base/secrecy/redact-text.js';
 import { holdsRedacted } from '../../../base/secrecy/secrecy.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { codeRanges } from '../../../inventory/expr/scan-jinja.js';
-import type { Inputs } from '../../../inventory/expr/template-files.js';
+import { listInputs, type Input, type Inputs } from '../../../inventory/expr/template-files.js';
 import { mapBoth, type Both } from '../both.js';
 import type { ChangeLine } from '../change-line.js';
 import type { SideKey } from '../model.js';
@@ -17,6 +17,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { listExposedSides } from '../publish/publicity.js';
 import type { Publicity } from '../publish/publish-lines.js';
 import { publishEdit } from '../publish/publish-written.js';
+import { listReadPaths, type ReadPath } from '../publish/written-code.js';
 import type { CatalogDiff } from './differences.js';
 import { findEdited, keyOfTask } from './edited-tasks.js';
 
@@ -49,9 +50,8 @@ export function describeEdits(
   for (const pair of pairs) {
     const exposed =
       pair.old && pair.new ? listExposed({ old: [pair.old], new: [pair.new] }) : ofLone;
-    const hiddenSides = new Set([...publicity.hiddenSides, ...exposed]);
     const step = pair.new ?? pair.old;
-    if (step) edits.set(step.node, publishEdit(pair, { ...publicity, hiddenSides }));
+    if (step) edits.set(step.node, publishEdit(pair, publicity, exposed));
   }
   return edits;
 }
@@ -71,15 +71,31 @@ export function listSetNames(compared: CatalogDiff): readonly string[] {
 /** What the templates and the `when` of a task would read on its first host. An encrypted value in it counts as one secret. */
 function traceTask({ catalogs, reached }: CatalogDiff, step: Step, key: SideKey): Inputs {
   const host = [...(reached[key].get(step)?.keys() ?? [])].find(catalogs[key].hasHost);
+  const encrypted: Inputs = holdsRedacted(step.node) ? [secretNamed('!vault')] : [];
+  if (host === undefined) return encrypted;
+  const listPaths = (texts: readonly string[]): readonly ReadPath[] =>
+    texts.flatMap((text) => listReadPaths(step.node, text));
+  const trace = ([name]: ReadPath): Inputs => traceName(catalogs[key], step, host, name);
+  const loop = step.task && findLoop(step.task)?.value;
+  const ofLoop = loop
+    ? [holdsRedacted(loop) ? encrypted : [], listPaths(textsIn(loop)).map(trace)]
+    : [];
+  const items = step.task ? listLoopVariables(step.task) : [];
   const when = nodeAt(step.node, 'when');
-  const code = textsIn(step.node).flatMap((text) =>
-    codeRanges(text, 'template').map(({ start, end }) => text.slice(start, end)),
+  const conditions = (when ? textsIn(when) : []).map(
+    (text) => `{{ ${text.replaceAll(/\{\{|\}\}/g, ' ')} }}`,
   );
-  const names = new Set(
-    [...code, ...(when ? textsIn(when) : [])].join(' ').match(/\b[A-Za-z_]\w*/g),
-  );
-  return [
-    holdsRedacted(step.node) ? { kind: 'secret', name: '!vault', text: '' } : [],
-    host === undefined ? [] : [...names].map((name) => traceName(catalogs[key], step, host, name)),
-  ];
+  const ofPaths = listPaths([...textsIn(step.node), ...conditions]).map((path): Inputs => {
+    const isItem = items.includes(path[0]);
+    const inputs = isItem ? ofLoop : trace(path);
+    // Each item and each key of a value with a secret may be another secret.
+    const isPartOfSecret =
+      (isItem || path.length > 1) && listInputs(inputs).some(({ kind }) => kind === 'secret');
+    return isPartOfSecret ? [inputs, secretNamed(path.join('.'))] : inputs;
+  });
+  return [encrypted, ofLoop, ofPaths];
+}
+
+function secretNamed(name: string): Input {
+  return { kind: 'secret', name, text: '' };
 }
