@@ -142,22 +142,15 @@ describe('diff with an unread vault, in a template', () => {
 
 describe('diff of several inventories', () => {
   it('says in one sentence why values are hidden', async () => {
+    const inventory = (value: string): string => `hosts: [{name: first, vars: {heat: ${value}}}]\n`;
     const files = (east: string, west: string): Files => ({
-      'inventories/east/inventory.yaml': 'tags: {east: {}}\nhosts: [{name: first, tags: [east]}]\n',
-      'inventories/west/inventory.yaml':
-        'tags: {west: {}}\nhosts: [{name: second, tags: [west]}]\n',
-      'site.yml': Object.entries({ east, west })
-        .map(
-          ([group, task]) =>
-            `- {hosts: ${group}, vars_files: [locked.yml], tasks: [command: "${task}"]}\n`,
-        )
-        .join(''),
+      'inventories/east/inventory.yaml': inventory(east),
+      'inventories/west/inventory.yaml': inventory(west),
+      'site.yml': '- {hosts: all, vars_files: [locked.yml], tasks: [command: "mix {{ heat }}"]}\n',
       'locked.yml': common['locked.yml'] ?? '',
     });
-    const [old, current] = [
-      files(`mix ${plain}`, 'fire {{ slab }}'),
-      files('mix {{ cone }}', `fire ${plain}b`),
-    ];
+    const reference = '"{{ cone }}"';
+    const [old, current] = [files(plain, reference), files(reference, `other${plain}`)];
     const { stdout, stderr } = await diffFolders(old, current, ['--tasks']);
     expect(stdout.match(/Some [\w ]+ values are hidden/g), stdout + stderr).to.deep.equal([
       'Some old and new values are hidden',
