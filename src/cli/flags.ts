@@ -16,16 +16,16 @@ export const commonFlags = {
     offers: 'files',
   },
   verbose: {
-    kind: 'switch',
+    kind: 'boolean',
     short: 'v',
     description:
       'show the details of an answer, such as more readers and the names of unread files',
   },
-  color: { kind: 'switch', description: 'colour messages even without a terminal' },
-  'no-color': { kind: 'switch', description: 'never colour messages' },
-  version: { kind: 'switch', short: 'V', description: 'print the version' },
+  color: { kind: 'boolean', description: 'colour messages even without a terminal' },
+  'no-color': { kind: 'boolean', description: 'never colour messages' },
+  version: { kind: 'boolean', short: 'V', description: 'print the version' },
   help: {
-    kind: 'switch',
+    kind: 'boolean',
     short: 'h',
     description: 'print help for a command; -h prints a short form',
   },
@@ -55,7 +55,7 @@ export const selection = {
 
 /** `program.ts` applies it to the `System` of the command. */
 export const disabledFlag = {
-  'include-disabled': { kind: 'switch', description: 'treat disabled hosts like the others' },
+  'include-disabled': { kind: 'boolean', description: 'treat disabled hosts like the others' },
 } as const satisfies Flags;
 
 /** The selection made by these flags. */
@@ -68,12 +68,12 @@ export function selected({
 }
 
 export const flags = {
-  strict: { kind: 'switch', description: 'treat warnings as errors' },
+  strict: { kind: 'boolean', description: 'treat warnings as errors' },
   watch: {
-    kind: 'switch',
+    kind: 'boolean',
     description: 'run again whenever a file that was read changes, until Ctrl-C',
   },
-  json: { kind: 'switch', description: 'print JSON' },
+  json: { kind: 'boolean', description: 'print JSON' },
   output: {
     kind: 'text',
     short: 'o',
@@ -81,13 +81,13 @@ export const flags = {
     description: 'write the result to this file; an existing file is replaced only with --force',
     offers: 'files',
   },
-  force: { kind: 'switch', description: 'replace an existing --output file' },
+  force: { kind: 'boolean', description: 'replace an existing --output file' },
 } as const satisfies Flags;
 
 /** Flags of commands that write a state. */
 export const stateFlags = {
   allowSensitive: {
-    kind: 'switch',
+    kind: 'boolean',
     description:
       'if a secret cannot be encrypted, store it unencrypted in a local state file that only you can read',
   },
@@ -111,7 +111,7 @@ export const vaultFlags = {
     description: 'a file that contains a vault password, or a program that prints one',
     offers: 'files',
   },
-  'ask-vault-pass': { kind: 'switch', short: 'J', description: 'ask for a vault password' },
+  'ask-vault-pass': { kind: 'boolean', short: 'J', description: 'ask for a vault password' },
   'encrypt-vault-id': {
     kind: 'text',
     value: 'LABEL',

@@ -32,7 +32,7 @@ import { withRelativeNames, withShortNames, wrapResult } from './terminal/prose.
 import { withScreen } from './terminal/screen.js';
 import { withProgress } from './terminal/progress.js';
 import { versionText } from '../base/platform/version.js';
-import { withReplyStore } from '../ansible/unconverted/reply-store.js';
+import { withReplyStore } from '../ansible/ordinary/reply-store.js';
 
 /** Like `runProgram`, but knows the terminal of this process, and shows progress during long runs. */
 export async function runWithProgress(
@@ -244,7 +244,7 @@ function readCommon(
     files,
     file: files[0],
     canRecurse: command.flags.recursive !== undefined,
-    takesUnconverted: command.flags['run-sources'] !== undefined,
+    takesOrdinary: command.flags['run-sources'] !== undefined,
     takesHosts: command.name !== '' && command.flags.host !== undefined,
     colour: colourOf(parsed),
     commandNames: commands.map(({ name }) => name),

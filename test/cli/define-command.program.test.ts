@@ -29,7 +29,7 @@ const ledger = defineCommand({
     host: selection.host,
     since: { kind: 'text', short: 's', value: 'DAY', description: 'nothing before this day' },
     remark: { kind: 'texts', value: 'TEXT', description: 'a remark, commas and all' },
-    dry: { kind: 'switch', description: 'only say it' },
+    dry: { kind: 'boolean', description: 'only say it' },
     format: formatFlag('text', 'json'),
   },
   examples: [
@@ -179,7 +179,7 @@ describe('the output of a command', () => {
         const title = `${name} --${flagName ?? ''} ${String(is)}`;
         expect(flag, title).to.not.equal(undefined);
         if (flag?.kind === 'choice') expect(flag.choices, title).to.include(is);
-        if (flag?.kind === 'switch') expect(is, title).to.be.a('boolean');
+        if (flag?.kind === 'boolean') expect(is, title).to.be.a('boolean');
       }
   });
 

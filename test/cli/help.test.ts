@@ -85,7 +85,7 @@ describe('--help', () => {
   });
 
   it('sorts flags under headings, and puts a new one beside the other flags of its command', () => {
-    const added = { kind: 'switch', description: 'do something new' } as const;
+    const added = { kind: 'boolean', description: 'do something new' } as const;
     const command: CommandUsage = { ...diffCommand, flags: { ...diffCommand.flags, added } };
     const text = helpText(command, commands);
     const names = ['added', 'tasks', 'recursive', 'playbook', 'markdown', 'vault-id', 'color'];

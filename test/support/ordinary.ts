@@ -4,10 +4,10 @@ import { join } from 'node:path';
 
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { resolveUnconverted } from '../../src/cli/inventory/with-inventory.js';
-import { findUnconvertedSources } from '../../src/ansible/environments/find-environment.js';
+import { resolveOrdinary } from '../../src/cli/inventory/with-inventory.js';
+import { findOrdinarySources } from '../../src/ansible/environments/find-environment.js';
 import { nodeToJson } from '../../src/inventory/model/json.js';
-import { loadUnconverted } from '../../src/ansible/unconverted/load-unconverted.js';
+import { loadOrdinary } from '../../src/ansible/ordinary/load-ordinary.js';
 import type { System } from '../../src/base/platform/system.js';
 import { explainLeaves } from '../../src/ansible/layers/fold.js';
 import { layersOf } from '../../src/ansible/layers/host-layers.js';
@@ -147,7 +147,7 @@ export async function compareWithAnsible(
 ): Promise<void> {
   const after = (flag: string): string[] => args.filter((_, index) => args[index - 1] === flag);
   const expected = await listValues(system, args);
-  const detected = findUnconvertedSources(system, {
+  const detected = findOrdinarySources(system, {
     files: after('-i'),
     scriptPath: '',
     isRecursive: false,
@@ -160,8 +160,8 @@ export async function compareWithAnsible(
     after(flag).map((value) => `${flag}=${value}`),
   );
   const request = { ...detected, vault, playbookDir: after('--playbook-dir')[0], runsSources };
-  const { resolved, valid, diagnostics } = resolveUnconverted(
-    await loadUnconverted(openFiles(system), request),
+  const { resolved, valid, diagnostics } = resolveOrdinary(
+    await loadOrdinary(openFiles(system), request),
   );
   if (expected === undefined) {
     const unread = listAllFiles(resolved.hosts).filter((file) => file.unread);

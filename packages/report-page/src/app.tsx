@@ -108,9 +108,9 @@ function Navigation({
   const links: readonly Link[] = [
     ['overview', 'Overview', undefined, []],
     ['hosts', 'Hosts', data.hosts.length, ['host', 'kind']],
-    ['tags', data.isUnconverted ? 'Groups' : 'Tags', data.tags.length, ['tag']],
+    ['tags', data.isOrdinary ? 'Groups' : 'Tags', data.tags.length, ['tag']],
     ['variables', 'Variables', paths().variables.length, ['variable']],
-    ...(data.isUnconverted ? [] : typedLinks),
+    ...(data.isOrdinary ? [] : typedLinks),
     ['problems', 'Problems', data.errors + data.warnings + (data.hints ?? 0), []],
   ];
   return (

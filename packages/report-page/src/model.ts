@@ -110,9 +110,9 @@ export function openModel(data: PageData) {
 }
 
 /** Puts the page's own words about tags into Ansible's terms, for an ordinary inventory. */
-function adaptWords({ isUnconverted }: PageData, words: string): string {
+function adaptWords({ isOrdinary }: PageData, words: string): string {
   const terms = { tag: 'group', Tag: 'Group', order: 'depth', Order: 'Depth' };
-  return isUnconverted
+  return isOrdinary
     ? words.replace(/\b(?:[Tt]ag|[Oo]rder)/g, (word) => terms[word as keyof typeof terms])
     : words;
 }

@@ -115,7 +115,7 @@ function listLink(view: ViewName): (query: string) => string {
   return (query) => withQuery(linkTo(view), query);
 }
 
-function definitionGroups({ hosts, tags, services, isUnconverted }: PageData): readonly Group[] {
+function definitionGroups({ hosts, tags, services, isOrdinary }: PageData): readonly Group[] {
   return [
     {
       name: 'Hosts',
@@ -124,7 +124,7 @@ function definitionGroups({ hosts, tags, services, isUnconverted }: PageData): r
       linkToAll: listLink('hosts'),
     },
     {
-      name: isUnconverted ? 'Groups' : 'Tags',
+      name: isOrdinary ? 'Groups' : 'Tags',
       labels: labelsOf(tags.map((tag) => tag.name)),
       linkOf: (index) => linkTo('tag', tags[index]?.name ?? ''),
       linkToAll: listLink('tags'),

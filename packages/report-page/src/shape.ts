@@ -24,7 +24,7 @@ export interface PageData {
   /** The relative URL of the index, if the report is part of one. */
   readonly indexLink?: string;
   /** True for an ordinary inventory: tags stand for groups, and orders for depths. */
-  readonly isUnconverted?: boolean;
+  readonly isOrdinary?: boolean;
   /** The program and its version. */
   readonly tool: string;
   /** The placeholder that replaces secrets. */

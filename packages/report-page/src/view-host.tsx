@@ -68,7 +68,7 @@ function HostTags({
     <Section
       title={model.say('Tags')}
       note={
-        model.data.isUnconverted ? 'with their depth' : 'with their order, lowest precedence first'
+        model.data.isOrdinary ? 'with their depth' : 'with their order, lowest precedence first'
       }
     >
       {kind === undefined || kind.tags.length === 0 ? (

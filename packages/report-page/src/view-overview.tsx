@@ -21,7 +21,7 @@ export function Overview({ model }: ViewProps): JSX.Element {
         <Tile link={linkTo('hosts')} count={data.hosts.length} noun="host" />
         <Tile link={linkTo('tags')} count={data.tags.length} noun={model.say('tag')} />
         <Tile link={linkTo('variables')} count={model.paths().variables.length} noun="variable" />
-        {!data.isUnconverted && (
+        {!data.isOrdinary && (
           <Tile link={linkTo('services')} count={data.services.length} noun="service" />
         )}
         {data.upstreams.length > 0 && (

@@ -24,7 +24,7 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
   return (
     <>
       <h1 tabIndex={-1}>{model.say('Tags')}</h1>
-      <p class="facts">{model.data.isUnconverted ? 'By depth below all.' : orderNote}</p>
+      <p class="facts">{model.data.isOrdinary ? 'By depth below all.' : orderNote}</p>
       <Filter
         items={rows}
         labelOf={({ tag }) => `${tag.name} ${tag.description ?? ''}`}
@@ -111,7 +111,7 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
 
 /** Shows the patterns of a tag, the tags that it includes, and the tags that include it. */
 function Relations({
-  data: { tags, isUnconverted },
+  data: { tags, isOrdinary },
   tag: { name, includes, patterns = [] },
 }: {
   readonly data: Model['data'];
@@ -132,10 +132,10 @@ function Relations({
         </>
       )}
       {includes.length > 0 && (
-        <TagPair title={isUnconverted ? 'Parents' : 'Includes'} names={includes} />
+        <TagPair title={isOrdinary ? 'Parents' : 'Includes'} names={includes} />
       )}
       {includedBy.length > 0 && (
-        <TagPair title={isUnconverted ? 'Children' : 'Included by'} names={includedBy} />
+        <TagPair title={isOrdinary ? 'Children' : 'Included by'} names={includedBy} />
       )}
     </dl>
   );
@@ -245,7 +245,7 @@ function SettingRow({ model, setting, tag, hosts, tabIndex }: SettingProps): JSX
           (sum, { leaf, hosts: outcomeHosts }) =>
             sum +
             ([...leaf.winners, ...(leaf.remover === undefined ? [] : [leaf.remover])].some((part) =>
-              model.data.isUnconverted
+              model.data.isOrdinary
                 ? part.location === setting.location
                 : part.kind === (tag === undefined ? 'inventory' : 'tag') && part.name === tag,
             )

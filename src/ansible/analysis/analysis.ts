@@ -12,10 +12,10 @@ import { findEnvironments } from '../environments/find-environments.js';
 import { listUnignored } from '../environments/search-folders.js';
 import { openFiles, type Files } from '../files/files.js';
 import { openTyped, type OpenInventory } from '../layers/open-inventory.js';
-import type { UnconvertedRequest } from '../unconverted/ask-ansible.js';
-import type { KeptAnswers } from '../unconverted/kept-answers.js';
-import { loadMixed } from '../unconverted/load-mixed.js';
-import { loadUnconverted } from '../unconverted/load-unconverted.js';
+import type { OrdinaryRequest } from '../ordinary/ask-ansible.js';
+import type { KeptAnswers } from '../ordinary/kept-answers.js';
+import { loadMixed } from '../ordinary/load-mixed.js';
+import { loadOrdinary } from '../ordinary/load-ordinary.js';
 
 export interface Analysis {
   readonly files: Files;
@@ -31,14 +31,14 @@ export interface Analysis {
     loadTyped?: LoadTyped,
   ): Promise<Outcome<OpenInventory>>;
   openTyped(path: string): Promise<Outcome<OpenInventory>>;
-  openUnconverted(request: UnconvertedRequest): Promise<Outcome<OpenInventory>>;
+  openOrdinary(request: OrdinaryRequest): Promise<Outcome<OpenInventory>>;
   /** With `text` in place of what the disk has. Without it, the file is read again, and may be new or gone. */
   change(path: string, text?: string): Analysis;
 }
 
 type LoadTyped = (files: Files, path: string) => Outcome<OpenInventory>;
 
-export type OpenOptions = Omit<UnconvertedRequest, 'sources'>;
+export type OpenOptions = Omit<OrdinaryRequest, 'sources'>;
 
 export function openAnalysis(system: System): Analysis {
   return createAnalysis(system, openFiles(system));
@@ -63,7 +63,7 @@ export function createAnalysis(
       if (config !== undefined)
         return withConfig(config).open({ ...environment, config: undefined }, options, loadTyped);
       const request = { ...options, sources };
-      if (typed === undefined) return analysis.openUnconverted(request);
+      if (typed === undefined) return analysis.openOrdinary(request);
       const openOwn = (): Promise<Outcome<OpenInventory>> =>
         loadTyped ? Promise.resolve(loadTyped(files, typed)) : analysis.openTyped(typed);
       if (sources.every((source) => source === typed)) return openOwn();
@@ -84,10 +84,8 @@ export function createAnalysis(
         const { value, diagnostics } = await loadApplied(files.system, path, machine, options);
         return { value: openTyped(files, value), diagnostics };
       }),
-    openUnconverted: (request) =>
-      files.keep(loadUnconverted, JSON.stringify(request), () =>
-        loadUnconverted(files, request, kept),
-      ),
+    openOrdinary: (request) =>
+      files.keep(loadOrdinary, JSON.stringify(request), () => loadOrdinary(files, request, kept)),
     change: (path, text) =>
       createAnalysis(
         machine,

@@ -16,7 +16,7 @@ import { readMessages } from './messages.js';
 import type { AnsibleSettings } from './settings.js';
 import { findAnsible, startDriver, type DriverConnection } from './start-driver.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import type { UnconvertedGroup } from '../../inventory/resolve/unconverted-group.js';
+import type { OrdinaryGroup } from '../../inventory/resolve/ordinary-group.js';
 
 /** A part of what Ansible printed. */
 export interface LogEntry {
@@ -68,7 +68,7 @@ export type Assignment = readonly [
 ];
 
 export interface DriverReading {
-  readonly groups: readonly UnconvertedGroup[];
+  readonly groups: readonly OrdinaryGroup[];
   /** Each host with the JSON of its final variables; null if they were not asked for. */
   readonly hosts: readonly (readonly [name: string, json: string | null])[];
   /** The names of all final variables. */
@@ -123,7 +123,7 @@ export interface MarkedRequest {
 /** What Ansible gets in place of a source, which it then does not open. */
 export interface StandIn {
   /** In the order in which Ansible would read them. */
-  readonly groups: readonly (Pick<UnconvertedGroup, 'name' | 'hosts' | 'children'> & {
+  readonly groups: readonly (Pick<OrdinaryGroup, 'name' | 'hosts' | 'children'> & {
     readonly priority?: number | undefined;
   })[];
   /** JSON with the variables of each host. They are not among the assignments. */

@@ -44,7 +44,7 @@ export function findEnvironment(
     sources: readonly string[],
     origin: Environment['origin'],
   ): Environment | undefined =>
-    findFormat(system, sources) === 'unconverted' && (hasPassword || !isLocked(system, sources))
+    findFormat(system, sources) === 'ordinary' && (hasPassword || !isLocked(system, sources))
       ? { sources, typed: [], origin, config: undefined }
       : undefined;
   const named = accept(resolveSources(system, listNamed(system, files)), 'named');
@@ -115,11 +115,11 @@ function yieldsToSetting(system: System, path: string): boolean {
   if (file.text.startsWith('#!/usr/bin/env inventory-script\n')) return false;
   const kind = findKindOfSource(file);
   if (kind === 'playbook') return true;
-  const isUnconverted = formatOf(kind) === 'unconverted';
-  if (!isUnconverted && !isForeignData(file.text)) return false;
+  const isOrdinary = formatOf(kind) === 'ordinary';
+  if (!isOrdinary && !isForeignData(file.text)) return false;
   const setting = findReplacingSetting(system, readAnsibleConfig(system), path);
   if (setting === undefined) return false;
-  return !isUnconverted || findFormat(system, setting.value) !== 'unknown';
+  return !isOrdinary || findFormat(system, setting.value) !== 'unknown';
 }
 
 /** Adds the sources that Ansible reads together with a typed inventory that was not named. */
@@ -143,7 +143,7 @@ export function notifyOfOtherInventory(system: System, path: string): void {
   );
 }
 
-export interface UnconvertedSources {
+export interface OrdinarySources {
   /** Absolute paths, or lists of hosts. */
   readonly sources: readonly string[];
   /** True if they come from Ansible's `inventory` setting. */
@@ -154,10 +154,10 @@ export interface UnconvertedSources {
  * The environment, if none of its sources is in our format. A recursive command in the working
  * directory gets it only if there is no typed inventory below.
  */
-export function findUnconvertedSources(
+export function findOrdinarySources(
   system: System,
   { isRecursive, ...request }: EnvironmentRequest & { readonly isRecursive: boolean },
-): UnconvertedSources | undefined {
+): OrdinarySources | undefined {
   const named = listNamed(system, request.files);
   const isSearch = isRecursive && named.every((word) => resolve(system.cwd, word) === system.cwd);
   const located = findEnvironment(system, isSearch ? { ...request, files: [] } : request);
@@ -169,7 +169,7 @@ export function findUnconvertedSources(
 /** Whether `lint --recursive` would read these files or folders with Ansible. */
 export function isOrdinaryInventory(system: System, files: readonly string[]): boolean {
   return (
-    findUnconvertedSources(system, { files, scriptPath: 'inventory-script', isRecursive: true }) !==
+    findOrdinarySources(system, { files, scriptPath: 'inventory-script', isRecursive: true }) !==
     undefined
   );
 }

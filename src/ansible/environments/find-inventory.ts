@@ -19,7 +19,7 @@ export interface FindRequest {
   /** True if the command has `--recursive`, which a message can then suggest. */
   readonly canRecurse?: boolean;
   /** True if the command also reads ordinary inventories. */
-  readonly takesUnconverted?: boolean;
+  readonly takesOrdinary?: boolean;
   /** True if the command has `--host`. A FILE that does not exist may then be a host name. */
   readonly takesHosts?: boolean;
   /** True if a search has found none. A file with the usual name may then be a playbook. */

@@ -12,8 +12,8 @@ import { hasOwnSection, isInventoryName, isList } from '../../inventory/load/rec
 import { findKind, findKindOfSource, hasIniForm, type FileKind } from '../files/file-kind.js';
 import { listConfiguredFiles } from './configured-files.js';
 
-/** `typed` if any file is in our format, or else `unconverted` if any is in one of Ansible's. */
-export type SourceFormat = 'typed' | 'unconverted' | 'unknown';
+/** `typed` if any file is in our format, or else `ordinary` if any is in one of Ansible's. */
+export type SourceFormat = 'typed' | 'ordinary' | 'unknown';
 
 /** Makes the words after `-i` absolute, except lists of hosts such as `web1,web2`. */
 export function resolveSources(system: System, words: readonly string[]): readonly string[] {
@@ -26,16 +26,16 @@ function isHostList(system: System, word: string): boolean {
 
 export function findFormat(system: System, sources: readonly string[]): SourceFormat {
   return combine(sources, (source) => {
-    if (isHostList(system, source)) return 'unconverted';
+    if (isHostList(system, source)) return 'ordinary';
     const path = resolve(system.cwd, source);
     const format = classify(system, path);
-    return format === 'unknown' && holdsOtherSources(system, path) ? 'unconverted' : format;
+    return format === 'unknown' && holdsOtherSources(system, path) ? 'ordinary' : format;
   });
 }
 
 export function formatOf(kind: FileKind): SourceFormat {
   if (kind === 'typed') return kind;
-  return kind === 'playbook' || kind === 'other' ? 'unknown' : 'unconverted';
+  return kind === 'playbook' || kind === 'other' ? 'unknown' : 'ordinary';
 }
 
 /** An inventory in a wrong encoding keeps its kind. The text of an unreadable file is empty. */
@@ -56,7 +56,7 @@ function combine(paths: Iterable<string>, find: (path: string) => SourceFormat):
   for (const path of paths) {
     const own = find(path);
     if (own === 'typed') return own;
-    if (own === 'unconverted') format = own;
+    if (own === 'ordinary') format = own;
   }
   return format;
 }
@@ -107,7 +107,7 @@ function holdsOtherSources(system: System, folder: string): boolean {
 
 /** Many other files start like INI, so either the whole text or the name has to suggest an inventory. */
 function isOtherSource(file: Pick<Source, 'path' | 'text'>): boolean {
-  if (formatOf(findKindOfSource(file)) !== 'unconverted') return false;
+  if (formatOf(findKindOfSource(file)) !== 'ordinary') return false;
   return (
     /hosts|\binv(?:entory)?\b/.test(basename(file.path)) ||
     findKind(file) === 'dynamic' ||

@@ -15,7 +15,7 @@ import { type VarsFolder, varsKinds } from '../vars-files/vars-folder.js';
 import { findFileReaders, type FileReader } from './file-readers.js';
 import { findOtherInventories, withoutIncluded, type OtherInventory } from './other-inventories.js';
 import { openProjectText, type ProjectText } from './project-text.js';
-import { nameIdlePlugins } from '../unconverted/confine.js';
+import { nameIdlePlugins } from '../ordinary/confine.js';
 import { openProject, type ProjectRequest } from '../playbooks/project.js';
 import { readPlaySettings } from '../vars-files/play-settings.js';
 import type { Files } from '../files/files.js';

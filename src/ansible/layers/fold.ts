@@ -308,13 +308,13 @@ interface Ranking {
 
 const contest: Algebra<Layer, Ranking> = {
   initial: () => ({ winners: [], losers: [], remover: undefined }),
-  write(ranking, { writers, twins, effect, keepsLower }) {
+  write(ranking, { writers, duplicates, effect, keepsLower }) {
     if (!keepsLower) overrideWinners(ranking, effect);
     const contributions = writers.flatMap((writer) => enter(ranking, writer));
     if (effect === 'unset') ranking.remover = contributions[0];
     else pushAll(ranking.winners, contributions);
-    for (const twin of twins.flatMap((writer) => enter(ranking, writer)))
-      ranking.losers.push(loserOf(twin, 'identical'));
+    for (const duplicate of duplicates.flatMap((writer) => enter(ranking, writer)))
+      ranking.losers.push(loserOf(duplicate, 'identical'));
     return ranking;
   },
   drop(ranking, { writer, reason }) {

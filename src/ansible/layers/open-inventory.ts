@@ -1,6 +1,6 @@
 /**
  * What a command works on. A typed inventory provides it here, and an inventory in Ansible's own
- * formats in `unconverted/load-unconverted.ts`. `play-view.ts` adds the variables files to either.
+ * formats in `ordinary/load-ordinary.ts`. `play-view.ts` adds the variables files to either.
  */
 import { once } from '../../base/data/memo.js';
 import {
@@ -156,7 +156,7 @@ export function sortDiagnostics(
 }
 
 /** The ordinary source files: all of them, or those beside a typed inventory. */
-export function listUnconvertedFiles({
+export function listOrdinaryFiles({
   format,
   merged,
   sourceFiles,
@@ -170,13 +170,13 @@ export function listUnconvertedFiles({
  */
 export function listInventoryPaths(inventory: OpenInventory): readonly string[] {
   if (new Set(inventory.readSettings(undefined).inventoryFolders).size > 1) return [];
-  const others = listUnconvertedFiles(inventory).map(({ path }) => path);
+  const others = listOrdinaryFiles(inventory).map(({ path }) => path);
   return inventory.format === 'typed' ? [inventory.path, ...others] : others;
 }
 
 /** The parsed files of a typed inventory. Ansible has parsed the other sources, so these have only their text. */
 export function listDocuments(inventory: OpenInventory): readonly Document[] {
-  const others = listUnconvertedFiles(inventory);
+  const others = listOrdinaryFiles(inventory);
   return [
     ...(inventory.loaded?.workspace.documents ?? []),
     ...others.map((source) => ({ source, root: undefined, usesMarkers: false })),

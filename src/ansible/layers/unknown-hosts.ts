@@ -17,7 +17,7 @@ export interface StandInHost {
   readonly name: string;
   readonly groups: readonly string[];
   /** The names of the stand-ins that it replaces, because they would get the same plays and variables. */
-  readonly twins?: readonly string[];
+  readonly absorbed?: readonly string[];
   /**
    * Set for a guest, which is there only for the variables of its group or host. It joins only the plays with these
    * patterns, as they are written. In each, it counts as a member of the group that the play is for.

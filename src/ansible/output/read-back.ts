@@ -11,7 +11,7 @@ import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import type { Host } from '../../inventory/model/inventory.js';
 import { buildGroups, groupOfAll } from './groups.js';
 import { renameGroups } from './rename-groups.js';
-import type { UnconvertedGroup } from '../../inventory/resolve/unconverted-group.js';
+import type { OrdinaryGroup } from '../../inventory/resolve/ordinary-group.js';
 
 /** A group with its direct hosts and child groups. */
 export interface ReadGroup {
@@ -90,7 +90,7 @@ function mergeGroups(
 
 /** The groups that Ansible has read, with only the selected hosts. */
 function selectGroups(
-  read: readonly (UnconvertedGroup | ReadGroup)[],
+  read: readonly (OrdinaryGroup | ReadGroup)[],
   resolved: ResolvedInventory,
 ): ReadInventory {
   const hosts = new Set(resolved.hosts.map(({ host }) => host.name));

@@ -141,16 +141,16 @@ export function locateResolved(
   const located = task
     ? locateForTask(place, subfolder, text, task)
     : locate(place, subfolder, text);
-  const twins = reach === 'known' ? listNestedTwins(place, subfolder, text) : [];
+  const nestedPaths = reach === 'known' ? listNestedPaths(place, subfolder, text) : [];
   const beside = reach === 'fitting' ? listBeside(place, subfolder, text) : [];
-  const all = [...located.paths, ...twins, ...beside];
+  const all = [...located.paths, ...nestedPaths, ...beside];
   const paths = [...new Set(all)].filter((path) => place.project.files.admits(path));
   const isKnown = reach === 'known' && paths.length < 2;
   return { paths, isKnown, isOutside: paths.length < new Set(all).size };
 }
 
 /** Up to ansible-core 2.18, the name `vars/a.yml` first means `vars/vars/a.yml`. */
-function listNestedTwins(place: Place, subfolder: string, name: string): readonly string[] {
+function listNestedPaths(place: Place, subfolder: string, name: string): readonly string[] {
   if (subfolder !== 'vars' || !name.startsWith('vars/')) return [];
   return locate(place, subfolder, `vars/${name}`).paths;
 }

@@ -25,7 +25,7 @@ export function isLintCode(code: Code): boolean {
 }
 
 /** What `lint` reports only for an ordinary inventory. */
-const adoptedForUnconverted: ReadonlySet<Code> = new Set<Code>([
+const adoptedForOrdinary: ReadonlySet<Code> = new Set<Code>([
   'import/ansible-failed',
   'import/ansible-warning',
   'import/needs-running',
@@ -35,7 +35,7 @@ const adoptedForUnconverted: ReadonlySet<Code> = new Set<Code>([
 
 /** Whether `lint` reports a code for either kind of inventory. `ansible.cfg` can change its severity. */
 export function isAnyLintCode(code: Code): boolean {
-  return isLintCode(code) || adoptedForUnconverted.has(code);
+  return isLintCode(code) || adoptedForOrdinary.has(code);
 }
 
 /** The codes of `ansible.lint`, in the order of the table. */

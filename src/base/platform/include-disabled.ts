@@ -3,7 +3,7 @@
  * the environment, so it also reaches the program when we start Ansible and Ansible starts us.
  */
 import { overlay, type System } from './system.js';
-import { parseSwitch } from '../text/parse-switch.js';
+import { parseYesNo } from '../text/parse-yes-no.js';
 
 const variable = 'INVENTORY_SCRIPT_INCLUDE_DISABLED';
 
@@ -12,5 +12,5 @@ export function includingDisabled(system: System): System {
 }
 
 export function includesDisabled({ env }: Pick<System, 'env'>): boolean {
-  return parseSwitch(env[variable]) === true;
+  return parseYesNo(env[variable]) === true;
 }

@@ -8,7 +8,7 @@ import { hasFallback } from './fallback-secrets.js';
 import { mayBePlainSecret } from './plain-secrets.js';
 import { findProgramSecrets } from './program-secrets.js';
 import type { SecretRange } from './redact-text.js';
-import { classifyName, isSwitch, nameHint } from './secret-names.js';
+import { classifyName, isBooleanWord, nameHint } from './secret-names.js';
 
 const quote = String.raw`\\?["']`;
 
@@ -53,7 +53,7 @@ export function findInlineSecrets(text: string, commands: CommandReader): readon
     if (value === undefined) continue;
     const isSecret = (written: string): boolean =>
       isLiteral(written) &&
-      !isSwitch(written) &&
+      !isBooleanWord(written) &&
       mayBePlainSecret(key, { kind: 'string', value: written });
     const isFound =
       value.end - value.plainEnd > maxRest || listReadings(text, value).some(isSecret);
@@ -123,7 +123,7 @@ function endingAfter(before: string, word: string, hasColon: boolean): RegExp {
   return hasColon ? /[,}\r\n]/g : /\s|[&,;](?=[\w-]{1,30}=)|["'](?![^\s,\]}])/g;
 }
 
-/** Whether a text is a flag that is no switch by its name. */
+/** Whether a text is a flag whose name suggests that it takes a value. */
 export function takesValue(text: string): boolean {
   return /^--?(?!-|(?:no|ask|skip|use|with|show)-)[\w.-]+$/.test(text) && !text.endsWith('-stdin');
 }
@@ -136,8 +136,8 @@ function takesArgument(word: string, before: string, after: string): boolean {
   if (/^["'][^\s"']/.test(after)) return true;
   // A directive such as `requirepass` has a line of its own, and one argument.
   const isAlone = before.trim() === '' && /^\S+[ \t]*(?:[\r\n]|$)/.test(after);
-  const isOrdinaryWord = /^(?:[A-Z][a-z]+|pass|password|token|secret|salt|sig)$/.test(word);
-  return isAlone && !(isOrdinaryWord && /^[A-Za-z]+[.!?]?(?!\S)/.test(after));
+  const isCommonWord = /^(?:[A-Z][a-z]+|pass|password|token|secret|salt|sig)$/.test(word);
+  return isAlone && !(isCommonWord && /^[A-Za-z]+[.!?]?(?!\S)/.test(after));
 }
 
 function until(text: string, start: number, ending: RegExp): OffsetRange {

@@ -9,7 +9,7 @@ import {
   classifySpelledName,
   isDescription,
   isSetting,
-  isSwitch,
+  isBooleanWord,
 } from './secret-names.js';
 import { isVaultText } from './vault-text.js';
 
@@ -29,7 +29,7 @@ export function mayBePlainSecret(key: string, node: InspectedValue): boolean {
   if (name === undefined || !canBeSecret(node, key)) return false;
   if (name === 'secret') return true;
   const text = String(node.value);
-  if (isSwitch(text)) return false;
+  if (isBooleanWord(text)) return false;
   if (name === 'likely') return !/^\d$|^[\w./-]+\.(?:pem|key)$/.test(text);
   return (name === 'vaulted' && typeof node.value === 'string') || !/^[-\d.]+$/.test(text);
 }

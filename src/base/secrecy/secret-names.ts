@@ -104,7 +104,7 @@ export function isDescription(key: string): boolean {
 }
 
 /** The semicolon ends a directive, as in the files of nginx. */
-export function isSwitch(text: string): boolean {
+export function isBooleanWord(text: string): boolean {
   return /^(?:yes|no|true|false|on|off);?$/i.test(text);
 }
 

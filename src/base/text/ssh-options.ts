@@ -10,7 +10,7 @@ export interface SshOption {
   readonly value?: string;
 }
 
-const switches: ReadonlyMap<string, readonly [keyword: string, value: string]> = new Map([
+const bareOptions: ReadonlyMap<string, readonly [keyword: string, value: string]> = new Map([
   ['-4', ['AddressFamily', 'inet']],
   ['-6', ['AddressFamily', 'inet6']],
   ['-A', ['ForwardAgent', 'yes']],
@@ -57,7 +57,7 @@ function readOption(words: readonly string[]): SshOption {
   const pair =
     flag === '-o'
       ? /^([a-z][a-z0-9]*)(?:\s*=\s*|\s+)(\S.*)$/is.exec(argument.trim())?.slice(1)
-      : switches.get(first);
+      : bareOptions.get(first);
   const [keyword = '', value = ''] = pair ?? [];
   return pair === undefined ? { words } : { words, keyword, value };
 }

@@ -43,11 +43,11 @@ export type HotRequest = ListRequest | HostRequest;
 
 /** The flags parsed so far, with their values in order. */
 interface HotFlags {
-  readonly switches: Set<string>;
+  readonly booleans: Set<string>;
   readonly values: Map<string, string[]>;
 }
 
-const switches = new Set([
+const booleans = new Set([
   '--list',
   '--compact',
   '--no-cache',
@@ -74,16 +74,16 @@ export function parseHotArguments(args: readonly string[]): HotRequest | undefin
   if (tags === undefined || services === undefined || files.length > 1) return undefined;
   const common = {
     file: files[0],
-    compact: flags.switches.has('--compact'),
-    cache: chooseCacheFlag((name) => flags.switches.has(`--${name}`)),
-    ...(flags.switches.has('--include-disabled') && { includeDisabled: true }),
+    compact: flags.booleans.has('--compact'),
+    cache: chooseCacheFlag((name) => flags.booleans.has(`--${name}`)),
+    ...(flags.booleans.has('--include-disabled') && { includeDisabled: true }),
   };
   const plugin = readPluginFlags(
     flags.values.get('--plugin-format')?.join(),
     flags.values.get('--plugin-cache')?.join(),
   );
   if (!plugin.ok) return undefined;
-  if (flags.switches.has('--list'))
+  if (flags.booleans.has('--list'))
     return hosts.length === 0
       ? { kind: 'list', ...common, tags, services, ...(plugin.value && { plugin: plugin.value }) }
       : undefined;
@@ -125,11 +125,11 @@ export function readPluginFlags(
 }
 
 function collectFlags(args: readonly string[]): HotFlags | undefined {
-  const flags: HotFlags = { switches: new Set(), values: new Map() };
+  const flags: HotFlags = { booleans: new Set(), values: new Map() };
   for (let index = 0; index < args.length; index++) {
     const { flag, value } = split(args[index] ?? '');
-    if (switches.has(flag) && value === undefined) {
-      flags.switches.add(flag);
+    if (booleans.has(flag) && value === undefined) {
+      flags.booleans.add(flag);
       continue;
     }
     if (!flagsWithValue.has(flag)) return undefined;

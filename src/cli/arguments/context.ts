@@ -2,9 +2,9 @@
 import type { System } from '../../base/platform/system.js';
 import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
-import type { UnconvertedSources } from '../../ansible/environments/find-environment.js';
+import type { OrdinarySources } from '../../ansible/environments/find-environment.js';
 import type { FoundProject } from '../../ansible/environments/find-project.js';
-import type { UnconvertedRequest } from '../../ansible/unconverted/ask-ansible.js';
+import type { OrdinaryRequest } from '../../ansible/ordinary/ask-ansible.js';
 
 /** Options common to all commands: the inventory, and the format of messages. */
 export interface CommandRequest {
@@ -23,17 +23,17 @@ export interface CommandRequest {
   /** True if the command prints what is certain although a source was not read. It still fails. */
   readonly acceptsGaps?: boolean;
   /** True if the command also reads ordinary inventories. */
-  readonly takesUnconverted?: boolean;
-  /** Set by `detectUnconverted` if it has found no inventory. */
+  readonly takesOrdinary?: boolean;
+  /** Set by `detectOrdinary` if it has found no inventory. */
   readonly isSearched?: boolean;
   /** What it has then searched, for a command that may, if that leaves no single inventory. */
   readonly project?: FoundProject | undefined;
-  /** Set by `detectUnconverted`, unless there is none or the command searches for several. */
+  /** Set by `detectOrdinary`, unless there is none or the command searches for several. */
   readonly environment?: Environment | undefined;
-  /** Set by `detectUnconverted` if `environment` has a typed inventory and maybe other sources: how to read those. */
+  /** Set by `detectOrdinary` if `environment` has a typed inventory and maybe other sources: how to read those. */
   readonly mixed?: OpenOptions | undefined;
-  /** Set by `detectUnconverted` for an ordinary inventory. */
-  readonly unconverted?: UnconvertedRequest & UnconvertedSources;
+  /** Set by `detectOrdinary` for an ordinary inventory. */
+  readonly ordinary?: OrdinaryRequest & OrdinarySources;
 }
 
 /** The context that a command runs in. */

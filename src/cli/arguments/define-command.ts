@@ -47,7 +47,7 @@ interface ValueFlagText extends FlagText {
 }
 
 export type Flag =
-  | (FlagText & { readonly kind: 'switch' })
+  | (FlagText & { readonly kind: 'boolean' })
   /** Takes a value and cannot be repeated. */
   | (ValueFlagText & { readonly kind: 'text' })
   /** One of several words; the first is the default. */
@@ -92,13 +92,13 @@ export type OutputKind = 'text' | 'json' | 'tree' | 'verbatim';
 export interface PrintCase<Name extends string = string> {
   readonly kind: OutputKind;
   readonly flag?: Name;
-  /** The value of the flag: true for a switch, false for a flag that is not set. */
+  /** The value of the flag: true for a boolean flag, false for a flag that is not set. */
   readonly is?: string | boolean;
 }
 
 export type Prints<Name extends string = string> = OutputKind | readonly PrintCase<Name>[];
 
-type FlagValue<F extends Flag> = F extends { readonly kind: 'switch' }
+type FlagValue<F extends Flag> = F extends { readonly kind: 'boolean' }
   ? boolean
   : F extends { readonly kind: 'text' }
     ? string | undefined
@@ -178,7 +178,7 @@ function jsonFlags({ format, json }: Flags): Flags {
   const hasJson =
     json === undefined
       ? format?.kind === 'choice' && format.choices.includes('json')
-      : json.kind === 'switch';
+      : json.kind === 'boolean';
   if (!hasJson) return {};
   return {
     format: format ?? {
@@ -187,6 +187,6 @@ function jsonFlags({ format, json }: Flags): Flags {
       description: 'output format',
       choices: ['text', 'json'],
     },
-    json: { kind: 'switch', description: 'short for --format json', formats: ['json'] },
+    json: { kind: 'boolean', description: 'short for --format json', formats: ['json'] },
   };
 }

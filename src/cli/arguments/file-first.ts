@@ -13,7 +13,7 @@ export const valueFlags = oncePerObject(
   (commands: readonly CommandUsage[]): ReadonlySet<string> =>
     new Set(
       [...knownFlags(commands)].flatMap(([name, flag]) => {
-        if (flag.kind === 'switch') return [];
+        if (flag.kind === 'boolean') return [];
         return flag.short === undefined ? [`--${name}`] : [`--${name}`, `-${flag.short}`];
       }),
     ),

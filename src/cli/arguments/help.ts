@@ -189,7 +189,7 @@ export function flagEntry(name: string, flag: Flag, command: CommandUsage): Help
   const [format = name] = flag.formats ?? [];
   const implication = format === name ? '' : `; implies --format ${format}`;
   return {
-    term: `${short}--${name}${flag.kind === 'switch' ? '' : ` ${flag.value}`}`,
+    term: `${short}--${name}${flag.kind === 'boolean' ? '' : ` ${flag.value}`}`,
     text: `${meaningOf(flag)}${implication}${isRepeatable && command.name !== '' ? '; may be repeated' : ''}`,
   };
 }

@@ -3,14 +3,14 @@ import { commonFlags } from '../flags.js';
 import type { CommandUsage, Flag } from './define-command.js';
 
 /**
- * Returns the flags of all commands. If commands define a flag differently, a switch takes
+ * Returns the flags of all commands. If commands define a flag differently, a boolean flag takes
  * precedence; otherwise the first definition is used.
  */
 export function knownFlags(commands: readonly CommandUsage[]): ReadonlyMap<string, Flag> {
   const flags = new Map<string, Flag>(Object.entries(commonFlags));
   for (const command of commands)
     for (const [name, flag] of Object.entries(command.flags))
-      if (!flags.has(name) || flag.kind === 'switch') flags.set(name, flag);
+      if (!flags.has(name) || flag.kind === 'boolean') flags.set(name, flag);
   return flags;
 }
 

@@ -131,7 +131,7 @@ function explain(
     const [name, flag] = [...flagsOf(command)].find(
       ([longName, { short }]) => longName === bare || short === bare,
     ) ?? [bare];
-    const value = flag === undefined || flag.kind === 'switch' ? '' : flag.value;
+    const value = flag === undefined || flag.kind === 'boolean' ? '' : flag.value;
     return { fault: `--${name} requires a value: ${value}`, help: undefined };
   }
   if (message.startsWith('Not enough non-option arguments'))

@@ -22,7 +22,7 @@ export function withOutputFormat(
   if (typeof format !== 'string') return parsed;
   const unsuited = implying.find(({ formats }) => !formats.includes(format));
   if (unsuited === undefined)
-    return flags.json?.kind === 'switch'
+    return flags.json?.kind === 'boolean'
       ? { ...parsed, format, json: format === 'json' }
       : { ...parsed, format };
   const { name, formats } = unsuited;

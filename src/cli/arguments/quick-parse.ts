@@ -8,7 +8,7 @@ import type { CommandUsage, Flag } from './define-command.js';
 import { flagsOf } from './known-flags.js';
 import type { ParsedArguments } from './read-options.js';
 
-/** Words that yargs treats specially: values of switches, quotes, `-i=FILE`, and empty values. */
+/** Words that yargs treats specially: values of boolean flags, quotes, `-i=FILE`, and empty values. */
 const unusualWord = /^(?:true|false|)$|^-[^-].|^(?:--[^=]*=)?["']|^--[^=]*=(?:-|$)/;
 
 /**
@@ -47,7 +47,7 @@ interface ParsedFlags {
 function parseFlags(flags: ReadonlyMap<string, Flag>, args: string[]): ParsedFlags | undefined {
   const options = Object.fromEntries(
     [...flags].map(([name, { kind, short }]) => {
-      const type = kind === 'switch' ? 'boolean' : 'string';
+      const type = kind === 'boolean' ? 'boolean' : 'string';
       return [name, { type, multiple: true, ...(short === undefined ? {} : { short }) }] as const;
     }),
   );

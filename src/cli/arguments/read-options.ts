@@ -23,7 +23,7 @@ export function readOptions<F extends Flags, O extends Operands>(
 function readFlag(name: string, flag: Flag, parsed: ParsedArguments): unknown {
   const strings = stringsOf(parsed[name]);
   switch (flag.kind) {
-    case 'switch':
+    case 'boolean':
       return parsed[name] === true;
     case 'text':
       return onlyOne(name, strings);

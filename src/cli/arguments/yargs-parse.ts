@@ -76,7 +76,7 @@ function describeCommand(parser: Argv, command: CommandUsage): Argv {
 
 function optionOf(flag: Flag): Options {
   const alias = flag.short === undefined ? {} : { alias: flag.short };
-  if (flag.kind === 'switch') return { type: 'boolean', ...alias };
+  if (flag.kind === 'boolean') return { type: 'boolean', ...alias };
   return {
     type: 'string',
     ...alias,

@@ -32,10 +32,10 @@ export const affectedCommand = defineCommand({
       offers: 'folders',
     },
     plays: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'count changed playbooks, roles and templates too, as lint --affected does',
     },
-    why: { kind: 'switch', description: 'list the changed files below each inventory' },
+    why: { kind: 'boolean', description: 'list the changed files below each inventory' },
     json: flags.json,
   },
   examples: [
@@ -49,7 +49,7 @@ export const affectedCommand = defineCommand({
     const chosen = await chooseInventories(
       system,
       { operands, isRecursive: true, revisions },
-      { takesUnconverted: true, readsPlays: plays },
+      { takesOrdinary: true, readsPlays: plays },
     );
     const { causes = [], errors } = chosen;
     if (errors.length > 0) return failure(system, errors, colour);

@@ -20,24 +20,24 @@ export const answerCommand = defineCommand({
   operands: { FILE: operands.file },
   flags: {
     list: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'print the whole inventory as JSON, as Ansible expects it',
     },
     host: { ...selection.host, description: 'print the variables of this host' },
     tag: selection.tag,
     service: selection.service,
     ...disabledFlag,
-    compact: { kind: 'switch', description: 'print JSON on one line' },
+    compact: { kind: 'boolean', description: 'print JSON on one line' },
     'no-cache': {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'do not use the output cache',
     },
     'refresh-cache': {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'ignore the cached output and replace it',
     },
     renew: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'like --refresh-cache, but without turning the cache on',
       isInternal: true,
     },

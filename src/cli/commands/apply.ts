@@ -13,7 +13,7 @@ export const applyCommand = defineCommand({
   operands: { FILE: operands.file },
   flags: {
     'dry-run': {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'print what would change without writing anything',
     },
     set: {
@@ -41,7 +41,7 @@ export const applyCommand = defineCommand({
       offers: 'exports',
     },
     all: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'apply all upstreams first, in order; if one fails, its dependents are skipped',
     },
     consumers: {
@@ -52,7 +52,7 @@ export const applyCommand = defineCommand({
     },
     ...vaultFlags,
     rekey: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         're-encrypt the secrets in the state; choose the vault ID with --encrypt-vault-id',
     },

@@ -11,7 +11,7 @@ import { disabledFlag, flags, formatFlag, printsByJson, commonFlags } from '../f
 import { filesOperand, targetFlags } from '../several/targets.js';
 import { openPasswords } from '../inventory/passwords.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
-import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { readOpenOptions, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const diffCommand = defineCommand({
   name: 'diff',
@@ -39,7 +39,7 @@ export const diffCommand = defineCommand({
         'compare every inventory below a folder or the working directory, and list the changed files that affect each',
     },
     git: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'always compare revisions; OLD and NEW are revisions even if files with these names exist',
     },
@@ -51,16 +51,16 @@ export const diffCommand = defineCommand({
     },
     ...playbooksFlag,
     'all-playbooks': {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'like --playbook for every playbook of either side, each as a run of its own',
     },
     files: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'also show the files that change on each host, from the templates and copies of the plays and services',
     },
     tasks: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'show all that the change does: the tasks and files of each host, in every playbook or those of --playbook',
     },
@@ -72,7 +72,7 @@ export const diffCommand = defineCommand({
       choices: ['difference', 'failure', 'warning'],
     },
     'without-hosts': {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'if a source of the inventory is missing or would have to run, compare any host of each group instead, and exit with 0 or 1',
     },
@@ -82,11 +82,11 @@ export const diffCommand = defineCommand({
         'unfold the review: each task and condition, the assumptions, and the edits that reach no host',
     },
     ...disabledFlag,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     format: formatFlag('text', 'json', 'markdown'),
     json: flags.json,
     markdown: {
-      kind: 'switch',
+      kind: 'boolean',
       formats: ['markdown'],
       description: 'print a review comment in Markdown, at most 60,000 characters',
     },

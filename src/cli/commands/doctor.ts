@@ -15,27 +15,27 @@ import { explainNotFound } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
-import { chooseInventories, takeUnconverted } from '../several/choose-inventories.js';
+import { chooseInventories, takeOrdinary } from '../several/choose-inventories.js';
 import type { Targets } from '../../tools/discover/targets.js';
 import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import { totalOf } from '../terminal/check-result.js';
 import { nodeVersion } from '../../base/platform/version.js';
 import { counted } from '../../base/text/counted.js';
-import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { readOpenOptions, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
 import { openAnalysis, type Analysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
-import { unconvertedMember, type Member } from '../../tools/discover/member.js';
+import { ordinaryMember, type Member } from '../../tools/discover/member.js';
 import { inspectInventoryFolders } from '../../tools/doctor/inventory-folder.js';
-import { inspectUnconverted } from '../../tools/doctor/unconverted.js';
+import { inspectOrdinary } from '../../tools/doctor/ordinary.js';
 import {
   isAdvisory,
   isWhollySkipped,
   skipWithoutAnsible,
-  openUnconverted,
+  openOrdinary,
   type Opened,
-} from '../several/check-unconverted.js';
+} from '../several/check-ordinary.js';
 
 export const doctorCommand = defineCommand({
   name: 'doctor',
@@ -43,7 +43,7 @@ export const doctorCommand = defineCommand({
   operands: { FILE: filesOperand },
   flags: {
     ...targetFlags,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     'with-inventory': {
       kind: 'names',
       value: 'FILE',
@@ -86,7 +86,7 @@ async function examineOne(
   system: System,
   request: DoctorCommandRequest,
 ): Promise<readonly CheckResult[]> {
-  const located = findEnvironment(system, { ...request, ...takeUnconverted(request.reading) });
+  const located = findEnvironment(system, { ...request, ...takeOrdinary(request.reading) });
   const fromEnvironment = system.env[fileVariable] ?? '';
   const named = request.file ?? (fromEnvironment === '' ? undefined : fromEnvironment);
   const common = { ...request, named, node: nodeVersion, disk: nodeDisk };
@@ -97,16 +97,16 @@ async function examineOne(
   const [path] = located.value.typed;
   if (path !== undefined) return await examine(system, { ...common, inventory: { path } });
   const analysis = openAnalysis(system);
-  const member = unconvertedMember(system, located.value);
+  const member = ordinaryMember(system, located.value);
   const opened = await analysis.open(member.environment, request.reading);
   return bySubject([
-    ...examineUnconverted(analysis, member, opened),
+    ...examineOrdinary(analysis, member, opened),
     ...examineMachine(system, common, false),
   ]);
 }
 
 /** Beside a typed inventory, an environment fails the check only if it is named and Ansible rejects it. */
-function examineUnconverted(
+function examineOrdinary(
   { files }: Analysis,
   member: Member,
   opened: Opened | undefined,
@@ -123,7 +123,7 @@ function examineUnconverted(
   const unreadLevel = member.isBesideTyped ? 'warning' : 'error';
   const folder = member.environment.sources.find((path) => files.system.kindOf(path) === 'folder');
   const findings = [
-    ...inspectUnconverted(member.name, opened, skipReason === undefined ? unreadLevel : 'hint'),
+    ...inspectOrdinary(member.name, opened, skipReason === undefined ? unreadLevel : 'hint'),
     ...inspectInventoryFolders(files.system, folder, undefined),
   ];
   return isAdvisory(member, opened)
@@ -149,9 +149,9 @@ async function examineSeveral(
   targets: Targets,
   request: DoctorCommandRequest,
 ): Promise<CommandResult> {
-  const chosen = await chooseInventories(system, targets, takeUnconverted(request.reading));
+  const chosen = await chooseInventories(system, targets, takeOrdinary(request.reading));
   const { analysis, members, allMembers, allPaths } = chosen;
-  const opened = await openUnconverted(chosen, request.reading);
+  const opened = await openOrdinary(chosen, request.reading);
   const hasTyped = allPaths.length > 0 || allMembers.length === 0;
   const general = bySubject([
     ...chosen.errors.map(({ message, help }): CheckResult => ({
@@ -169,7 +169,7 @@ async function examineSeveral(
     const { name: file, path } = member;
     const findings = bySubject(
       path === undefined
-        ? examineUnconverted(analysis, member, opened.get(member))
+        ? examineOrdinary(analysis, member, opened.get(member))
         : await examineInventory(chosen.files, path, { ...request, named: file }),
     );
     inventories.push({ file, findings, ...countsOf(findings) });

@@ -21,7 +21,7 @@ export const ejectCommand = defineCommand({
       offers: 'files',
     },
     'keep-files': {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'write only a YAML inventory, with the values of tags inline; group_vars and host_vars stay as they are',
     },

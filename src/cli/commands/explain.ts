@@ -15,7 +15,7 @@ import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
-import { narrowToHost, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import { runExplain } from '../explain/explain-host.js';
@@ -41,7 +41,7 @@ export const explainCommand = defineCommand({
   },
   flags: {
     all: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'omit HOST and explain the variable PATH on all hosts, and where the project sets and reads it',
     },
@@ -59,7 +59,7 @@ export const explainCommand = defineCommand({
     },
     ...playbooksFlag,
     ...disabledFlag,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     json: flags.json,
   },
   exitCodes: {
@@ -81,7 +81,7 @@ export const explainCommand = defineCommand({
       acceptsGaps: true,
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
-    const play = readPlayFlags(context.system, options, context.unconverted !== undefined);
+    const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
     if ((group ?? position) !== undefined) rejectPlaybooks(play);
     if (group !== undefined) {
       if (all || (position ?? host) !== undefined)

@@ -49,9 +49,9 @@ export const exportsCommand = defineCommand({
   },
   flags: {
     json: flags.json,
-    raw: { kind: 'switch', description: 'print only the value, with text unquoted' },
+    raw: { kind: 'boolean', description: 'print only the value, with text unquoted' },
     declared: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'print the values declared in the inventory, without reading its state',
     },
   },

@@ -10,7 +10,7 @@ export const formatCommand = defineCommand({
   operands: { FILE: filesOperand },
   flags: {
     check: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'write nothing, and exit with code 1 if a file is not formatted',
     },
     ...targetFlags,

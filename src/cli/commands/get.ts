@@ -17,7 +17,7 @@ import {
 } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
-import { narrowToHost, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -37,11 +37,11 @@ export const getCommand = defineCommand({
     },
   },
   flags: {
-    reveal: { kind: 'switch', description: 'print the value even if it is sensitive' },
+    reveal: { kind: 'boolean', description: 'print the value even if it is sensitive' },
     ...evaluateFlag,
     ...playbooksFlag,
     ...disabledFlag,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,
   },
@@ -56,7 +56,7 @@ export const getCommand = defineCommand({
     const { HOST: name, PATH: path, reveal, json } = options;
     const { system, colour } = context;
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);
-    const play = readPlayFlags(system, options, context.unconverted !== undefined);
+    const play = readPlayFlags(system, options, context.ordinary !== undefined);
     const selection = { ...everything, hosts: [name] };
     return await withResolvedInventory(system, context, selection, async (listed) => {
       const resolution = selectIfImplicit(listed, name);

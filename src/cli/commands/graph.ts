@@ -38,7 +38,7 @@ import {
   withResolvedInventory,
   type OpenResolution,
 } from '../inventory/with-inventory.js';
-import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 
@@ -54,7 +54,7 @@ export const graphCommand = defineCommand({
     },
   },
   flags: {
-    vars: { kind: 'switch', description: 'include the variables of hosts and groups' },
+    vars: { kind: 'boolean', description: 'include the variables of hosts and groups' },
     focus: {
       kind: 'names',
       value: 'NAME',
@@ -64,7 +64,7 @@ export const graphCommand = defineCommand({
     },
     ...selection,
     ...disabledFlag,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     format: formatFlag('text', 'mermaid', 'dot', 'svg', 'json'),
     output: flags.output,
     force: flags.force,
@@ -79,7 +79,7 @@ export const graphCommand = defineCommand({
   }),
   run(given, options) {
     const searches = options.output === undefined;
-    const context = detectUnconverted(given, { ...options, searches });
+    const context = detectOrdinary(given, { ...options, searches });
     return runGraph(
       context.system,
       { ...context, ...selected(options), format: options.format },

@@ -36,7 +36,7 @@ import { disabledFlag, flags, formatFlag, printsByFormat, selected, selection } 
 import { originOf } from '../files/derived-file.js';
 import { listUnmerged, withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
-import { detectUnconverted, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsNamed, type PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import { findUsed } from '../../tools/query/hosts/used-variables.js';
@@ -73,7 +73,7 @@ export const hostsCommand = defineCommand({
     ...selection,
     service: { ...selection.service, description: 'only hosts with this service' },
     strict: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'fail if the expression cannot be evaluated on a host',
     },
     format: formatFlag('names', 'json', 'table', 'csv', 'ssh-config', 'hosts-file', 'prometheus'),
@@ -102,15 +102,15 @@ export const hostsCommand = defineCommand({
       description: 'the port of all Prometheus targets',
     },
     vars: {
-      kind: 'switch',
+      kind: 'boolean',
       formats: ['json'],
       description: 'include the merged variables of each host',
     },
     ...evaluateFlag,
     ...playbooksFlag,
-    disabled: { kind: 'switch', description: 'only the disabled hosts, with their reasons' },
+    disabled: { kind: 'boolean', description: 'only the disabled hosts, with their reasons' },
     ...disabledFlag,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     output: flags.output,
     force: flags.force,
   },
@@ -127,7 +127,7 @@ export const hostsCommand = defineCommand({
   }),
   run(given, options) {
     const searches = options.output === undefined;
-    const context = detectUnconverted(given, { ...options, searches });
+    const context = detectOrdinary(given, { ...options, searches });
     return runHosts(
       context.system,
       {
@@ -140,7 +140,7 @@ export const hostsCommand = defineCommand({
         ...options,
         pattern: options.PATTERN,
         variables: options.vars,
-        play: readPlayFlags(context.system, options, context.unconverted !== undefined),
+        play: readPlayFlags(context.system, options, context.ordinary !== undefined),
       },
     );
   },
@@ -309,7 +309,7 @@ async function applyValues(
 
 function render(
   { resolved, read, resolveAll, hosts }: FilteredHosts,
-  { format, unconverted }: HostsRequest,
+  { format, ordinary }: HostsRequest,
   { columns, port, variables, output, disabled }: HostsOptions,
 ): HostList {
   if (format === 'names')
@@ -320,7 +320,7 @@ function render(
     read,
     resolveAll,
     hosts,
-    columns: unconverted && columns.length === 0 ? ['host', 'address', 'groups'] : columns,
+    columns: ordinary && columns.length === 0 ? ['host', 'address', 'groups'] : columns,
     port: port === undefined ? undefined : Number(port),
     variables,
     width: output === undefined ? terminalWidth('stdout') : undefined,

@@ -57,12 +57,12 @@ export const importCommand = defineCommand({
       description: 'write the result to this new file; existing files are never replaced',
     },
     split: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'write tags and hosts to tags/*.yaml and hosts/*.yaml next to the result; a name that is taken gets .d',
     },
     check: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'compare the --output file (default: inventory.yaml) with the sources instead of writing it',
     },
@@ -72,29 +72,29 @@ export const importCommand = defineCommand({
       description: 'write a summary of the import to this new Markdown file',
       offers: 'files',
     },
-    'drop-losing': { kind: 'switch', description: 'omit group values that no host ends up using' },
+    'drop-losing': { kind: 'boolean', description: 'omit group values that no host ends up using' },
     format: formatFlag('text', 'json'),
     force: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'write the result even if it differs from the sources, and continue if Ansible skips files',
     },
     'rename-variables': {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'rename variables whose names Ansible cannot use, such as my-var',
     },
     'keep-files': {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'convert only the inventory sources, and leave all group_vars and host_vars in place',
     },
     'keep-encrypted': {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'leave encrypted group_vars and host_vars in place, for ansible-vault edit and rekey, instead of copying their values',
     },
     'allow-decrypted': {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'write numbers, booleans and templates from encrypted files as plain text',
     },
   },

@@ -45,12 +45,12 @@ export const initCommand = defineCommand({
   },
   flags: {
     link: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'also put a link to the program next to the inventory, for ansible-playbook -i inventory-script; if an inventory exists, create only the link',
     },
     plugin: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'also install the Ansible collection, and enable its inventory plugin in ansible.cfg; if an inventory exists, do only that',
     },
@@ -109,7 +109,7 @@ export async function runInitWithLink(
 }
 
 /** The plugin skips an inventory without the key `plugin`. */
-function adviseOnExisting(system: System, { paths, areUnconverted }: Existing): TextResult {
+function adviseOnExisting(system: System, { paths, areOrdinary }: Existing): TextResult {
   const skipped = paths.find((path) => {
     const read = system.readFile(path);
     return !('bytes' in read && hasPluginKey(decodeLeniently(read.bytes)));
@@ -117,7 +117,7 @@ function adviseOnExisting(system: System, { paths, areUnconverted }: Existing): 
   if (skipped === undefined) return { exitCode: 0, stdout: '', stderr: '' };
   const name = escapeControls(displayName(system, skipped));
   return failureMessage(
-    areUnconverted
+    areOrdinary
       ? `the plugin skips \`${name}\`, which is an ordinary inventory; convert it with \`inventory-script import\``
       : `the plugin skips \`${name}\`; add \`plugin: inventory-script\` as its first key`,
   );

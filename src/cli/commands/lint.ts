@@ -10,7 +10,7 @@ import { flags, formatFlag, printsByFormat } from '../flags.js';
 import { lintProjects, runLint, type LintRequest } from '../lint/run-lint.js';
 import { filesOperand, targetFlags } from '../several/targets.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
-import { readOpenOptions, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { readOpenOptions, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { readPlayFlags, extraVarsFlag, playbooksFlag } from '../inventory/play-flags.js';
 import { sortOperands, splitProjects } from '../lint/sort-operands.js';
 
@@ -28,12 +28,12 @@ export const lintCommand = defineCommand({
   flags: {
     ...targetFlags,
     fix: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'remove unused and redundant configuration from a typed inventory, and write its files',
     },
     'dry-run': {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'print what --fix would remove without writing anything',
     },
     consumers: {
@@ -49,9 +49,9 @@ export const lintCommand = defineCommand({
         'check the values that this playbook overrides; by default, all playbooks of the project',
     },
     ...extraVarsFlag,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     'without-hosts': {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'do not fail if the project has no inventory, or one that would have to run; check all else',
     },

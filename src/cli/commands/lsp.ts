@@ -16,9 +16,9 @@ export const lspCommand = defineCommand({
     'run the language server for editors: values on hover, findings, completion and navigation',
   operands: { FILE: operands.file },
   flags: {
-    stdio: { kind: 'switch', description: 'use standard input and output (the default)' },
+    stdio: { kind: 'boolean', description: 'use standard input and output (the default)' },
     'node-ipc': {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'use the IPC channel of the Node.js process that started the server',
     },
     pipe: {

@@ -18,19 +18,19 @@ export const refreshCommand = defineCommand({
     },
   },
   flags: {
-    'dry-run': { kind: 'switch', description: 'print what would change without writing anything' },
+    'dry-run': { kind: 'boolean', description: 'print what would change without writing anything' },
     check: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'write nothing; exit with 1 if a snapshot is out of date, and with 2 after an error',
     },
     'accept-loss': {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'accept, this once, more lost hosts than `expect.max_loss`, or another Terraform state',
     },
     suggest: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'print fields, tags and an `each` entry that fit the real records; write nothing',
     },

@@ -6,7 +6,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { disabledFlag, flags, formatFlag, printsByFormat } from '../flags.js';
 import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
-import { narrowToHost, unconvertedFlags } from '../inventory/unconverted-flags.js';
+import { narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { runRender } from '../render/run-render.js';
 import { failure } from '../terminal/report-failure.js';
@@ -27,16 +27,16 @@ export const renderCommand = defineCommand({
   },
   flags: {
     strict: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'exit with 1 if a file has a hole, or a part of the plays could not be read',
     },
     reveal: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'show secrets, and with a vault password the encrypted values',
     },
     ...playbooksFlag,
     ...disabledFlag,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,
   },
@@ -52,7 +52,7 @@ export const renderCommand = defineCommand({
     const context = narrowToHost(await detectForHost(given, options, host), host);
     const { system, colour } = context;
     if (isMisplaced(system, context, host)) throw new MisplacedInventory(host);
-    const play = readPlayFlags(system, options, context.unconverted !== undefined);
+    const play = readPlayFlags(system, options, context.ordinary !== undefined);
     return await withResolvedInventory(
       system,
       context,

@@ -46,11 +46,7 @@ import {
   withCheckedInventory,
   type CheckedResolution,
 } from '../inventory/with-checked-inventory.js';
-import {
-  detectUnconverted,
-  mergeNamedSources,
-  unconvertedFlags,
-} from '../inventory/unconverted-flags.js';
+import { detectOrdinary, mergeNamedSources, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const reportCommand = defineCommand({
   name: 'report',
@@ -71,8 +67,8 @@ export const reportCommand = defineCommand({
     },
     recursive: targetFlags.recursive,
     ...disabledFlag,
-    ...unconvertedFlags,
-    force: { kind: 'switch', description: 'replace a file even if it is not a report' },
+    ...ordinaryFlags,
+    force: { kind: 'boolean', description: 'replace a file even if it is not a report' },
   },
   examples: [
     'inventory-script report -o report.html',
@@ -85,13 +81,13 @@ export const reportCommand = defineCommand({
     const merged = isOneReport ? mergeNamedSources(given, options) : undefined;
     const context =
       merged ??
-      detectUnconverted(given, {
+      detectOrdinary(given, {
         ...options,
         recursive: options.recursive || (index !== undefined && given.files.length === 0),
       });
-    const play = readPlayFlags(context.system, options, context.unconverted !== undefined);
+    const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
     if (index === undefined) {
-      if (context.unconverted === undefined && targetsOf(context, options) !== undefined)
+      if (context.ordinary === undefined && targetsOf(context, options) !== undefined)
         throw new Misuse('a report of several inventories requires --index DIR');
       const request = { ...context, ...selected(options), canRecurse: false };
       return runReport(context.system, request, { output, force, play });
@@ -99,7 +95,7 @@ export const reportCommand = defineCommand({
     if (output !== undefined || [...host, ...tag, ...service].length > 0)
       throw new Misuse('--index cannot be combined with --output, --host, --tag or --service');
     if (index === '' || index === '-') throw new Misuse('--index requires the name of a folder');
-    if (context.unconverted !== undefined) {
+    if (context.ordinary !== undefined) {
       const page = join(index, 'index.html');
       const fault = context.system.makeFolder(resolve(context.system.cwd, index));
       return fault === undefined

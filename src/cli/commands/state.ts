@@ -35,12 +35,12 @@ export const stateCommand = defineCommand({
   flags: {
     json: flags.json,
     'dry-run': {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'with rollback, push, purge and unlock: print what would change without writing anything',
     },
     force: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'with unlock: remove the lock even if its process may still be running; with push: replace any state',
     },

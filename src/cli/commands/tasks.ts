@@ -4,7 +4,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { disabledFlag, flags, formatFlag, commonFlags, printsByFormat } from '../flags.js';
 import { playbooksFlag, readPlayFlags } from '../inventory/play-flags.js';
-import { unconvertedFlags, narrowToHost } from '../inventory/unconverted-flags.js';
+import { ordinaryFlags, narrowToHost } from '../inventory/ordinary-flags.js';
 import { runTasks } from '../tasks/run-tasks.js';
 
 export const tasksCommand = defineCommand({
@@ -38,11 +38,11 @@ export const tasksCommand = defineCommand({
       description: 'also list each skipped task, with its reason',
     },
     strict: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'exit with 1 if a role, file or template could not be read',
     },
     reveal: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'show secrets and the arguments of no_log, and with a vault password the encrypted values',
     },
@@ -52,7 +52,7 @@ export const tasksCommand = defineCommand({
       description: 'list the run of this playbook, and exit with 1 if a task certainly fails',
     },
     ...disabledFlag,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,
   },
@@ -67,7 +67,7 @@ export const tasksCommand = defineCommand({
     const { HOST: host } = options;
     const context = narrowToHost(await detectForHost(given, options, host), host);
     if (isMisplaced(context.system, context, host)) throw new MisplacedInventory(host);
-    const play = readPlayFlags(context.system, options, context.unconverted !== undefined);
+    const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
     return await runTasks(context, { ...options, host, skipTags: options['skip-tags'], play });
   },
 });

@@ -11,7 +11,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { disabledFlag, flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { locateInventory } from '../inventory/locate.js';
-import { chooseInventories, takeUnconverted } from '../several/choose-inventories.js';
+import { chooseInventories, takeOrdinary } from '../several/choose-inventories.js';
 import type { Targets } from '../../tools/discover/targets.js';
 import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import {
@@ -23,18 +23,14 @@ import {
 } from '../terminal/check-result.js';
 import { runFix } from '../validate/run-fix.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
-import {
-  readOpenOptions,
-  unconvertedFlags,
-  detectUnconverted,
-} from '../inventory/unconverted-flags.js';
+import { readOpenOptions, ordinaryFlags, detectOrdinary } from '../inventory/ordinary-flags.js';
 import { validateEnvironments, validateEnvironment } from '../validate/validate-environments.js';
 import { type OpenOptions, openAnalysis } from '../../ansible/analysis/analysis.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { findLeakedVariables } from '../../ansible/layers/leaked-variables.js';
 import { findSharedSockets } from '../../ansible/layers/shared-sockets.js';
-import { unconvertedMember } from '../../tools/discover/member.js';
+import { ordinaryMember } from '../../tools/discover/member.js';
 
 export const validateCommand = defineCommand({
   name: 'validate',
@@ -43,21 +39,21 @@ export const validateCommand = defineCommand({
   flags: {
     ...targetFlags,
     together: {
-      kind: 'switch',
+      kind: 'boolean',
       description:
         'warn if inventories that Ansible reads together define a name differently, or leak variables to each other',
     },
     fix: {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'fix obvious typos and missing quotes, and write the files',
     },
     'dry-run': {
-      kind: 'switch',
+      kind: 'boolean',
       description: 'print what --fix would change as a diff without writing anything',
     },
     ...selection,
     ...disabledFlag,
-    ...unconvertedFlags,
+    ...ordinaryFlags,
     strict: flags.strict,
     watch: flags.watch,
     format: formatFlag('text', 'json', 'sarif', 'github'),
@@ -71,13 +67,13 @@ export const validateCommand = defineCommand({
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
   run(given, options) {
     const targets = targetsOf(given, options);
-    const context = targets === undefined ? detectUnconverted(given, options) : given;
+    const context = targets === undefined ? detectOrdinary(given, options) : given;
     if (targets === undefined && options.together)
       throw new Misuse('--together requires several inventories, or --recursive');
     const hasSelection = [...options.host, ...options.tag, ...options.service].length > 0;
     if (targets !== undefined && hasSelection)
       throw new Misuse('--host, --tag and --service only work for a single inventory');
-    if (context.unconverted !== undefined && (hasSelection || options.fix))
+    if (context.ordinary !== undefined && (hasSelection || options.fix))
       throw new Misuse('--fix, --host, --tag and --service only work for a typed inventory');
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');
     if (options.fix && (options.watch || hasSelection))
@@ -111,7 +107,7 @@ async function validateOne(system: System, request: ValidateRequest): Promise<Ch
   const { environment, reading, strict } = request;
   if (environment?.typed.length === 0) {
     const opened = await openAnalysis(system).open(environment, reading);
-    return validateEnvironment(unconvertedMember(system, environment), opened, strict);
+    return validateEnvironment(ordinaryMember(system, environment), opened, strict);
   }
   const located = locateInventory(system, request);
   if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
@@ -132,7 +128,7 @@ async function validateSeveral(
   request: ValidateRequest,
 ): Promise<CheckReport> {
   const { reading, strict } = request;
-  const inventories = await chooseInventories(system, targets, takeUnconverted(reading));
+  const inventories = await chooseInventories(system, targets, takeOrdinary(reading));
   const { members, paths } = inventories;
   const reports = [
     ...validateTyped(inventories, request),

@@ -92,7 +92,7 @@ function readWords(
       const { name, flag } = named;
       if (flag.kind !== 'names' && flag.kind !== 'texts') usedFlags.add(name);
       if (name === 'inventory' && value !== undefined) file = value;
-      pendingFlag = flag.kind === 'switch' || value !== undefined ? undefined : named;
+      pendingFlag = flag.kind === 'boolean' || value !== undefined ? undefined : named;
     } else {
       const command = usage === program ? usages.find(({ name }) => name === word) : undefined;
       if (command !== undefined) usage = command;
@@ -122,7 +122,7 @@ function offer(context: ShellContext, current: string): ShellOffer {
   if (pendingFlag !== undefined) return offerFlagValue(context, pendingFlag, current, '');
   const [, name, value] = /^(--[\w-]+)=(.*)$/.exec(current) ?? [];
   const assigned = name === undefined ? undefined : findFlag(usages, usage, name);
-  if (assigned !== undefined && assigned.flag.kind !== 'switch' && value !== undefined)
+  if (assigned !== undefined && assigned.flag.kind !== 'boolean' && value !== undefined)
     return offerFlagValue(context, assigned, value, `--${assigned.name}=`);
   if (current.startsWith('-')) {
     const unusedFlags = [...flagsOf(usage)].filter(([flag]) => !usedFlags.has(flag));
@@ -162,7 +162,7 @@ function offerFlagValue(
   current: string,
   prefix: string,
 ): ShellOffer {
-  if (flag.kind === 'switch') return nothing;
+  if (flag.kind === 'boolean') return nothing;
   if (flag.kind === 'choice') {
     // The choices of another command do not apply here.
     const choices = flagsOf(context.usage).has(name) ? flag.choices : [];

@@ -42,7 +42,7 @@ export interface SeveralInventories {
   readonly isImplied: boolean;
 }
 
-export interface Refusal {
+export interface FailedChoice {
   readonly kind: 'refusal';
   readonly cause: GitFailure | readonly Diagnostic[];
 }
@@ -50,6 +50,6 @@ export interface Refusal {
 export type Choice =
   | OneInventory
   | SeveralInventories
-  | Refusal
+  | FailedChoice
   /** The choice starts again, in another project or with a name for the inventory. */
   | { readonly kind: 'again'; readonly system: System; readonly request: DiffRequest };

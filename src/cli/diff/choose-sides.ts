@@ -23,7 +23,7 @@ import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
 import { followFolders, isAbsent } from '../../tools/diff/sides/side-environments.js';
 import type { Machine } from '../../tools/diff/sides/snapshots.js';
 import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
-import { findUnconvertedSources } from '../../ansible/environments/find-environment.js';
+import { findOrdinarySources } from '../../ansible/environments/find-environment.js';
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
@@ -49,7 +49,7 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;
   const named = { ...request.command, files, hasPassword, isRecursive };
-  const main = findUnconvertedSources(machine.analysis.files.system, named)?.sources;
+  const main = findOrdinarySources(machine.analysis.files.system, named)?.sources;
   if (main !== undefined && isOneEnvironment(machine.system, sorted, options))
     return await chooseOne(machine, request, { operands: sorted.revisions, files });
   const pairs = await findPairs(machine, request, sorted);

@@ -37,7 +37,7 @@ import type {
   DiffOptions,
   DiffRequest,
   OneInventory,
-  Refusal,
+  FailedChoice,
   SeveralInventories,
 } from './choice.js';
 import { chooseSides } from './choose-sides.js';
@@ -202,7 +202,11 @@ function textCommandLine(options: DiffOptions): string {
   return commandFor(file)(words.join(' '));
 }
 
-function refuse(system: System, { command }: DiffRequest, cause: Refusal['cause']): CommandResult {
+function refuse(
+  system: System,
+  { command }: DiffRequest,
+  cause: FailedChoice['cause'],
+): CommandResult {
   const stderr =
     'problem' in cause
       ? `inventory-script: ${escapeControls(failureText(cause))}\n`

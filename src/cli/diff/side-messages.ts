@@ -51,7 +51,7 @@ export function explainIgnoredPassword(
         : doubt.kind === 'unread-values' && doubt.help === passwordHelp,
     ),
   );
-  const openKeyring = locked?.isUnconverted ? openOrdinaryKeyring : play.openKeyring;
+  const openKeyring = locked?.isOrdinary ? openOrdinaryKeyring : play.openKeyring;
   return locked && !openKeyring().isConfigured
     ? describeIgnoredSetting(system, 'allowed')
     : undefined;

@@ -14,7 +14,7 @@ import {
   notifyOfOtherInventory,
 } from '../../ansible/environments/find-environment.js';
 import { explainNotFound, noteLeftOutSources } from '../inventory/locate.js';
-import type { DiffRequest, Refusal } from './choice.js';
+import type { DiffRequest, FailedChoice } from './choice.js';
 import { purposeOf } from './choose-repository.js';
 import { findSides } from './find-sides.js';
 
@@ -36,13 +36,13 @@ export async function findUsualSides(
   machine: Machine,
   { command, options }: DiffRequest,
   { operands, files }: Pick<PairOptions, 'operands' | 'files'>,
-): Promise<UsualSides | Refusal> {
+): Promise<UsualSides | FailedChoice> {
   const { system } = machine;
   const comparison = comparisonOf(system, operands, options.git);
   const search = { scriptPath: command.scriptPath, hasPassword: options.hasPassword, files };
   const locate = (words: readonly string[]): Environment | Diagnostic => {
     const located = findEnvironment(system, { ...search, files: words });
-    const request = { ...command, file: words[0], takesUnconverted: true };
+    const request = { ...command, file: words[0], takesOrdinary: true };
     return located.ok ? located.value : explainNotFound(system, located.error, request);
   };
   const sides = [comparison.old, comparison.new];
@@ -77,7 +77,7 @@ export function refuseAbsent(
   system: System,
   { command }: DiffRequest,
   { located, origins: { old, new: current } }: UsualSides,
-): Refusal {
+): FailedChoice {
   const path = 'code' in located ? current.target : (located.typed[0] ?? located.sources[0] ?? '');
   const isOnDisk =
     'code' in located ? system.kindOf(path) === 'file' : system.kindOf(path) !== undefined;

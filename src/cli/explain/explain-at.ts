@@ -49,8 +49,8 @@ export async function runExplainAt(
   const path = resolve(system.cwd, position.file);
   const isInventory =
     request.file === undefined && (inventoryNames as readonly string[]).includes(basename(path));
-  const { unconverted, ...own } = request;
-  if (unconverted !== undefined && !isInventory)
+  const { ordinary, ...own } = request;
+  if (ordinary !== undefined && !isInventory)
     throw new Misuse(
       '--at requires a typed inventory; use `explain PATH --all` to see which hosts get a value',
     );

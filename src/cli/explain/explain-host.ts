@@ -48,7 +48,7 @@ import {
 import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { withHostHelp, withInventoryName } from '../inventory/suggest-host.js';
-import { addIfImplicit } from '../../ansible/unconverted/implicit-localhost.js';
+import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { answerText, explainInPlays, type PlayAddition } from './explain-in-plays.js';
 import type { Subject } from '../../ansible/analysis/answers/ask-variable.js';
@@ -119,10 +119,10 @@ export async function runExplain(
 
 /** A variable of that name wins. */
 function findMembershipKind(
-  { unconverted, path }: ExplainRequest,
+  { ordinary, path }: ExplainRequest,
   layers: readonly Layer[],
 ): MembershipKind | undefined {
-  const asked = unconverted && path === 'group_names' ? 'tags' : path;
+  const asked = ordinary && path === 'group_names' ? 'tags' : path;
   return membershipKinds.find(
     (kind) => kind === asked && !spelledKeys(layers, []).includes(path ?? ''),
   );

@@ -83,7 +83,7 @@ async function planAll(
   const { system } = context;
   if (targets !== undefined) {
     const inventories = await chooseInventories(system, targets, {
-      takesUnconverted: targets.isRecursive,
+      takesOrdinary: targets.isRecursive,
     });
     const planned = inventories.members.map(({ name, path }) => ({
       name,

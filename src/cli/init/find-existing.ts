@@ -8,7 +8,7 @@ export interface Existing {
   /** The absolute paths of the inventories. */
   readonly paths: readonly string[];
   /** True if they are ordinary. */
-  readonly areUnconverted: boolean;
+  readonly areOrdinary: boolean;
   /** True if a command in the folder reads them without `-i`. */
   readonly isDefault: boolean;
 }
@@ -21,12 +21,12 @@ export function findExistingInventories(system: System, folder: string): Existin
   const located = findEnvironment(inFolder, { files: [], scriptPath });
   if (located.ok) {
     const { sources, typed } = located.value;
-    const areUnconverted = typed.length === 0;
-    return { paths: areUnconverted ? sources : typed.slice(0, 1), areUnconverted, isDefault: true };
+    const areOrdinary = typed.length === 0;
+    return { paths: areOrdinary ? sources : typed.slice(0, 1), areOrdinary, isDefault: true };
   }
   const paths =
     located.error.cause === 'several-configured'
       ? located.error.paths
       : searchBelow(system, folder).environments.flatMap(({ typed }) => typed);
-  return paths.length === 0 ? undefined : { paths, areUnconverted: false, isDefault: false };
+  return paths.length === 0 ? undefined : { paths, areOrdinary: false, isDefault: false };
 }

@@ -21,7 +21,7 @@ export type LinkPlan = 'link' | 'sample' | { readonly refusal: TextResult };
 /** `folder` is the absolute path for the link, and `named` the value of `-i`. */
 export function planLink(system: System, folder: string, named: string | undefined): LinkPlan {
   const existing = findExistingInventories(system, folder);
-  const typed = existing?.areUnconverted === false ? existing.paths : [];
+  const typed = existing?.areOrdinary === false ? existing.paths : [];
   const served = existing?.isDefault === true ? existing.paths[0] : undefined;
   if (named === undefined) {
     if (typed.length === 0) return 'sample';
@@ -42,7 +42,7 @@ function refuse(system: System, folder: string, paths: readonly string[]): LinkP
     ? `run \`inventory-script init --link ${fileWord(show(dirname(first)))}\`, or ${bySetting}`
     : `${bySetting}, and run this command again without -i`;
   const problem =
-    system.kindOf(first) === 'file' && findFormat(system, [first]) !== 'unconverted'
+    system.kindOf(first) === 'file' && findFormat(system, [first]) !== 'ordinary'
       ? `a link in \`${show(folder)}\` would not serve ${someNames(paths.map(show))}: it serves the \`inventory.yaml\` beside it, or else the typed inventory of Ansible's setting; ${advice}`
       : `\`${show(first)}\` is no typed inventory, so no link was created`;
   return { refusal: failureMessage(escapeControls(problem)) };

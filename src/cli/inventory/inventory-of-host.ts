@@ -1,20 +1,16 @@
 /** For a command that asks about one host, in a project with several inventories and no default. */
 import type { Context } from '../arguments/context.js';
-import {
-  detectUnconverted,
-  readOpenOptions,
-  type UnconvertedFlagValues,
-} from './unconverted-flags.js';
+import { detectOrdinary, readOpenOptions, type OrdinaryFlagValues } from './ordinary-flags.js';
 import { listInventoriesWith } from './inventories-with-host.js';
 import { useEnvironment } from './use-environment.js';
 
 /** Takes the only inventory that has the host, if all could be read. Otherwise the command fails, and lists them. */
 export async function detectForHost(
   given: Context,
-  options: UnconvertedFlagValues,
+  options: OrdinaryFlagValues,
   host: string | undefined,
 ): Promise<Context> {
-  const context = detectUnconverted(given, { ...options, searches: true });
+  const context = detectOrdinary(given, { ...options, searches: true });
   const { project } = context;
   if (host === undefined || project === undefined || project.environments.length < 2)
     return context;
@@ -31,5 +27,5 @@ export async function detectForHost(
           `, the only inventory that has \`${host}\``,
         )
       : undefined;
-  return named ? detectUnconverted(named, options) : context;
+  return named ? detectOrdinary(named, options) : context;
 }

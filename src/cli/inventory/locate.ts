@@ -19,7 +19,7 @@ import {
 } from '../../ansible/environments/find-inventory.js';
 import {
   adviseOnStoppedSearch,
-  describeUnconvertedSetting,
+  describeOrdinarySetting,
   suggestEnvironments,
 } from '../../tools/discover/suggest-environments.js';
 import {
@@ -40,7 +40,7 @@ import { notifyOfLeftOutSources } from './left-out-sources.js';
 const [firstName, secondName] = inventoryNames;
 
 interface LocateRequest extends FindRequest {
-  /** What `detectUnconverted` has found. */
+  /** What `detectOrdinary` has found. */
   readonly environment?: Environment | undefined;
 }
 
@@ -51,7 +51,7 @@ export function locateInventory(
 ): Result<string, Diagnostic> {
   const located = findOnce(system, request);
   if ('path' in located && located.origin === 'found') notifyOfOtherInventory(system, located.path);
-  if (request.takesUnconverted === true) noteLeftOutSources(system, request);
+  if (request.takesOrdinary === true) noteLeftOutSources(system, request);
   return toResult(system, located, request);
 }
 
@@ -60,7 +60,7 @@ export function noteLeftOutSources(system: System, request: FindRequest): void {
   const [named] = listNamed(system, request.file === undefined ? [] : [request.file]);
   if (named === undefined || system.kindOf(resolve(system.cwd, named)) !== 'folder') return;
   const located = findInventory(system, request);
-  if ('path' in located && findFormat(system, [located.path]) !== 'unconverted')
+  if ('path' in located && findFormat(system, [located.path]) !== 'ordinary')
     notifyOfLeftOutSources(system, located.path, request);
 }
 
@@ -101,19 +101,19 @@ export function explainNotFound(
   const error = describe(system, located, request);
   if (error.help !== undefined || located.cause !== 'missing' || located.namedBy !== undefined)
     return error;
-  const { scriptPath, takesUnconverted = false, takesHosts = false, commandLine = '' } = request;
+  const { scriptPath, takesOrdinary = false, takesHosts = false, commandLine = '' } = request;
   const mayBeHost = takesHosts && !/\/|\.(?:ya?ml|ini)$/.test(located.argument);
   const help = /(?:^| )(?:-i|--inventory)/.test(commandLine)
-    ? suggestEnvironments(system, system.cwd, { scriptPath, takesUnconverted })
+    ? suggestEnvironments(system, system.cwd, { scriptPath, takesOrdinary })
     : mayBeHost && suggestHost(system, located.argument, request);
   return help ? { ...error, help } : error;
 }
 
 /** `explain` shows a host of any inventory. */
 function suggestHost(system: System, host: string, request: FindRequest): string {
-  const { scriptPath, takesUnconverted, commandLine = '' } = request;
+  const { scriptPath, takesOrdinary, commandLine = '' } = request;
   const word = shellWord(host);
-  const fits = takesUnconverted === true || 'path' in findTypedInventory(system, { scriptPath });
+  const fits = takesOrdinary === true || 'path' in findTypedInventory(system, { scriptPath });
   const words = fits ? commandLine.replace(` ${word}`, ` --host ${word}`) : `explain ${word}`;
   return `for a host, run \`${commandFor(undefined)(words)}\``;
 }
@@ -137,7 +137,7 @@ function describe(system: System, notFound: NotFound, request: FindRequest): Dia
     case 'nothing-named':
       return (
         missingSource(system, request) ??
-        unconvertedSetting(system) ??
+        ordinarySetting(system) ??
         nothingNamed(system, notFound.folders, request)
       );
   }
@@ -212,7 +212,7 @@ function missingSource(system: System, request: FindRequest): Diagnostic | undef
     isAbsolute(path) ? displayName(system, path) : path,
   );
   const message = `no inventory given, and \`${name}\` (from \`${origin ?? ''}\`) does not exist`;
-  const other = request.takesUnconverted
+  const other = request.takesOrdinary
     ? suggestEnvironments(system, system.cwd, { ...request, canRecurse: false })
     : undefined;
   return diagnostic('load/not-found', nowhere, message, {
@@ -222,8 +222,8 @@ function missingSource(system: System, request: FindRequest): Diagnostic | undef
   });
 }
 
-function unconvertedSetting(system: System): Diagnostic | undefined {
-  const sources = describeUnconvertedSetting(system);
+function ordinarySetting(system: System): Diagnostic | undefined {
+  const sources = describeOrdinarySetting(system);
   if (sources === undefined) return undefined;
   const message = `no inventory given, and this command cannot read an ordinary inventory, as in ${sources}`;
   const command = commandFor(undefined);
@@ -243,7 +243,7 @@ function nothingNamed(
     suggestLint(system) ??
     adviseOnStoppedSearch(system, system.cwd);
   // The names of our own format mean nothing to someone who has other inventories.
-  if (help !== undefined && request.takesUnconverted === true)
+  if (help !== undefined && request.takesOrdinary === true)
     return diagnostic('load/not-found', nowhere, 'no inventory given', { help });
   const folderList = [...folders]
     .map(([folder, description]) => `\`${folder}\` (${description})`)

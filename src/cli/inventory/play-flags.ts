@@ -42,7 +42,7 @@ export const playbooksFlag = {
 } as const satisfies Flags;
 
 export const evaluateFlag = {
-  evaluate: { kind: 'switch', description: 'use the results of templates instead of their text' },
+  evaluate: { kind: 'boolean', description: 'use the results of templates instead of their text' },
 } as const satisfies Flags;
 
 export const playFlags = {

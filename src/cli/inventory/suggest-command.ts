@@ -30,7 +30,7 @@ interface TypedFlag {
 }
 
 interface Words {
-  /** The last value of a flag, or true for a switch. */
+  /** The last value of a flag, or true for a boolean flag. */
   readonly flags: Readonly<Record<string, string | boolean | undefined>>;
   /** Each flag in order, except `-i`. */
   readonly typedFlags: readonly TypedFlag[];
@@ -150,7 +150,7 @@ function suggestRun(words: readonly string[], [file, ...others]: readonly string
 function readWords({ system, command: { name }, args, commands }: TypedLine): Words {
   const options = Object.fromEntries(
     [...knownFlags(commands)].map(([flag, { kind, short }]) => {
-      const type = kind === 'switch' ? 'boolean' : 'string';
+      const type = kind === 'boolean' ? 'boolean' : 'string';
       return [flag, { type, ...(short !== undefined && { short }) }] as const;
     }),
   );
@@ -224,7 +224,7 @@ function suggestImport(
   const path = resolve(system.cwd, word ?? '');
   if (word === undefined || system.kindOf(path) === undefined) return undefined;
   const commandLine = args.toSpliced(args.lastIndexOf(word), 1).map(shellWord).join(' ');
-  const request = { scriptPath: '', takesUnconverted: true, commandLine };
+  const request = { scriptPath: '', takesOrdinary: true, commandLine };
   const below =
     system.kindOf(path) === 'folder' ? suggestEnvironments(system, path, request) : undefined;
   return below ?? `run \`${commandFor(word)(commandLine)}\``;

@@ -7,14 +7,14 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { Selection } from '../../inventory/resolve/select.js';
 import { validateApplied } from '../../inventory/pipeline.js';
-import { lintUnconverted } from '../../tools/lint/lint-project.js';
+import { lintOrdinary } from '../../tools/lint/lint-project.js';
 import { mostSeriousFirst } from '../../tools/lint/most-serious-first.js';
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
 import { addValidation } from './add-validation.js';
 import {
   openResolution,
-  resolveUnconverted,
+  resolveOrdinary,
   withInventoryPath,
   withOpenInventory,
   withResolvedInventory,
@@ -35,13 +35,13 @@ export async function withCheckedInventory(
   { playbookDir }: PlayOptions,
   run: (resolution: CheckedResolution) => Promise<CommandResult>,
 ): Promise<CommandResult> {
-  const { unconverted, mixed } = request;
-  if (unconverted !== undefined)
+  const { ordinary, mixed } = request;
+  if (ordinary !== undefined)
     return await withOpenInventory(system, request, (opened) => {
-      const resolution = resolveUnconverted(opened, request);
+      const resolution = resolveOrdinary(opened, request);
       if (!resolution.valid) return run(resolution);
       // The rules need all hosts, whichever are selected.
-      const findings = lintUnconverted(resolveUnconverted(opened), unconverted.sources, {
+      const findings = lintOrdinary(resolveOrdinary(opened), ordinary.sources, {
         playbooks: [],
         playbookDir,
       });

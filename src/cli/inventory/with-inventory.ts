@@ -2,7 +2,7 @@
  * The preamble of commands. A command says what it needs (a path, a loaded or a resolved inventory)
  * and runs only if the inventory exists. Errors inside the inventory are left to the command.
  */
-import { addIfImplicit } from '../../ansible/unconverted/implicit-localhost.js';
+import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { resolveApplied, type Resolution } from '../../inventory/pipeline.js';
 import type { System } from '../../base/platform/system.js';
@@ -51,9 +51,8 @@ export async function withOpenInventory(
       ? failure(system, diagnostics, request.colour)
       : await run({ value, diagnostics });
   };
-  const { unconverted, environment, mixed } = request;
-  if (unconverted !== undefined)
-    return await runIfRead(await analysis.openUnconverted(unconverted));
+  const { ordinary, environment, mixed } = request;
+  if (ordinary !== undefined) return await runIfRead(await analysis.openOrdinary(ordinary));
   return await withInventoryPath(system, request, async (path) =>
     runIfRead(
       await (mixed && environment?.typed[0] === path
@@ -74,9 +73,9 @@ export async function withResolvedInventory(
   selection: Selection,
   run: Run<OpenResolution>,
 ): Promise<CommandResult> {
-  if ((request.unconverted ?? request.mixed) !== undefined)
+  if ((request.ordinary ?? request.mixed) !== undefined)
     return await withOpenInventory(system, request, (opened) =>
-      run(resolveUnconverted(opened, selection)),
+      run(resolveOrdinary(opened, selection)),
     );
   return await withInventoryPath(system, request, async (path) =>
     run(openResolution(system, await resolveApplied(system, path, selection))),
@@ -93,7 +92,7 @@ export function openResolution(system: System, resolution: Resolution): OpenReso
 }
 
 /** A source that was not read makes the resolution invalid. */
-export function resolveUnconverted(
+export function resolveOrdinary(
   { value: inventory, diagnostics: earlier }: Outcome<OpenInventory>,
   selection: Selection = everything,
 ): OpenResolution {
@@ -115,5 +114,5 @@ export function selectIfImplicit(listed: OpenResolution, host: string): OpenReso
   const value = listed.valid ? listed.inventory : addIfImplicit(listed.inventory, host);
   if (value === listed.inventory) return listed;
   const diagnostics = listed.diagnostics.filter(({ code }) => code !== 'resolve/unknown-selection');
-  return resolveUnconverted({ value, diagnostics }, { ...everything, hosts: [host] });
+  return resolveOrdinary({ value, diagnostics }, { ...everything, hosts: [host] });
 }

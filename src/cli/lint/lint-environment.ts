@@ -9,15 +9,15 @@ import { settings as ansibleSettings } from '../../formats/ansible-config/settin
 import { findTypedInventory } from '../../ansible/environments/find-environment.js';
 import type { FindRequest } from '../../ansible/environments/find-inventory.js';
 import type { Member } from '../../tools/discover/member.js';
-import { lintUnconverted } from '../../tools/lint/lint-project.js';
+import { lintOrdinary } from '../../tools/lint/lint-project.js';
 import { readConfiguredLevels } from '../../tools/lint/settings.js';
-import { resolveUnconverted } from '../inventory/with-inventory.js';
+import { resolveOrdinary } from '../inventory/with-inventory.js';
 import {
   describeResult,
   skipWithoutAnsible,
   weighFindings,
   type Opened,
-} from '../several/check-unconverted.js';
+} from '../several/check-ordinary.js';
 import { acceptUnreadSources, type Settings } from './lint-without-hosts.js';
 import { summarize, type LintReport } from './lint-report.js';
 
@@ -25,11 +25,7 @@ export function lintEnvironment(member: Member, opened: Opened, settings: Settin
   const skipped = skipWithoutAnsible(member, opened);
   if (skipped !== undefined) return { ...skipped, describe: () => skipped.lines };
   const { value: inventory } = opened;
-  const findings = lintUnconverted(
-    resolveUnconverted(opened),
-    member.environment.sources,
-    settings,
-  );
+  const findings = lintOrdinary(resolveOrdinary(opened), member.environment.sources, settings);
   return {
     file: member.name,
     diagnostics: weighFindings(

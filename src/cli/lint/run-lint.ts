@@ -8,15 +8,15 @@ import { resolve } from 'node:path';
 import { openAnalysis } from '../../ansible/analysis/analysis.js';
 import type { System } from '../../base/platform/system.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
-import { unconvertedMember } from '../../tools/discover/member.js';
+import { ordinaryMember } from '../../tools/discover/member.js';
 import type { Targets } from '../../tools/discover/targets.js';
 import { mostSeriousFirst } from '../../tools/lint/most-serious-first.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';
 import { mentionIgnoredSetting } from '../inventory/passwords.js';
-import { openUnconverted } from '../several/check-unconverted.js';
-import { chooseInventories, takeUnconverted } from '../several/choose-inventories.js';
+import { openOrdinary } from '../several/check-ordinary.js';
+import { chooseInventories, takeOrdinary } from '../several/choose-inventories.js';
 import {
   checkResult,
   combineReports,
@@ -115,7 +115,7 @@ async function lintOne(system: System, request: LintRequest): Promise<CheckRepor
   if (environment?.typed.length === 0) {
     refuseFix(request);
     const opened = await analysis.open(environment, request.reading);
-    const member = unconvertedMember(system, environment);
+    const member = ordinaryMember(system, environment);
     const report = finishReport(lintEnvironment(member, opened, request));
     return opened.value.listHosts().length > 0 ? report : offerWithoutHosts(system, report);
   }
@@ -135,7 +135,7 @@ async function lintSeveral(
   request: LintRequest,
 ): Promise<CheckReport> {
   const chosen = await chooseInventories(system, targets, {
-    ...takeUnconverted(request.reading),
+    ...takeOrdinary(request.reading),
     playbooks: request.playbooks,
     readsPlays: true,
   });
@@ -208,7 +208,7 @@ async function lintMembers(
   const typed = await lintAllTyped(system, inventories, request);
   if (members.length === paths.length) return typed;
   const byName = new Map(typed.map((report) => [report.file, report]));
-  const opened = await openUnconverted(inventories, request.reading);
+  const opened = await openOrdinary(inventories, request.reading);
   return members.flatMap((member): LintReport | [] => {
     const outcome = opened.get(member);
     return outcome ? lintEnvironment(member, outcome, request) : (byName.get(member.name) ?? []);

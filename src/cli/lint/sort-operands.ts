@@ -8,7 +8,7 @@ import { enterProject, withSettingsOf } from './enter-project.js';
 import type { Targets } from '../../tools/discover/targets.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
-import { detectUnconverted, type UnconvertedFlagValues } from '../inventory/unconverted-flags.js';
+import { detectOrdinary, type OrdinaryFlagValues } from '../inventory/ordinary-flags.js';
 import { targetsOf, type TargetOptions } from '../several/targets.js';
 import { listNamed } from '../../ansible/environments/find-environment.js';
 import {
@@ -28,7 +28,7 @@ export interface Linted {
   readonly isImplied?: boolean;
 }
 
-type Options = TargetOptions & UnconvertedFlagValues & { readonly fix: boolean };
+type Options = TargetOptions & OrdinaryFlagValues & { readonly fix: boolean };
 
 /** Divides the operands into runs: one for each project, and one for all others. */
 export function splitProjects(system: System, options: Options): readonly (readonly string[])[] {
@@ -78,7 +78,7 @@ export function sortOperands(given: Context, options: Options): Linted {
 
 /** For a command line that names one inventory or none. */
 function findInventories(named: Context, parts: readonly ProjectPart[], options: Options): Linted {
-  const context = detectUnconverted(named, { ...options, searches: !options.fix });
+  const context = detectOrdinary(named, { ...options, searches: !options.fix });
   const { project } = context;
   if (project === undefined || findMissingSource(context.system))
     return { context, targets: undefined, parts };

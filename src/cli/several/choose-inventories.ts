@@ -16,11 +16,11 @@ import type { System } from '../../base/platform/system.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';
 
-type ChoiceOptions = Pick<Choice, 'takesUnconverted' | 'hasPassword' | 'playbooks' | 'readsPlays'>;
+type ChoiceOptions = Pick<Choice, 'takesOrdinary' | 'hasPassword' | 'playbooks' | 'readsPlays'>;
 
 /** For a command that lets Ansible read the environments in its own formats. */
-export function takeUnconverted({ vault, runsSources }: OpenOptions): ChoiceOptions {
-  return { takesUnconverted: true, hasPassword: runsSources || vault.length > 0 };
+export function takeOrdinary({ vault, runsSources }: OpenOptions): ChoiceOptions {
+  return { takesOrdinary: true, hasPassword: runsSources || vault.length > 0 };
 }
 
 /** Throws a `Misuse` if Git cannot compare the revisions. */

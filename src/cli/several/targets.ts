@@ -13,7 +13,7 @@ export const filesOperand = {
 
 export const targetFlags = {
   recursive: {
-    kind: 'switch',
+    kind: 'boolean',
     short: 'r',
     description:
       'use every inventory below the given folders or the working directory, except those that Git ignores; beside a named one, skip those that are encrypted or dynamic',
@@ -26,7 +26,7 @@ export const targetFlags = {
     offers: 'revisions',
   },
   changed: {
-    kind: 'switch',
+    kind: 'boolean',
     description:
       'treat each FILE as a changed file and use the inventories that depend on it (for Git hooks)',
   },

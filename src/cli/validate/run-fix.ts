@@ -131,7 +131,7 @@ async function chosenPaths(
   request: FixRequest,
 ): Promise<Record<'paths' | 'allPaths', readonly string[]>> {
   if (request.targets !== undefined)
-    return await chooseInventories(system, request.targets, { takesUnconverted: true });
+    return await chooseInventories(system, request.targets, { takesOrdinary: true });
   const located = locateInventory(system, request);
   const paths = located.ok ? [located.value] : [];
   return { paths, allPaths: paths };

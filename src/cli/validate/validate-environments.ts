@@ -8,14 +8,14 @@ import { counted } from '../../base/text/counted.js';
 import type { Inventories } from '../../tools/discover/choose-inventories.js';
 import type { Member } from '../../tools/discover/member.js';
 import { levelUnreadSource, readConfiguredLevels } from '../../tools/lint/settings.js';
-import { resolveUnconverted } from '../inventory/with-inventory.js';
+import { resolveOrdinary } from '../inventory/with-inventory.js';
 import {
   describeResult,
-  openUnconverted,
+  openOrdinary,
   skipWithoutAnsible,
   weighFindings,
   type Opened,
-} from '../several/check-unconverted.js';
+} from '../several/check-ordinary.js';
 import { withSeverity, type InventoryReport } from '../terminal/check-result.js';
 
 export async function validateEnvironments(
@@ -23,7 +23,7 @@ export async function validateEnvironments(
   reading: OpenOptions,
   isStrict: boolean,
 ): Promise<readonly InventoryReport[]> {
-  const opened = await openUnconverted(inventories, reading);
+  const opened = await openOrdinary(inventories, reading);
   return [...opened].map(
     ([member, outcome]) =>
       skipWithoutAnsible(member, outcome) ?? validateEnvironment(member, outcome, isStrict),
@@ -35,7 +35,7 @@ export function validateEnvironment(
   opened: Opened,
   isStrict: boolean,
 ): InventoryReport {
-  const { inventory, diagnostics: read } = resolveUnconverted(opened);
+  const { inventory, diagnostics: read } = resolveOrdinary(opened);
   const { unreadSources, warnings, isSound, files } = inventory;
   // A project that lets `lint` pass without a source has decided that for this check too.
   const levels = readConfiguredLevels(files.system);

@@ -6,7 +6,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Span } from '../../base/source/source.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
-import { parseSwitch } from '../../base/text/parse-switch.js';
+import { parseYesNo } from '../../base/text/parse-yes-no.js';
 import { writeText } from '../../formats/yaml/advice.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { isDisabled, locateDisabling } from '../model/disabled-hosts.js';
@@ -61,9 +61,7 @@ function checkReason(reason: string, span: Span): Diagnostic | undefined {
     return diagnostic('check/disabled', span, 'the reason in `disabled` is empty', {
       help: 'write the reason, `true` or `false`',
     });
-  const meaning = parseSwitch(
-    text.replace(/^[yt]$/i, 'yes').replace(/^(?:[nf]|none|null)$/i, 'no'),
-  );
+  const meaning = parseYesNo(text.replace(/^[yt]$/i, 'yes').replace(/^(?:[nf]|none|null)$/i, 'no'));
   if (meaning !== undefined)
     return diagnostic(
       'check/disabled',

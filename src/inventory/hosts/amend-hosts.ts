@@ -73,7 +73,7 @@ function joinTags(lists: readonly NameList[]): NameList {
 function findConflicts(host: string, amendments: readonly HostDefinition[]): Diagnostic[] {
   if (amendments.length < 2) return [];
   // Two reasons both say "true".
-  const switches = amendments.flatMap(({ disabled: by }) =>
+  const disablings = amendments.flatMap(({ disabled: by }) =>
     by
       ? { by, value: { kind: 'bool', value: by.value !== false, ...spanOf(by.span) } as const }
       : [],
@@ -83,6 +83,6 @@ function findConflicts(host: string, amendments: readonly HostDefinition[]): Dia
       amendments.flatMap(({ vars }) => vars ?? []),
       amendments.flatMap((amendment) => transportLayerOf(amendment) ?? []),
     ),
-    ...clashesAt({ key: 'disabled', parent: undefined }, switches),
+    ...clashesAt({ key: 'disabled', parent: undefined }, disablings),
   ].map((clash) => reportAmendmentClash(clash, `host \`${host}\``));
 }

@@ -89,10 +89,11 @@ function resolveSelected(
   const { selection, usesMarkers } = options;
   const diagnostics: Diagnostic[] = [];
   const effective = new Set<Node>();
-  const twins = new Map<Node, Set<Node>>();
+  const duplicates = new Map<Node, Set<Node>>();
   const merger = createMerger(original, usesMarkers, {
     marked: (node) => void effective.add(node),
-    twin: (survivor, dropped) => void memo(twins, survivor, () => new Set<Node>()).add(dropped),
+    duplicate: (survivor, dropped) =>
+      void memo(duplicates, survivor, () => new Set<Node>()).add(dropped),
     badAppend: badAppendReporter(diagnostics),
   });
   const collect = <T>(outcome: Outcome<T>): T => {
@@ -107,7 +108,8 @@ function resolveSelected(
   if (usesMarkers) for (const host of hosts) host.variables();
   // A marker that was dropped as a duplicate of an effective marker counts as effective too. The
   // loop also visits the markers that it adds.
-  for (const node of effective) for (const dropped of twins.get(node) ?? []) effective.add(dropped);
+  for (const node of effective)
+    for (const dropped of duplicates.get(node) ?? []) effective.add(dropped);
   const describeHosts = hostDescriber(inventory.hosts);
   pushAll(diagnostics, findVarsConflicts(inventory));
   pushAll(diagnostics, findConflicts(inventory, members, describeHosts));

@@ -12,7 +12,7 @@ export interface ListVariables {
   readonly find?: (name: string) => Node | undefined;
 }
 import type { Layer } from './layer.js';
-import type { UnconvertedGroup } from './unconverted-group.js';
+import type { OrdinaryGroup } from './ordinary-group.js';
 
 /** A variable that `compose` created. */
 export interface ComposedVariable {
@@ -75,7 +75,7 @@ export interface ResolvedInventory {
   /** True if a setting of Ansible replaces characters in the names of the groups that it receives. */
   readonly hasRenamedGroups?: boolean;
   /** Set for an ordinary inventory: its groups in Ansible's order, which the tags stand for. */
-  readonly ordinaryGroups?: readonly UnconvertedGroup[];
+  readonly ordinaryGroups?: readonly OrdinaryGroup[];
   /**
    * Set if Ansible merges a typed inventory with other sources. `typed` has all its own hosts. `whole`
    * has the hosts and groups of all sources, as an ordinary inventory.

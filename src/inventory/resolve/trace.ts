@@ -32,7 +32,7 @@ export interface Write<Layer> {
   /** There is more than one writer only if their values are, or may be, maps. */
   readonly writers: Peers<Layer>;
   /** Peers that only repeat an identical value. */
-  readonly twins: readonly Writer<Layer>[];
+  readonly duplicates: readonly Writer<Layer>[];
   /**
    * The combined value of the writers. A map has no entries here: its keys have their own traces.
    */
@@ -46,7 +46,7 @@ export interface Write<Layer> {
 
 /**
  * A writer that is ignored because it conflicts with a peer, or is inside a conflicting map or a
- * twin.
+ * duplicate.
  */
 export interface Drop<Layer> {
   readonly kind: 'drop';
@@ -156,14 +156,14 @@ function addPeers<Layer>(history: MergeHistory<Layer>, peers: readonly Writer<La
   const [first] = peers;
   if (first === undefined) return;
   const writers: [Writer<Layer>, ...Writer<Layer>[]] = [first];
-  const twins: Writer<Layer>[] = [];
+  const duplicates: Writer<Layer>[] = [];
   const conflicts: Writer<Layer>[] = [];
   let united = first.entry.value;
   for (const peer of peers) {
     if (peer === first) continue;
     const { value } = peer.entry;
     if (contradicts(united, value)) conflicts.push(peer);
-    else if (effectOf(value) !== 'merge' && identical(united, value)) twins.push(peer);
+    else if (effectOf(value) !== 'merge' && identical(united, value)) duplicates.push(peer);
     else {
       writers.push(peer);
       united = unify(withoutEntries(united), withoutEntries(value));
@@ -174,7 +174,7 @@ function addPeers<Layer>(history: MergeHistory<Layer>, peers: readonly Writer<La
   steps.push({
     kind: 'write',
     writers,
-    twins,
+    duplicates,
     node,
     effect: effectOf(node),
     lowerKind: shape?.kind,
@@ -242,7 +242,7 @@ function traceKeys<Layer>(
       addPeers(historyOf(keys, key), peers);
       uncovered?.add(key);
     }
-    for (const twin of step.twins) dropKeysOf(twin, 'identical');
+    for (const duplicate of step.duplicates) dropKeysOf(duplicate, 'identical');
   }
   const children = new Map<string, Trace<Layer>>();
   const names = keys.histories.keys();

@@ -24,16 +24,16 @@ export interface Clash {
 }
 
 /** Called when a marked value is dropped in favour of an identical one. */
-export type TwinListener = (survivor: Node, dropped: Node) => void;
+export type DuplicateListener = (survivor: Node, dropped: Node) => void;
 
 /** Merges two values. `first` wins any clash, and its keys come first. */
-export function unify(first: Node, second: Node, twin?: TwinListener): Node {
+export function unify(first: Node, second: Node, duplicate?: DuplicateListener): Node {
   if (first.kind === 'unknown' || second.kind === 'unknown') return unifyUnknown(first, second);
   const firstMap = plainMap(first);
   const secondMap = plainMap(second);
   if (firstMap === undefined || secondMap === undefined) {
-    if (twin !== undefined && markerOf(second) !== undefined && identical(first, second))
-      twin(first, second);
+    if (duplicate !== undefined && markerOf(second) !== undefined && identical(first, second))
+      duplicate(first, second);
     return first;
   }
   const entries: Entry[] = [...firstMap.entries];
@@ -42,7 +42,7 @@ export function unify(first: Node, second: Node, twin?: TwinListener): Node {
     const index = indexOf(entry.key);
     const existing = index === undefined ? undefined : entries[index];
     if (index === undefined || existing === undefined) entries.push(entry);
-    else entries[index] = withValue(existing, unify(existing.value, entry.value, twin));
+    else entries[index] = withValue(existing, unify(existing.value, entry.value, duplicate));
   }
   const { source, start, end } = first;
   return { kind: 'map', entries, source, start, end, sensitive: sensitiveOf(first, second) };

@@ -8,7 +8,7 @@ import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { variableName } from '../model/safe-name.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { overlay, settle, effectOf, type OverlayListener } from './overlay.js';
-import { unify, type TwinListener } from './unify.js';
+import { unify, type DuplicateListener } from './unify.js';
 
 /** One top-level variable. `rank` is the index of its name in `VariableMerger.names`. */
 export interface Variable {
@@ -38,7 +38,7 @@ export interface VariableMerger {
 
 /** Callbacks for events during a merge. */
 export interface MergeListener extends OverlayListener {
-  readonly twin: TwinListener;
+  readonly duplicate: DuplicateListener;
 }
 
 /** Creates a merger for `inventory`. `usesMarkers` is false if no file contains a merge marker. */
@@ -54,8 +54,8 @@ export function createMerger(
   const overlayPair = pairwise(newId, (lower, higher) =>
     overlay(lower.value, higher.value, { key: higher.name, parent: undefined }, listener),
   );
-  const twin = usesMarkers ? listener.twin : undefined;
-  const unifyPair = pairwise(newId, (first, second) => unify(first.value, second.value, twin));
+  const duplicate = usesMarkers ? listener.duplicate : undefined;
+  const unifyPair = pairwise(newId, (first, second) => unify(first.value, second.value, duplicate));
   const slots = new Array<Variable | undefined>(names.length).fill(undefined);
   const final = new Map<Variable, Variable | undefined>();
 

@@ -3,13 +3,13 @@
  * are not copied. Floats become NaN: no field accepts one, and `1.0` must not pass as `1`.
  */
 import type { MapNode, Node } from '../../formats/yaml/node.js';
-import { isOrdinaryHost } from './ordinary-host.js';
+import { isSimpleHost } from './simple-host.js';
 import { hostList, roleAt, type FieldRole } from './field-roles.js';
 
 export type Plain = string | number | boolean | null | Plain[] | { [key: string]: Plain };
 
 /** A placeholder for hosts that need no validation. */
-const ordinaryHost: Plain = { name: 'ordinary' };
+const simpleHost: Plain = { name: 'simple' };
 
 /** Converts a node whose role is `role`. `__proto__` is treated as an ordinary key. */
 export function toPlain(node: Node, role: FieldRole | undefined): Plain {
@@ -32,7 +32,7 @@ export function toPlain(node: Node, role: FieldRole | undefined): Plain {
       const itemRole = roleAt(role, '*');
       if (role === hostList)
         return node.items.map((item) =>
-          isOrdinaryHost(item) ? ordinaryHost : toPlain(item, itemRole),
+          isSimpleHost(item) ? simpleHost : toPlain(item, itemRole),
         );
       return node.items.map((item) => toPlain(item, itemRole));
     }

@@ -81,12 +81,12 @@ export function scopesOf(
   inventories: readonly InventoryIndex[],
 ): ReadonlySet<string> {
   const bySpan = groupedBy(namesakesOf(mention, inventories), ({ span }) => spanKey(span));
-  const shared = [...bySpan.values()].filter((twins) => twins.length > 1);
+  const shared = [...bySpan.values()].filter((atOneSpan) => atOneSpan.length > 1);
   const scopes = new Set([mention.scope]);
   for (const scope of scopes)
-    for (const twins of shared)
-      if (twins.some((twin) => twin.scope === scope))
-        for (const twin of twins) scopes.add(twin.scope);
+    for (const atOneSpan of shared)
+      if (atOneSpan.some((neighbour) => neighbour.scope === scope))
+        for (const neighbour of atOneSpan) scopes.add(neighbour.scope);
   return scopes;
 }
 

@@ -51,8 +51,8 @@ export function mentionsOfKey(
     for (const mention of takeMatches(unmatched, current)) {
       matches.add(mention);
       if (mention.path.keys.includes(null)) add(mention.path);
-      for (const twin of bySpan.get(spanKey(mention.span)) ?? [])
-        if (twin !== mention) add(twin.path);
+      for (const neighbour of bySpan.get(spanKey(mention.span)) ?? [])
+        if (neighbour !== mention) add(neighbour.path);
       bySpan.delete(spanKey(mention.span));
     }
     for (const [from, to] of links)

@@ -1,6 +1,6 @@
 /** The hover for a variable in any file of a project, with a part for each environment that reaches the file. */
 import { findDefinitions } from '../../ansible/analysis/definitions.js';
-import { listUnconvertedFiles } from '../../ansible/layers/open-inventory.js';
+import { listOrdinaryFiles } from '../../ansible/layers/open-inventory.js';
 import { summarizeUnread } from '../../ansible/playbooks/gap-messages.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
@@ -18,7 +18,7 @@ import {
 import { lacksAnsible, type OpenEnvironment, type ProjectView } from './open-environment.js';
 import { listSources, locateVariable, type Cursor, type VariableAt } from './variable-at.js';
 import type { Answer } from '../../ansible/analysis/answers/model.js';
-import { type Reach, isInDefinition } from '../../ansible/analysis/answers/in-file.js';
+import { type Completeness, isInDefinition } from '../../ansible/analysis/answers/in-file.js';
 import { askAtVariable } from './ask-at-cursor.js';
 
 export interface ProjectHover {
@@ -28,7 +28,7 @@ export interface ProjectHover {
 
 interface Part {
   readonly answers: readonly Answer[];
-  readonly reach: Reach;
+  readonly reach: Completeness;
   readonly opened: OpenEnvironment;
 }
 
@@ -136,7 +136,7 @@ function listNotes(opened: OpenEnvironment): readonly string[] {
     ? undefined
     : diagnostics.find(({ severity }) => severity === 'error');
   return [
-    ...listUnconvertedFiles(inventory)
+    ...listOrdinaryFiles(inventory)
       .filter(isEdited)
       .map(
         ({ name }) =>

@@ -5,7 +5,7 @@ import { withoutPlainSecrets } from '../../base/diagnostics/conceal-plain.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isNowhere, spanOf, type Span } from '../../base/source/source.js';
 import { adaptRules } from '../../tools/lint/adapt-rules.js';
-import { lintUnconverted, lintWithoutHosts } from '../../tools/lint/lint-project.js';
+import { lintOrdinary, lintWithoutHosts } from '../../tools/lint/lint-project.js';
 import { findingsWithAdopted } from '../../tools/lint/lint.js';
 import { lintOptionsFor } from '../../tools/lint/neighbours.js';
 import { describeOtherSources } from '../../tools/lint/other-sources.js';
@@ -96,7 +96,7 @@ function lintOthers(opened: OpenEnvironment): Report {
   const { environment, inventory, playbookDir } = opened;
   return {
     file: environment.name,
-    diagnostics: lintUnconverted(opened, environment.sources, { playbooks: [], playbookDir }),
+    diagnostics: lintOrdinary(opened, environment.sources, { playbooks: [], playbookDir }),
     varsFiles: [...inventory.varsFiles.keys()],
   };
 }

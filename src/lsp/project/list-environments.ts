@@ -148,7 +148,7 @@ function toEnvironment({ system }: Files, source: string): Environment {
   const isTyped =
     marked.length === 0 &&
     system.kindOf(source) === 'file' &&
-    findFormat(system, [source]) !== 'unconverted';
+    findFormat(system, [source]) !== 'ordinary';
   return {
     sources: [source],
     typed: isTyped ? [source] : marked,

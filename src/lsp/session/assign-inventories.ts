@@ -193,6 +193,6 @@ function isNeeded(sessionState: SessionState, key: string): boolean {
 function isExplicitEntry({ inventory }: SessionState, path: string, text: string): boolean {
   return (
     recognize(path, text) === 'marked' ||
-    (path === inventory && formatOf(findKindOfSource({ path, text })) !== 'unconverted')
+    (path === inventory && formatOf(findKindOfSource({ path, text })) !== 'ordinary')
   );
 }

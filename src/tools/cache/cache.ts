@@ -37,7 +37,7 @@
 import { dirname, join } from 'node:path';
 import { cacheFolder } from '../../base/platform/cache-folder.js';
 import type { System } from '../../base/platform/system.js';
-import { parseSwitch } from '../../base/text/parse-switch.js';
+import { parseYesNo } from '../../base/text/parse-yes-no.js';
 import { build } from './build.js';
 import { shortDigest } from './checksum.js';
 import { isUsableFolder, type Disk } from './disk.js';
@@ -79,14 +79,14 @@ export { cacheFolder };
 /** The subfolder of the cache that contains compiled code. */
 export const codeFolderName = 'v8';
 
-const switchVariable = 'INVENTORY_SCRIPT_CACHE';
+const enablingVariable = 'INVENTORY_SCRIPT_CACHE';
 
 /**
  * Decides how a run uses the cache. The flag overrides the environment, which overrides the
  * inventory (checked later). Returns undefined if the cache must not be used.
  */
 export function planCache(system: System, flag: CacheFlag): CachePlan | undefined {
-  const isEnabled = parseSwitch(system.env[switchVariable]);
+  const isEnabled = parseYesNo(system.env[enablingVariable]);
   if (flag === 'avoid' || (flag !== 'refresh' && isEnabled === false)) return undefined;
   const folder = cacheFolder(system);
   if (folder === undefined) return undefined;

@@ -4,7 +4,7 @@
  * Loads late: only a command that would start Ansible needs it.
  */
 import { join } from 'node:path';
-import type { ReplyStore } from '../../ansible/unconverted/reply-store.js';
+import type { ReplyStore } from '../../ansible/ordinary/reply-store.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { build } from './build.js';

@@ -14,7 +14,7 @@ import type { Segment } from '../../inventory/expr/template-files.js';
 import { segmentsOf, isOn, textArgument } from '../../ansible/analysis/host-files/arguments.js';
 import { mapBoth, type Both } from './both.js';
 import { pairBy } from './plays/pair-plays.js';
-import { isSwitchKeyword, isSwitchOption } from './switches.js';
+import { isBooleanKeyword, isBooleanOption } from './boolean-options.js';
 import { respellFacts } from '../../ansible/templates/fact-keys.js';
 
 /** The arguments and the keywords, each in one spelling. */
@@ -127,10 +127,10 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
       kind: 'map',
       entries: partsOfCall(call)[part],
     }));
-    const isSwitch = (keys: readonly string[]): boolean =>
-      leadsToSwitch(calls.new, isKeyword, keys);
+    const takesBoolean = (keys: readonly string[]): boolean =>
+      leadsToBoolean(calls.new, isKeyword, keys);
     const change = { ...maps, keys: [], isKeyword };
-    return compare(digests, change, { isSpelled: isShort || isKeyword, isSwitch });
+    return compare(digests, change, { isSpelled: isShort || isKeyword, takesBoolean });
   });
 }
 
@@ -139,15 +139,15 @@ interface Spelling {
   /** True if a text may stand for a number. */
   readonly isSpelled: boolean;
   /** Whether it may stand for a boolean under these keys. */
-  readonly isSwitch: (keys: readonly string[]) => boolean;
+  readonly takesBoolean: (keys: readonly string[]) => boolean;
 }
 
 /**
- * Whether the keys lead to a *switch*: an option or keyword for which Ansible takes `"yes"` as `true`. The arguments of
- * a missing role and of `add_host` are variables, so they are never switches. A nested key can be one only below a
+ * Whether the keys lead to an option or keyword for which Ansible takes `"yes"` as `true`. The arguments of
+ * a missing role and of `add_host` are variables, so they never count. A nested key counts only below a
  * keyword such as `module_defaults`, whose map holds options.
  */
-function leadsToSwitch(
+function leadsToBoolean(
   { module, gap }: Call,
   isKeyword: boolean,
   keys: readonly string[],
@@ -158,10 +158,10 @@ function leadsToSwitch(
       isKeyword &&
       keys.length === 2 &&
       !/^(?:environment$|ansible_)/.test(key) &&
-      isSwitchOption(inner)
+      isBooleanOption(inner)
     );
-  if (isKeyword || module === 'play') return isSwitchKeyword(key);
-  return gap === undefined && module !== 'add_host' && isSwitchOption(key);
+  if (isKeyword || module === 'play') return isBooleanKeyword(key);
+  return gap === undefined && module !== 'add_host' && isBooleanOption(key);
 }
 
 function compare(digests: Digests, change: PartChange, spelling: Spelling): readonly PartChange[] {
@@ -193,12 +193,12 @@ function isSameLeaf(
   digests: Digests,
   leaves: Both<readonly Segment[]>,
   keys: readonly string[],
-  { isSpelled, isSwitch }: Spelling,
+  { isSpelled, takesBoolean }: Spelling,
 ): boolean {
   const [texts, types] = [mapBoth(leaves, digests.ofSegments), mapBoth(leaves, typeOfLeaf)];
   if (types.old === types.new) return texts.old === texts.new;
   return (
-    ([types.old, types.new].includes('boolean') ? isSwitch(keys) : isSpelled) &&
+    ([types.old, types.new].includes('boolean') ? takesBoolean(keys) : isSpelled) &&
     [types.old, types.new].includes('text') &&
     spellingOf(texts.old) === spellingOf(texts.new)
   );

@@ -30,9 +30,7 @@ import { addDerivedValues } from './derived/add-derived.js';
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
   const matches = matchHosts(old.resolved, current.resolved);
   const isConversion = haveOtherFormats(old, current);
-  const isUnconverted = [old, current].some(
-    ({ resolved }) => resolved.ordinaryGroups !== undefined,
-  );
+  const isOrdinary = [old, current].some(({ resolved }) => resolved.ordinaryGroups !== undefined);
   const renames: TagRenames = isConversion
     ? new Map()
     : findTagRenames(old.resolved, current.resolved);
@@ -49,7 +47,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const compareDefinitions = (): readonly Change[] => {
     const tags = compareTags(old, current, pairs, renames);
     const ofGroups = [
-      ...(isUnconverted ? tags.flatMap(asGroupChange) : tags),
+      ...(isOrdinary ? tags.flatMap(asGroupChange) : tags),
       ...compareGroups(old, current, pairs, renames),
       ...compareChildOrder(old, current, renames),
       ...compareGroupVariables(old, current, renames, [...variables.changes, ...ofAdded.changes]),
@@ -78,7 +76,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     sides: { old, new: current },
     reordered: split.reordered,
     ...exposure,
-    isUnconverted,
+    isOrdinary,
     hosts: {
       touched: touched.size,
       old: old.resolved.hosts.length,

@@ -16,12 +16,12 @@ import type { Both } from './both.js';
  * - `equal`: calls were compared, and are the same.
  * - `differs`: a call differs, or may differ.
  */
-export const reaches = ['unread', 'skipped', 'overridden', 'traced', 'equal', 'differs'] as const;
+export const stages = ['unread', 'skipped', 'overridden', 'traced', 'equal', 'differs'] as const;
 
-export type Reach = (typeof reaches)[number];
+export type Stage = (typeof stages)[number];
 
 export interface Finding {
-  readonly reach: Reach;
+  readonly stage: Stage;
   /** True if a host skips it only because a name is undefined, which an unread vault or a missing role may set. */
   readonly isSkipAssumed: boolean;
   /** The names that its calls take for undefined, although something unread may set them. */
@@ -73,7 +73,7 @@ export function joinFindings(left: Finding | undefined, right: Finding): Finding
   if (left === undefined) return right;
   const [first, second] = [left.assumedNames, right.assumedNames];
   return {
-    reach: reaches.indexOf(left.reach) > reaches.indexOf(right.reach) ? left.reach : right.reach,
+    stage: stages.indexOf(left.stage) > stages.indexOf(right.stage) ? left.stage : right.stage,
     isSkipAssumed: left.isSkipAssumed || right.isSkipAssumed,
     assumedNames: second.size === 0 ? first : new Set([...first, ...second]),
   };

@@ -321,7 +321,7 @@ export interface Diff {
   /** The maps whose keys have moved, without an effect on a template in a variable. */
   readonly reordered: readonly Change[];
   /** True for an ordinary inventory, which has groups in place of tags. */
-  readonly isUnconverted: boolean;
+  readonly isOrdinary: boolean;
   /** The sides that lack encrypted text of the other side, and so may have its plain text anywhere. */
   readonly exposedSides: readonly SideKey[];
   /** What a reference to a secret replaces, or is replaced by. */

@@ -59,7 +59,7 @@ export interface ShownRemainder {
 
 /** `Changes` is `ChangesForPeople` or `ChangesForPrograms`. */
 export interface Review<Changes = ChangesForPeople>
-  extends ShownRemainder, Pick<Diff, 'hosts' | 'isUnconverted'> {
+  extends ShownRemainder, Pick<Diff, 'hosts' | 'isOrdinary'> {
   readonly names: Both<SideName>;
   readonly changes: Changes;
   readonly files: readonly ShownFile[];

@@ -2,7 +2,7 @@
 import type { Path } from '../../ansible/templates/convert-value.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { InspectedValue } from '../../base/secrecy/secrecy.js';
-import { isSwitch } from '../../base/secrecy/secret-names.js';
+import { isBooleanWord } from '../../base/secrecy/secret-names.js';
 import { findSecretFallbacks, holderBelow, isSecretAt } from '../../base/secrecy/secret-places.js';
 import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
 import type { Change } from './model.js';
@@ -31,7 +31,7 @@ export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
       const place = { name: inner ?? label, holder: holderBelow({ name: label }) };
       const text = String(scalar.value);
       return (
-        !isSwitch(text) &&
+        !isBooleanWord(text) &&
         (isSecretAt(place, scalar) || findSecretFallbacks(place, text).length > 0)
       );
     }) === true;

@@ -12,7 +12,7 @@ import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
 import { holdsPlaybook } from '../../ansible/environments/find-environments.js';
-import { isNamed, typedMember, unconvertedMember, type Member } from './member.js';
+import { isNamed, typedMember, ordinaryMember, type Member } from './member.js';
 import { mergeNamed, type Expansion } from './merge-named.js';
 import type { Targets } from './targets.js';
 import { findEnvironment, isLocked } from '../../ansible/environments/find-environment.js';
@@ -21,7 +21,7 @@ export interface Operands extends Pick<Targets, 'operands' | 'flagCount' | 'isRe
   /** Finds the one typed inventory of an operand that is not searched. */
   readonly locate: (operand: string) => Result<string, Diagnostic>;
   /** True if the command also works on ordinary inventories. */
-  readonly takesUnconverted?: boolean;
+  readonly takesOrdinary?: boolean;
   /** Without a password, an encrypted `inventory.yaml` counts as ours. */
   readonly hasPassword?: boolean;
 }
@@ -44,7 +44,7 @@ export async function expandOperands(
   const merged = mergeNamed(system, expansions);
   const members = markRequired(analysis.files, merged);
   return {
-    value: request.takesUnconverted === true ? leaveLockedToAnsible(system, members) : members,
+    value: request.takesOrdinary === true ? leaveLockedToAnsible(system, members) : members,
     diagnostics: merged.flatMap(({ diagnostics }) => diagnostics),
   };
 }
@@ -72,7 +72,7 @@ function leaveLockedToAnsible(system: System, members: readonly Member[]): reado
   const hasTyped = members.some((member) => member.path && !locked.has(member));
   return members.map((member) =>
     locked.has(member)
-      ? unconvertedMember(system, { ...member.environment, typed: [] }, hasTyped)
+      ? ordinaryMember(system, { ...member.environment, typed: [] }, hasTyped)
       : { ...member, isBesideTyped: member.isBesideTyped && hasTyped },
   );
 }
@@ -95,7 +95,7 @@ async function expandFolder(
   const isProject = !isHere && all.length > 0 && holdsPlaybook(system, folder);
   const single =
     !isProject && members.every(({ path }) => isHere && path === undefined)
-      ? findUnconverted(system, isHere ? [] : [folder], request)
+      ? findOrdinary(system, isHere ? [] : [folder], request)
       : undefined;
   const main = single && isNew(single, members) ? [single] : [];
   const isOptional = members.length + main.length > 0;
@@ -118,7 +118,7 @@ function isNew({ environment }: Member, others: readonly Member[]): boolean {
 async function search(
   analysis: Analysis,
   folder: string,
-  { takesUnconverted = false }: Operands,
+  { takesOrdinary = false }: Operands,
 ): Promise<readonly Member[]> {
   const { files } = analysis;
   const { system } = files;
@@ -128,31 +128,31 @@ async function search(
     environment.typed.map((path) => typedMember(system, path, environment)),
   );
   const inside = typed.filter(({ path = '' }) => searched.has(path));
-  const unconverted = environments
-    .filter((environment) => takesUnconverted && environment.typed.length === 0)
-    .map((environment) => unconvertedMember(system, environment, typed.length > 0));
+  const ordinary = environments
+    .filter((environment) => takesOrdinary && environment.typed.length === 0)
+    .map((environment) => ordinaryMember(system, environment, typed.length > 0));
   const placeOf = ({ path, environment }: Member): string => path ?? environment.sources[0] ?? '';
-  return [...(inside.length > 0 ? inside : typed), ...unconverted].sort((a, b) =>
+  return [...(inside.length > 0 ? inside : typed), ...ordinary].sort((a, b) =>
     byCodePoint(placeOf(a), placeOf(b)),
   );
 }
 
 /** What a command for a single inventory would give to Ansible. */
-function findUnconverted(
+function findOrdinary(
   system: System,
   files: readonly string[],
-  { takesUnconverted = false, hasPassword = false }: Operands,
+  { takesOrdinary = false, hasPassword = false }: Operands,
 ): Member | undefined {
-  if (!takesUnconverted) return undefined;
+  if (!takesOrdinary) return undefined;
   const located = findEnvironment(system, { files, scriptPath: 'inventory-script', hasPassword });
   return located.ok && located.value.typed.length === 0
-    ? unconvertedMember(system, located.value)
+    ? ordinaryMember(system, located.value)
     : undefined;
 }
 
 function expandName(system: System, operand: string, request: Operands): Contents {
-  const unconverted = findUnconverted(system, [operand], request);
-  if (unconverted !== undefined) return { members: [unconverted], diagnostics: [] };
+  const ordinary = findOrdinary(system, [operand], request);
+  if (ordinary !== undefined) return { members: [ordinary], diagnostics: [] };
   const located = request.locate(operand);
   if (!located.ok) return { members: [], diagnostics: [located.error] };
   const typed = [located.value];

@@ -34,14 +34,14 @@ export async function findInventoryFormats(
     operands: files.length === 0 ? ['.'] : files,
     flagCount: files.length,
     isRecursive: true,
-    takesUnconverted: true,
+    takesOrdinary: true,
     locate: locateQuietly(system),
   });
   const needsAnsible = members.some(
     ({ path, environment }) =>
       path === undefined ||
       findSourceFiles(system, environment.sources, defaultIgnoredNames).read.some(
-        (source) => findFormat(system, [source]) === 'unconverted',
+        (source) => findFormat(system, [source]) === 'ordinary',
       ),
   );
   const hasTyped = members.some(({ path }) => path !== undefined);

@@ -30,7 +30,7 @@ export function typedMember(from: Viewpoint, path: string, environment: Environm
   return { name: displayName(from, path), path, environment, isBesideTyped: false };
 }
 
-export function unconvertedMember(
+export function ordinaryMember(
   from: Viewpoint,
   environment: Environment,
   isBesideTyped = false,

@@ -7,7 +7,7 @@ import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
-import { unconvertedMember, type Member } from './member.js';
+import { ordinaryMember, type Member } from './member.js';
 
 /** What one operand stands for on its own. */
 export interface Expansion {
@@ -21,10 +21,10 @@ export interface Expansion {
 
 /** Each merged environment takes the place of its first operand. */
 export function mergeNamed(system: System, expansions: readonly Expansion[]): readonly Expansion[] {
-  const isUnconverted = ({ members }: Expansion): boolean =>
+  const isOrdinary = ({ members }: Expansion): boolean =>
     members.some(({ path }) => path === undefined);
-  if (!expansions.some(isUnconverted)) return expansions;
-  const withHosts = expansions.filter((each) => isUnconverted(each) && !isHostList(each));
+  if (!expansions.some(isOrdinary)) return expansions;
+  const withHosts = expansions.filter((each) => isOrdinary(each) && !isHostList(each));
   const shared = new Set(
     expansions.filter(
       (each) => (isHostList(each) && withHosts.length > 0) || holdsOnlyVariables(system, each),
@@ -38,7 +38,7 @@ export function mergeNamed(system: System, expansions: readonly Expansion[]): re
       return own.has(each) || shared.has(each) ? sourceOf(each) : [];
     });
     const environment = { ...member.environment, sources };
-    return { ...member, ...unconvertedMember(system, environment, member.isBesideTyped) };
+    return { ...member, ...ordinaryMember(system, environment, member.isBesideTyped) };
   };
   return expansions.flatMap((each) => {
     const own = groups.get(each) ?? (isNamedSource(each) ? undefined : new Set([each]));

@@ -20,12 +20,12 @@ export function isProjectFolder(system: System, word: string): boolean {
   const kindOf = (path: string): FileKind => findKindOfSource(readLeniently(system, path));
   if (system.kindOf(join(folder, 'ansible.cfg')) !== 'file')
     return paths.some((path) => /\.ya?ml$/.test(path) && kindOf(path) === 'playbook');
-  return paths.length === 0 || paths.some((path) => formatOf(kindOf(path)) !== 'unconverted');
+  return paths.length === 0 || paths.some((path) => formatOf(kindOf(path)) !== 'ordinary');
 }
 
 function standsForTyped(system: System, folder: string): boolean {
   const located = findInventory(system, { file: folder, scriptPath: '' });
   if ('cause' in located) return located.cause === 'ambiguous';
   if (findKindOfSource(readLeniently(system, located.path)) === 'playbook') return false;
-  return findFormat(system, [located.path]) !== 'unconverted';
+  return findFormat(system, [located.path]) !== 'ordinary';
 }

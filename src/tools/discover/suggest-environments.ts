@@ -51,7 +51,7 @@ function withLimit(choices: string, search: FoundProject): string {
 export function suggestEnvironments(
   system: System,
   folder: string,
-  { canRecurse = false, takesUnconverted = false, commandLine }: FindRequest,
+  { canRecurse = false, takesOrdinary = false, commandLine }: FindRequest,
   meant?: Environment,
 ): string | undefined {
   const search = searchForHint(system, folder);
@@ -63,8 +63,8 @@ export function suggestEnvironments(
   const byName = named
     .filter((path) => system.kindOf(path) === 'file')
     .map((path) => ({ sources: [path], typed: [], origin: 'found' as const, config: undefined }));
-  const all = below.length === 0 && takesUnconverted ? byName : below;
-  const usable = takesUnconverted ? all : all.filter(({ typed }) => typed.length > 0);
+  const all = below.length === 0 && takesOrdinary ? byName : below;
+  const usable = takesOrdinary ? all : all.filter(({ typed }) => typed.length > 0);
   if (all.length === 0) return undefined;
   if (usable.length === 0)
     return withLimit(
@@ -81,10 +81,10 @@ export function suggestEnvironments(
 /** What a search for ordinary inventories below the working directory gives; undefined if it is sure that there are none. */
 export function suggestImports(system: System): string | undefined {
   const search = searchForHint(system, system.cwd);
-  const unconverted = search.environments.filter(({ typed }) => typed.length === 0);
-  return unconverted.length === 0
+  const ordinary = search.environments.filter(({ typed }) => typed.length === 0);
+  return ordinary.length === 0
     ? describeLimit(search)
-    : withLimit(`this project has ${listChoices(system, unconverted)}`, search);
+    : withLimit(`this project has ${listChoices(system, ordinary)}`, search);
 }
 
 /**
@@ -154,9 +154,9 @@ function describeChoices(system: System, environment: Environment): readonly Cho
 }
 
 /** What Ansible's `inventory` setting names, if that is ordinary. */
-export function describeUnconvertedSetting(system: System): string | undefined {
+export function describeOrdinarySetting(system: System): string | undefined {
   const setting = readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST);
-  return setting !== undefined && findFormat(system, setting.value) === 'unconverted'
+  return setting !== undefined && findFormat(system, setting.value) === 'ordinary'
     ? describeSetting(system, setting)
     : undefined;
 }

@@ -122,7 +122,11 @@ function withIncluded(tag: Tag, { tags }: Inventory): readonly Tag[] {
 /** Returns a function that merges the inventory's `vars` with those of some tags, which are sorted by order. */
 function tagMerger(inventory: Inventory): MergeTags {
   const ignore = (): undefined => undefined;
-  const merger = createMerger(inventory, true, { marked: ignore, twin: ignore, badAppend: ignore });
+  const merger = createMerger(inventory, true, {
+    marked: ignore,
+    duplicate: ignore,
+    badAppend: ignore,
+  });
   return oncePerObject(
     (tags: readonly Tag[]) =>
       new Map(

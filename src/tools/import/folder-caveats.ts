@@ -97,7 +97,7 @@ function mayDiffer(migration: Migration, folder: PlayFolder): boolean {
 /** Undefined if that would run a source a second time, or ask for a password again. */
 async function openSources({ analysis, request }: Migration): Promise<OpenInventory | undefined> {
   if (request.json !== undefined) return undefined;
-  const { value } = await analysis.openUnconverted({
+  const { value } = await analysis.openOrdinary({
     sources: resolveSources(analysis.files.system, request.sources),
     playbookDir: request.playbookDir,
     vault: [],

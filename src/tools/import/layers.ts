@@ -30,7 +30,7 @@ export function computeTagLayers(
 ): TagLayers {
   const marks = new Set<string>();
   const values = new Map<GroupCombination, Map<string, Node>>();
-  const twins: (readonly string[])[] = [];
+  const duplicates: (readonly string[])[] = [];
   for (const contest of contests) {
     const { membership, variable } = contest;
     let value: Node | undefined;
@@ -41,14 +41,14 @@ export function computeTagLayers(
         for (const { group } of layer) marks.add(markOf(group, variable));
       value = behaviour === 'replace' ? higher : settle(merged(value, higher));
       if (layer.length > 1 && higher.kind === 'map')
-        twins.push(layer.map(({ group }) => markOf(group, variable)));
+        duplicates.push(layer.map(({ group }) => markOf(group, variable)));
     }
     if (value === undefined) continue;
     const membershipValues = values.get(membership);
     if (membershipValues === undefined) values.set(membership, new Map([[variable, value]]));
     else membershipValues.set(variable, value);
   }
-  alignMarks(marks, twins);
+  alignMarks(marks, duplicates);
   return {
     valueOf: (membership, variable) => values.get(membership)?.get(variable),
     isMarked: (group, variable) => marks.has(markOf(group, variable)),
@@ -82,10 +82,10 @@ function unifyLayer([first, ...rest]: readonly GroupValue[]): Node | undefined {
 }
 
 /** Identical maps of the same order get the same marker. */
-function alignMarks(marks: Set<string>, twins: readonly (readonly string[])[]): void {
+function alignMarks(marks: Set<string>, duplicates: readonly (readonly string[])[]): void {
   for (let before = -1; before < marks.size;) {
     before = marks.size;
-    for (const names of twins)
+    for (const names of duplicates)
       if (names.some((name) => marks.has(name))) for (const name of names) marks.add(name);
   }
 }

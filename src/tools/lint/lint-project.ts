@@ -25,7 +25,7 @@ interface ReadInventory {
 }
 
 /** The findings about all hosts of `sources`, with the diagnostics of reading them, in reading order. */
-export function lintUnconverted(
+export function lintOrdinary(
   { inventory, resolved, diagnostics }: ReadInventory,
   sources: readonly string[],
   choice: PlaybookChoice,

@@ -101,8 +101,10 @@ function entriesOf({ needed, redundant, choice }: Survivors): Entry[] {
     : [...needed, ...redundant, ...choice.writers, ...choice.repeaters];
 }
 
-function ownEntries({ writers, twins }: Write<undefined>): Entry[] {
-  return (twins.length === 0 ? writers : [...writers, ...twins]).map(({ entry }) => entry);
+function ownEntries({ writers, duplicates }: Write<undefined>): Entry[] {
+  return (duplicates.length === 0 ? writers : [...writers, ...duplicates]).map(
+    ({ entry }) => entry,
+  );
 }
 
 /** Whether repeating this value in a higher layer would change nothing. */
@@ -139,7 +141,7 @@ const mergingKinds: ReadonlySet<Node['kind'] | undefined> = new Set([
 
 /** Updates the survivors for a value that replaces the lower one. */
 function replaced(lower: Survivors, step: Write<undefined>): Survivors {
-  const { node, effect, lowerKind, twins } = step;
+  const { node, effect, lowerKind, duplicates } = step;
   const entries = ownEntries(step);
   const hasLower = lowerKind !== undefined || lower.hides;
   const couldMerge =
@@ -160,7 +162,8 @@ function replaced(lower: Survivors, step: Write<undefined>): Survivors {
       entries.filter((entry) => !hasKeys(entry)),
     );
   // Identical values of the same order must stay identical, or they would conflict.
-  for (const twin of twins) for (const leaf of leavesOf(twin.entry)) survivors.needed.push(leaf);
+  for (const duplicate of duplicates)
+    for (const leaf of leavesOf(duplicate.entry)) survivors.needed.push(leaf);
   return survivors;
 }
 

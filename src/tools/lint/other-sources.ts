@@ -8,7 +8,7 @@ import { findAnsible } from '../../ansible/ask/start-driver.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Files } from '../../ansible/files/files.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { loadMixed } from '../../ansible/unconverted/load-mixed.js';
+import { loadMixed } from '../../ansible/ordinary/load-mixed.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { listLeftOut, locateDisabling } from '../../inventory/model/disabled-hosts.js';

@@ -21,7 +21,7 @@ const falseWords: readonly string[] = ['false', 'no', 'off', '0', 'n'];
 
 /** The lines of the comment, without `#`. Empty if no key fits. */
 export function suggestWhere({ keys, count, isText }: Survey): readonly string[] {
-  const key = keys.find(isSwitch);
+  const key = keys.find(tellsWhetherInUse);
   if (key === undefined) return [];
   const words = key.values.map(wordOf).filter((word) => !falseWords.includes(word));
   const reference = writeReference(key, isText);
@@ -37,7 +37,7 @@ export function suggestWhere({ keys, count, isText }: Survey): readonly string[]
   ];
 }
 
-function isSwitch({ path, word, values }: SurveyedKey): boolean {
+function tellsWhetherInUse({ path, word, values }: SurveyedKey): boolean {
   const words = [...trueWords, ...trueMarks, ...falseWords];
   return (
     path.length === 1 &&

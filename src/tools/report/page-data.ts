@@ -79,7 +79,7 @@ export function pageData({
     carriers: isValid ? pageCarriers(resolved) : [],
     tags: pageTags(inventory, numbers, context),
     services: pageServices(inventory, numbers, context),
-    ...(resolved.ordinaryGroups && { isUnconverted: true }),
+    ...(resolved.ordinaryGroups && { isOrdinary: true }),
     everywhere: [...inventory.vars, ...(groupVars.get('all') ?? [])].flatMap((vars) =>
       settingsOf(vars, ledger),
     ),

@@ -28,7 +28,7 @@ export function findRefusedPlaybooks(catalog: Catalog, host: string): RefusedPla
   const starts = (path: string): boolean =>
     !(refusals.get(path) ?? []).some(({ isCertain }) => isCertain);
   // Of a playbook and another that only imports it, the interpreter runs just one.
-  const findTwin = (path: string): Playbook | undefined => {
+  const findWithSamePlays = (path: string): Playbook | undefined => {
     const { plays = [] } = playbooks.find((book) => book.path === path) ?? {};
     return playbooks.find(
       (other) =>
@@ -40,6 +40,6 @@ export function findRefusedPlaybooks(catalog: Catalog, host: string): RefusedPla
   return {
     refusals,
     gaps: distinctGaps(ofHost.flatMap((book) => loadPlaybook(project, book).gaps)),
-    findRunner: (path) => (starts(path) ? path : findTwin(path)?.path),
+    findRunner: (path) => (starts(path) ? path : findWithSamePlays(path)?.path),
   };
 }

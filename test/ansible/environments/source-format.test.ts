@@ -8,16 +8,16 @@ const ini = '[web]\nweb1\n';
 
 describe('the format of a folder', () => {
   const rows: readonly (readonly [string, Record<string, string>, SourceFormat])[] = [
-    ['files named after their sites', { 'hosts.east': ini, 'hosts.west': ini }, 'unconverted'],
-    ['an ending for inventories', { 'db.inv': ini }, 'unconverted'],
-    ['hosts without a group, in an inner folder', { 'eu/web.prod': 'web1\nweb2\n' }, 'unconverted'],
-    ['a mistake in a file with a telling name', { 'hosts.prod': `${ini}a b c\n` }, 'unconverted'],
-    ['an encrypted file', { 'hosts.prod': '$ANSIBLE_VAULT;1.1;AES256\n3031\n' }, 'unconverted'],
-    ['a script in any language', { 'cloud.rb': '#!/bin/ruby\n# --list, --host\n' }, 'unconverted'],
+    ['files named after their sites', { 'hosts.east': ini, 'hosts.west': ini }, 'ordinary'],
+    ['an ending for inventories', { 'db.inv': ini }, 'ordinary'],
+    ['hosts without a group, in an inner folder', { 'eu/web.prod': 'web1\nweb2\n' }, 'ordinary'],
+    ['a mistake in a file with a telling name', { 'hosts.prod': `${ini}a b c\n` }, 'ordinary'],
+    ['an encrypted file', { 'hosts.prod': '$ANSIBLE_VAULT;1.1;AES256\n3031\n' }, 'ordinary'],
+    ['a script in any language', { 'cloud.rb': '#!/bin/ruby\n# --list, --host\n' }, 'ordinary'],
     [
       'an ending that the settings allow',
       { 'hosts.txt': ini, '../ansible.cfg': '[inventory]\nignore_extensions = .bak\n' },
-      'unconverted',
+      'ordinary',
     ],
     [
       'a typed inventory beside them',

@@ -1,6 +1,6 @@
 /** The quick comparison with Ansible's values may say no to equal ones, but never yes to different ones. */
 import { expect } from 'chai';
-import { certainlyAgrees } from '../../../src/ansible/unconverted/plain-agreement.js';
+import { certainlyAgrees } from '../../../src/ansible/ordinary/plain-agreement.js';
 import { parseAnsibleYaml } from '../../../src/formats/yaml/read/ansible-yaml.js';
 import type { Layer } from '../../../src/inventory/resolve/layer.js';
 

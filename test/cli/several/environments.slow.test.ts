@@ -9,7 +9,7 @@ import { testRepository } from '../../support/repository.js';
 const web = '[web]\nweb1\n';
 const vars = 'port: 80\n';
 const typed = 'hosts: [{name: web1}]\n';
-const unconverted = {
+const ordinary = {
   'inventories/prod/hosts': web,
   'inventories/prod/db': '[db]\ndb1\n',
   'inventories/prod/group_vars/all.yml': vars,
@@ -33,7 +33,7 @@ describe('the operands', () => {
     'common/group_vars/all.yml': vars,
     'one/inventory.yaml': typed,
     'two/inventory.yaml': typed,
-    ...unconverted,
+    ...ordinary,
   };
   const prod = 'inventories/prod/db, inventories/prod/hosts';
   const rows: readonly (readonly [line: string, expected: readonly string[]])[] = [
@@ -63,7 +63,7 @@ describe('the operands', () => {
         isRecursive: words.includes('-r'),
       };
       const { members, errors } = await chooseInventories(open(project), targets, {
-        takesUnconverted: true,
+        takesOrdinary: true,
       });
       expect([...members.map(({ name }) => name), ...errors.map(({ code }) => code)]).to.deep.equal(
         expected,
@@ -78,7 +78,7 @@ describe('--recursive includes the inventory of a command without it:', () => {
     ['ANSIBLE_INVENTORY', { 'a.ini': web }, { ANSIBLE_INVENTORY: 'a.ini' }],
   ] as const)
     it(title, async () => {
-      const { stdout } = await run(open({ ...unconverted, ...project }, env), 'format -r');
+      const { stdout } = await run(open({ ...ordinary, ...project }, env), 'format -r');
       expect(stdout).to.include(`${Object.keys(project).join()}: skipped`);
       expect(stdout).to.include('3 inventories: 3 skipped');
     });
@@ -86,7 +86,7 @@ describe('--recursive includes the inventory of a command without it:', () => {
 
 describe('without Ansible,', () => {
   const config = { 'ansible.cfg': '[defaults]\ninventory = inventories/prod\n' };
-  const beside = open({ ...unconverted, ...config, 'new/inventory.yaml': typed });
+  const beside = open({ ...ordinary, ...config, 'new/inventory.yaml': typed });
 
   for (const command of ['validate', 'lint']) {
     it(`${command} passes beside a typed inventory, and names what it skipped`, async () => {
@@ -103,7 +103,7 @@ describe('without Ansible,', () => {
     });
 
     for (const [system, operands] of [
-      [open(unconverted), '-r'],
+      [open(ordinary), '-r'],
       [beside, '-i new -i inventories/staging/hosts'],
       [beside, '-r new inventories/staging'],
     ] as const)
@@ -114,7 +114,7 @@ describe('without Ansible,', () => {
       });
 
     it(`the hook of ${command} passes for an unrelated file`, async () => {
-      expect(await run(open(unconverted), `${command} --changed README.md`)).to.include({
+      expect(await run(open(ordinary), `${command} --changed README.md`)).to.include({
         exitCode: 0,
         stdout: `inventories/prod/db, inventories/prod/hosts: not affected
 inventories/staging/hosts: not affected
@@ -144,7 +144,7 @@ inventories/staging/hosts: not affected
   it('format skips other data that is called inventory.yml', async () => {
     const data = { 'inventory.yml': 'hosts:\n  - rack_a:\n      web1: {address: 192.0.2.1}\n' };
     const { exitCode, stdout } = await run(
-      open({ ...unconverted, ...config, ...data }),
+      open({ ...ordinary, ...config, ...data }),
       'format --check',
     );
     expect(exitCode).to.equal(0);
@@ -152,17 +152,17 @@ inventories/staging/hosts: not affected
   });
 
   it('format skips the environments, and formats the typed inventory', async () => {
-    const system = open({ ...unconverted, 'new/inventory.yaml': 'hosts:    []\n' });
+    const system = open({ ...ordinary, 'new/inventory.yaml': 'hosts:    []\n' });
     const { exitCode, stdout } = await run(system, 'format -r');
     expect(exitCode).to.equal(0);
     expect(stdout).to.match(/^formatted new\/inventory.yaml\n[^]*1 passed, 2 skipped/);
-    const hook = await run(open(unconverted), 'format --changed inventories/staging/hosts');
+    const hook = await run(open(ordinary), 'format --changed inventories/staging/hosts');
     expect(hook.exitCode).to.equal(0);
     expect(hook.stdout).to.include('inventories/staging/hosts: skipped');
   });
 
   it('lint --fix refuses a project that has no typed inventory', async () => {
-    expect((await run(open(unconverted), 'lint -r --fix')).exitCode).to.equal(2);
+    expect((await run(open(ordinary), 'lint -r --fix')).exitCode).to.equal(2);
     expect((await run(beside, 'lint -r --fix')).exitCode).to.equal(0);
   });
 });
@@ -277,7 +277,7 @@ describe('a change in a project with two environments', () => {
 
 describe('affected', () => {
   it('lists an environment with its sources', async () => {
-    const { system, write } = testRepository(unconverted);
+    const { system, write } = testRepository(ordinary);
     write({ 'inventories/prod/group_vars/all.yml': undefined, 'README.md': '' });
     write({ 'inventories/prod/group_vars/web.yml': vars });
     expect(JSON.parse((await run(system(), 'affected --json')).stdout)).to.deep.equal({

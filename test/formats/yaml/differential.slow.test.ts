@@ -5,7 +5,7 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { isRefusal, readEvents, type Event } from '../../../src/formats/yaml/read/events.js';
+import { isParseError, readEvents, type Event } from '../../../src/formats/yaml/read/events.js';
 import { unfoldFlow } from '../../../src/formats/yaml/read/flow-layout.js';
 import { loadYaml } from '../../../src/formats/yaml/lazy-yaml.js';
 import { buildDocument } from '../../../src/formats/yaml/read/tree.js';
@@ -69,16 +69,16 @@ function compare(text: string): number {
     )
   )
     return 0;
-  if (isRefusal(events)) return 0;
+  if (isParseError(events)) return 0;
   const expected = view(outcomeOf(text, events));
   expect(view(whole), 'parseDocument').to.deep.equal(expected);
   const layout = unfoldFlow(text);
   expect(layout.text).to.have.length(text.length);
   const unfolded = readEvents(layout.text);
-  if (isRefusal(unfolded)) expect.fail(`unfolded: ${unfolded.reason}`);
+  if (isParseError(unfolded)) expect.fail(`unfolded: ${unfolded.reason}`);
   expect(view(outcomeOf(text, unfolded, true)), 'unfolded').to.deep.equal(expected);
   if (
-    isRefusal(second) ||
+    isParseError(second) ||
     whole.diagnostics.some((diagnostic) => diagnostic.code === 'syntax/invalid')
   )
     return 2;
@@ -103,7 +103,7 @@ describe('the YAML readers', () => {
 
   for (const text of ['# c\n  &root\nhosts: []\n', '# c\n  !!map\nhosts: []\n']) {
     it(`include \`yaml\`, because js-yaml rejects ${JSON.stringify(text)} and Ansible reads it`, () => {
-      expect(isRefusal(readEvents(unfoldFlow(text).text))).to.equal(true);
+      expect(isParseError(readEvents(unfoldFlow(text).text))).to.equal(true);
       expect(parse(text).diagnostics).to.deep.equal([]);
     });
   }

@@ -59,7 +59,7 @@ function traceOf(layers: readonly (readonly Layer[])[]): Trace<Layer> {
 
 function writersOf(path: Trace<Layer> | undefined): Writer<Layer>[] {
   return (path?.steps ?? []).flatMap((step) => {
-    if (step.kind === 'write') return [...step.writers, ...step.twins];
+    if (step.kind === 'write') return [...step.writers, ...step.duplicates];
     return step.kind === 'drop' ? [step.writer] : [];
   });
 }

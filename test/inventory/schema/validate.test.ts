@@ -5,7 +5,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import * as validators from '../../../src/inventory/schema/inventory-validator.generated.js';
-import { isOrdinaryHost } from '../../../src/inventory/schema/ordinary-host.js';
+import { isSimpleHost } from '../../../src/inventory/schema/simple-host.js';
 import { toPlain } from '../../../src/inventory/schema/plain.js';
 import { sections } from '../../../src/inventory/schema/sections-validator.generated.js';
 import { findEntry } from '../../../src/formats/yaml/node.js';
@@ -85,7 +85,7 @@ describe('hosts that bypass the validator', () => {
         }).value;
         const hosts = root?.kind === 'map' ? findEntry(root, 'hosts')?.value : undefined;
         const node = hosts?.kind === 'list' ? hosts.items[0] : undefined;
-        if (node === undefined || !isOrdinaryHost(node)) return;
+        if (node === undefined || !isSimpleHost(node)) return;
         ordinary++;
         expect(
           validators.inventory({ hosts: [toPlain(node, undefined)] }),

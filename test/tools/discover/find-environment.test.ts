@@ -17,7 +17,7 @@ const native = 'all:\n  hosts:\n    web1:\n';
 const naming = (sources: string): Project => ({
   'ansible.cfg': `[defaults]\ninventory = ${sources}\n`,
 });
-const unconverted = { ...naming('hosts.ini'), 'hosts.ini': ini };
+const ordinary = { ...naming('hosts.ini'), 'hosts.ini': ini };
 
 function open(project: Project) {
   const entries = Object.entries(project).map(([name, text]) => [`/p/${name}`, text] as const);
@@ -53,9 +53,9 @@ describe('an `inventory.yml` beside a setting that names another inventory', () 
     'the same in JSON': '{"hosts": {"web1": {"ip": "192.0.2.10"}}}\n',
   }))
     it(`yields if it is ${title}`, () => {
-      expect(choose({ ...unconverted, 'inventory.yml': text })).to.equal('configured hosts.ini');
-      expect(search({ ...unconverted, 'inventory.yml': text })).to.deep.equal([]);
-      expect(search({ ...unconverted, 'data/inventory.yml': text })).to.deep.equal([]);
+      expect(choose({ ...ordinary, 'inventory.yml': text })).to.equal('configured hosts.ini');
+      expect(search({ ...ordinary, 'inventory.yml': text })).to.deep.equal([]);
+      expect(search({ ...ordinary, 'data/inventory.yml': text })).to.deep.equal([]);
     });
 
   for (const [title, text] of Object.entries({
@@ -72,7 +72,7 @@ describe('an `inventory.yml` beside a setting that names another inventory', () 
     'a syntax error': 'hosts:\n  - name: [web1\n',
   }))
     it(`is ours, and fails, with ${title}`, async () => {
-      const project = { ...unconverted, 'inventory.yml': text };
+      const project = { ...ordinary, 'inventory.yml': text };
       expect(choose(project)).to.equal('found typed inventory.yml');
       expect(search(project)).to.deep.equal(['/p/inventory.yml']);
       expect((await run(project, 'validate')).exitCode).to.equal(1);
@@ -115,7 +115,7 @@ describe('the environment of a command', () => {
     ],
     [
       'our inventory among other sources',
-      { ...unconverted, ...naming('hosts.ini,inventory.yaml'), 'inventory.yaml': typed },
+      { ...ordinary, ...naming('hosts.ini,inventory.yaml'), 'inventory.yaml': typed },
       'configured typed hosts.ini, inventory.yaml',
     ],
   ];
@@ -126,7 +126,7 @@ describe('the environment of a command', () => {
 });
 
 describe('if Ansible would use another inventory,', () => {
-  const both = { ...unconverted, 'inventory.yaml': typed };
+  const both = { ...ordinary, 'inventory.yaml': typed };
   const notice =
     'inventory-script: using `inventory.yaml`, but Ansible uses `hosts.ini` (from `ansible.cfg`); choose one with -i, or change the setting\n';
 
@@ -144,7 +144,7 @@ describe('if Ansible would use another inventory,', () => {
     });
 
   it('`init` warns', async () => {
-    expect((await run(unconverted, 'init')).stderr).to.contain(
+    expect((await run(ordinary, 'init')).stderr).to.contain(
       'commands without -i now use `inventory.yaml`, but Ansible still uses `hosts.ini`',
     );
   });
@@ -218,7 +218,7 @@ describe('without an inventory, the message', () => {
     expect((await run(project, 'show')).stderr).to.contain(
       `convert one of these with \`inventory-script import\`: ${choices})`,
     );
-    expect((await run(unconverted, 'show')).stderr).to.contain(
+    expect((await run(ordinary, 'show')).stderr).to.contain(
       'cannot read an ordinary inventory, as in `hosts.ini` (from `ansible.cfg`)',
     );
   });

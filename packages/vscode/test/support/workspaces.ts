@@ -7,7 +7,7 @@ import { ansibleVersions } from '../../../../test/support/ansible.js';
 import { projectRoot } from './launch.js';
 
 /**
- * The unconverted project, with Ansible in its `.venv`. The Ansible and the Git on the `PATH` only
+ * The ordinary project, with Ansible in its `.venv`. The Ansible and the Git on the `PATH` only
  * create the file `started` beside it.
  */
 export async function createShop(folder: string): Promise<void> {

@@ -12,7 +12,7 @@ import { openNamedPlays, type PlaybookOptions } from '../plays/named-plays.js';
 import type { Plays } from '../plays/open-plays.js';
 import { withTasks, type TaskOpener, type Task } from '../plays/with-tasks.js';
 import { lookAtReaders } from './at-readers.js';
-import { findPlaces, type FilePosition, type Reach } from './in-file.js';
+import { findPlaces, type FilePosition, type Completeness } from './in-file.js';
 import { lookInServices } from './in-services.js';
 import { keyOfLeaves } from './join-answers.js';
 import { lookInInventory, openLooker, type Look } from './look.js';
@@ -73,7 +73,7 @@ export async function askInFile(
   { inventory, shown: resolved, play }: Subject,
   keys: Keys,
   position: FilePosition,
-): Promise<{ readonly answers: readonly Answer[]; readonly reach: Reach }> {
+): Promise<{ readonly answers: readonly Answer[]; readonly reach: Completeness }> {
   const plays = openNamedPlays(inventory, resolved, play);
   const { shown, hostsByStep, reach } = findPlaces(plays, resolved, position, play.playbookDir);
   const looker = openLooker(plays, keys);

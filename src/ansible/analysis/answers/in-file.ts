@@ -39,7 +39,7 @@ export interface WrittenVariable {
 }
 
 /** `cut short` if steps were left out, and `none` if no play is known to run the file: the hosts then have only their inventory. */
-export type Reach = 'whole' | 'cut short' | 'none';
+export type Completeness = 'whole' | 'cut short' | 'none';
 
 interface Places {
   readonly plays: Plays;
@@ -47,7 +47,7 @@ interface Places {
   readonly shown: ResolvedInventory;
   /** `undefined` stands for the inventory without a play. The hosts are those of `shown`. */
   readonly hostsByStep: ReadonlyMap<Step | undefined, readonly ResolvedHost[]>;
-  readonly reach: Reach;
+  readonly reach: Completeness;
 }
 
 type StepLister = (run: PlayRun, host: string) => readonly Step[];
@@ -122,7 +122,7 @@ export function findPlaces(
 
 interface Collected extends Places {
   readonly hostsByStep: Map<Step | undefined, ResolvedHost[]>;
-  reach: Reach;
+  reach: Completeness;
 }
 
 function addSteps(

@@ -19,7 +19,7 @@ import { findFault } from './faults/find-fault.js';
 import { toFault, type Fault } from './faults/model.js';
 import { listWrongWords } from './faults/wrong-words.js';
 import { readArguments, readModule, readKeywords } from './keywords.js';
-import type { Call, Named, Refusal } from './model.js';
+import type { Call, Named, RefusedCondition } from './model.js';
 import { listNamedInputs } from './named-files.js';
 import { findRefusedCheck, toRefusalFault } from './refused-conditions.js';
 
@@ -38,7 +38,7 @@ export interface CallPass extends Pick<
   'scope' | 'locals' | 'conditions' | 'loopFailure'
 > {
   /** Set if a `when` gives no boolean. */
-  readonly refusal?: Refusal | undefined;
+  readonly refusal?: RefusedCondition | undefined;
   /** Set if the task fails before Ansible has decided its own `when`. */
   readonly earlyFault?: Fault | undefined;
   /** The undefined variables that the loop and the open conditions need. */

@@ -48,7 +48,7 @@ export interface Call extends Named {
   /** Set if it fails, or may. */
   readonly fault?: Fault | undefined;
   /** Set if one of its conditions gives no boolean. */
-  readonly refusal?: Refusal | undefined;
+  readonly refusal?: RefusedCondition | undefined;
   /** True if it only stands for a fault that comes before the task is skipped, such as that refusal. It has no arguments. */
   readonly isIdle?: boolean;
   /** Sentences about why a run may have other arguments. */
@@ -56,7 +56,7 @@ export interface Call extends Named {
 }
 
 /** A condition that ansible-core 2.19 and later refuse. */
-export interface Refusal {
+export interface RefusedCondition {
   readonly written: string;
   /** What it gives, such as `a list`. */
   readonly type: string;

@@ -15,7 +15,7 @@ import {
   createPicker,
   describeValues,
   findHandler,
-  findTwins,
+  findCounterparts,
   isCoveredBy,
   listTopics,
   loadOf,
@@ -109,13 +109,13 @@ function runHandlers(steps: readonly Step[], view: HostSteps, flushing: Flushing
   const waiting = new Map(groupedBy(steps, (step) => findHandler(step) ?? step));
   const handlers = [...waiting.keys()].filter((step) => findHandler(step) === step);
   const listPicked = followNotifications(handlers, view, flushing);
-  const twins = findTwins(steps);
+  const counterparts = findCounterparts(steps);
   const isRepeat = (step: Step): boolean => {
-    const twin = twins.get(step);
+    const counterpart = counterparts.get(step);
     return (
-      twin !== undefined &&
-      listPicked().has(findHandler(twin) ?? twin) &&
-      isCoveredBy(view.callsOf(step), view.callsOf(twin))
+      counterpart !== undefined &&
+      listPicked().has(findHandler(counterpart) ?? counterpart) &&
+      isCoveredBy(view.callsOf(step), view.callsOf(counterpart))
     );
   };
   for (let count = -1; count !== waiting.size;) {

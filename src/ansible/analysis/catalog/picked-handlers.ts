@@ -128,26 +128,26 @@ function listBlocks(handlers: readonly Step[]): readonly (readonly Step[])[] {
 
 /**
  * Maps the steps of a handler to those of the same handler in the last use of its role. Where both make the same calls,
- * it does not matter which Ansible picks. A handler that may run for each use has no such twin.
+ * it does not matter which Ansible picks. A handler that may run for each use has no such counterpart.
  */
-export function findTwins(steps: readonly Step[]): ReadonlyMap<Step, Step> {
+export function findCounterparts(steps: readonly Step[]): ReadonlyMap<Step, Step> {
   const byHandler = groupedBy(steps, findHandler);
   const keyOf = (handler: Step): string =>
     listTopics(handler).length > 0 && handler.use ? describeCachedRole(handler.use) : '';
   const named = [...byHandler.keys()].filter(
     (handler) => loadOf(handler) !== undefined && writtenName(handler) !== '',
   );
-  const twins = new Map<Step, Step>();
+  const counterparts = new Map<Step, Step>();
   for (const uses of groupedBy(named, ({ node }) => node).values())
     for (const alike of uses.length < 2 ? [] : groupedBy(uses, keyOf).values()) {
       const last = byHandler.get(alike.at(-1) ?? alike[0]);
       for (const handler of alike.slice(0, -1))
         for (const [index, step] of byHandler.get(handler)?.entries() ?? []) {
-          const twin = last?.[index];
-          if (twin?.node === step.node) twins.set(step, twin);
+          const counterpart = last?.[index];
+          if (counterpart?.node === step.node) counterparts.set(step, counterpart);
         }
     }
-  return twins;
+  return counterparts;
 }
 
 /** Whether the other entries have the same calls, under no further conditions. */

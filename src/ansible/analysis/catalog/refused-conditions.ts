@@ -22,7 +22,7 @@ import type { Renderer } from '../host-files/contents.js';
 import type { OpenCondition } from '../host-files/model.js';
 import { toFault, type Fault } from './faults/model.js';
 import { resultKeywords } from './keywords.js';
-import type { Refusal } from './model.js';
+import type { RefusedCondition } from './model.js';
 import { openResultScope } from './result-scope.js';
 
 /** The conditions of `when` in the order in which Ansible evaluates them, so the inherited ones come first. */
@@ -34,7 +34,7 @@ export function findRefusedWhen(
   renderer: Renderer,
   scope: TemplateScope,
   step: Step,
-): Refusal | undefined {
+): RefusedCondition | undefined {
   return findRefusedCondition(renderer, scope, step, listWhens(step));
 }
 
@@ -43,7 +43,7 @@ export function findRefusedCheck(
   renderer: Renderer,
   viewpoint: Viewpoint,
   locals: ReadonlyMap<string, Raw>,
-): Refusal | undefined {
+): RefusedCondition | undefined {
   const { step } = viewpoint;
   const lists = [
     ...resultKeywords.map((key) => nodeAt(step.node, key)),
@@ -62,7 +62,7 @@ function findRefusedCondition(
   scope: TemplateScope,
   step: Step,
   conditions: readonly Node[],
-): Refusal | undefined {
+): RefusedCondition | undefined {
   const { controller } = engine;
   if (controller.oldCore || controller.allowsBrokenConditions) return undefined;
   // Without a version, only a comparison has something to say.
@@ -115,7 +115,10 @@ function describeType(value: Value): string | undefined {
 }
 
 /** Only a version that is known to refuse the condition fails. */
-export function toRefusalFault(step: Step, refusal: Refusal | undefined): Fault | undefined {
+export function toRefusalFault(
+  step: Step,
+  refusal: RefusedCondition | undefined,
+): Fault | undefined {
   return refusal?.isCertain
     ? toFault({ kind: 'no boolean', type: refusal.type }, step.node, { code: refusal.written })
     : undefined;

@@ -39,7 +39,7 @@ import type { Call, Unknown } from './model.js';
 import {
   createPicker,
   findHandler,
-  findTwins,
+  findCounterparts,
   isCoveredBy,
   isNamed,
   listTopics,
@@ -59,7 +59,7 @@ export interface Stop {
   /** True in a handler that never runs, because Ansible picks another one with its name. */
   readonly isReplaced?: boolean;
   /** In a handler: the same step for the last use of its role, which stands for both if their calls are equal. */
-  readonly twin?: Step | undefined;
+  readonly counterpart?: Step | undefined;
 }
 
 /** The handlers are there only at the end of their play. */
@@ -70,7 +70,7 @@ export function listStops(run: PlayRun): readonly Stop[] {
   const atEnd = listed.filter(({ scope }) => scope.conditions[1]?.flush?.isLast);
   const replaced = listReplaced(atEnd, listed);
   const isReplaced = (step: Step): boolean => replaced.has(findHandler(step) ?? step);
-  const twins = findTwins(atEnd.filter((step) => !isReplaced(step)));
+  const counterparts = findCounterparts(atEnd.filter((step) => !isReplaced(step)));
   return listed.flatMap((step): readonly Stop[] => {
     const flush = step.scope.conditions[1]?.flush;
     if (flush?.isLast === false)
@@ -86,7 +86,7 @@ export function listStops(run: PlayRun): readonly Stop[] {
     if (step.kind !== 'end')
       return [
         ...before,
-        { kind: 'step', step, isReplaced: isReplaced(step), twin: twins.get(step) },
+        { kind: 'step', step, isReplaced: isReplaced(step), counterpart: counterparts.get(step) },
       ];
     if (steps.length < run.steps.length + maxSteps) return before;
     const { gap } = unknownAtStep(step, 'limit', 'a play has too many tasks to follow');
@@ -119,7 +119,7 @@ function listReplaced(atEnd: readonly Step[], steps: readonly Step[]): ReadonlyS
 /** What could not be read is a call too, with a `gap`. Hosts that make the same call share the object. */
 export function listCallsAt(
   catalog: Catalog,
-  { kind, step, missed, isReplaced, twin }: Stop,
+  { kind, step, missed, isReplaced, counterpart }: Stop,
   host: string,
 ): readonly Call[] {
   if (kind === 'components')
@@ -138,7 +138,8 @@ export function listCallsAt(
       ? [standIn(toUnknown(missed.gap, step))]
       : [];
   const entries = catalog.callsOf(step)(host);
-  if (twin && entries.length > 0 && isCoveredBy(entries, catalog.callsOf(twin)(host))) return [];
+  if (counterpart && entries.length > 0 && isCoveredBy(entries, catalog.callsOf(counterpart)(host)))
+    return [];
   const calls = entries.filter((entry) => entry.kind === 'call');
   // A file that was not rendered is part of its call.
   const unknown = calls.length > 0 ? [] : entries.filter((entry) => entry.kind === 'unknown');

@@ -199,7 +199,7 @@ export function textOfArgument(argument: Argument | undefined): string | undefin
   return segments && knownText(segments);
 }
 
-/** Whether a switch such as `no_log` is on. */
+/** Whether a boolean such as `no_log` is on. */
 export function isOn(argument: Argument | undefined): Verdict {
   if (segmentsOf(argument) === undefined) return 'no';
   const text = textOfArgument(argument);

@@ -1,7 +1,7 @@
 /** The input and output types of the rules in `explain.ts`. */
 import type { Code } from '../../../base/diagnostics/codes.js';
 import type { Help } from '../../../base/diagnostics/suggestion.js';
-import type { Refusal } from '../read/events.js';
+import type { ParseError } from '../read/events.js';
 import type { FlowLayout } from '../read/flow-layout.js';
 import { endOfLine, skipBlanks, startOfLine } from '../../../base/yaml-tokens/characters.js';
 import type { YamlRefusal } from '../read/yaml-events.js';
@@ -9,7 +9,7 @@ import type { YamlRefusal } from '../read/yaml-events.js';
 /** A parse error with its context. */
 export interface ErrorContext {
   readonly text: string;
-  readonly refusal: Refusal;
+  readonly refusal: ParseError;
   readonly layout: FlowLayout;
   /** The error from the `yaml` package, if it was tried too. */
   readonly yamlRefusal: YamlRefusal | undefined;
@@ -33,7 +33,7 @@ export interface Explanation {
 /** Gathers the context of a parse error. */
 export function errorContextOf(
   text: string,
-  refusal: Refusal,
+  refusal: ParseError,
   layout: FlowLayout,
   yamlRefusal?: YamlRefusal,
 ): ErrorContext {

@@ -9,7 +9,7 @@ import { plainType } from '../read/plain-scalars.js';
  * Letters, digits, punctuation and spaces, with a first character that cannot be mistaken for
  * syntax.
  */
-const ordinary = unicodePattern(String.raw`^[\p{L}\p{N}_/.~$\\(^][\p{L}\p{N}\p{M}\p{P}\p{S} ]*$`);
+const plainText = unicodePattern(String.raw`^[\p{L}\p{N}_/.~$\\(^][\p{L}\p{N}\p{M}\p{P}\p{S} ]*$`);
 const singleQuotable = unicodePattern(String.raw`^[^'\p{C}\p{Zl}\p{Zp}]*$`);
 const syntaxInside = /: |:$| #|^---|^\.\.\.| $/;
 /** Strings that some parsers read as a number, date or boolean. */
@@ -23,7 +23,7 @@ const invisible =
 /** Whether a string can be written unquoted, as a key or value outside flow collections. */
 export function isPlainText(text: string): boolean {
   return (
-    ordinary.test(text) &&
+    plainText.test(text) &&
     !syntaxInside.test(text) &&
     plainType(text) === 'string' &&
     !numberLike.test(text) &&

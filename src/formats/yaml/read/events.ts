@@ -25,7 +25,7 @@ export { CHOMPING_MODE, COLLECTION_STYLE, EVENT_ID, SCALAR_STYLE, getScalarValue
 export type { AliasEvent, DocumentEvent, Event, MappingEvent, ScalarEvent, SequenceEvent };
 
 /** A parse error: the parser's own message and the offset at which it stopped. */
-export interface Refusal {
+export interface ParseError {
   readonly reason: string;
   readonly offset: number;
 }
@@ -40,7 +40,7 @@ export const maxParserDepth = 250;
 export const tooDeep = 'nesting exceeds the limit';
 
 /** Parses YAML into events, or returns the parse error. */
-export function readEvents(text: string): readonly Event[] | Refusal {
+export function readEvents(text: string): readonly Event[] | ParseError {
   try {
     return parseEvents(text, { maxDepth: maxParserDepth });
   } catch (error) {
@@ -51,6 +51,6 @@ export function readEvents(text: string): readonly Event[] | Refusal {
 }
 
 /** Whether the result is a parse error. */
-export function isRefusal(result: readonly Event[] | Refusal): result is Refusal {
+export function isParseError(result: readonly Event[] | ParseError): result is ParseError {
   return 'reason' in result;
 }

@@ -7,7 +7,7 @@
  */
 import type { Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { Source } from '../../../base/source/source.js';
-import { isRefusal, readEvents, tooDeep, type Event, type Refusal } from './events.js';
+import { isParseError, readEvents, tooDeep, type Event, type ParseError } from './events.js';
 import { explainRefusal } from '../errors/explain.js';
 import { unfoldFlow } from './flow-layout.js';
 import { loadYaml } from '../lazy-yaml.js';
@@ -28,7 +28,7 @@ export function readText(
 ): Outcome<Document> {
   const options = { isLenient, minBudget };
   const events = readEvents(text);
-  if (!isRefusal(events)) return buildDocument(source, text, events, options);
+  if (!isParseError(events)) return buildDocument(source, text, events, options);
   // Unfolding does not reduce the nesting depth.
   if (events.reason === tooDeep)
     return failedDocument(source, [
@@ -36,7 +36,7 @@ export function readText(
     ]);
   const layout = unfoldFlow(text, isLenient);
   const unfolded = layout.text === text ? events : readEvents(layout.text);
-  if (!isRefusal(unfolded))
+  if (!isParseError(unfolded))
     return buildDocument(source, text, unfolded, { ...options, unfolded: true });
   const yamlRefusal = shouldTryYaml(text, unfolded) ? readYamlEvents(text, loadYaml()) : undefined;
   if (yamlRefusal !== undefined && !isYamlRefusal(yamlRefusal))
@@ -49,10 +49,10 @@ export function readText(
 /** Parses YAML into events, even if a flow collection closes in the same column as its key. */
 export function eventsOf(text: string): readonly Event[] | undefined {
   let events = readEvents(text);
-  if (isRefusal(events)) events = readEvents(unfoldFlow(text).text);
-  return isRefusal(events) ? undefined : events;
+  if (isParseError(events)) events = readEvents(unfoldFlow(text).text);
+  return isParseError(events) ? undefined : events;
 }
 
-function shouldTryYaml(text: string, refusal: Refusal): boolean {
+function shouldTryYaml(text: string, refusal: ParseError): boolean {
   return refusal.reason !== tooDeep && text.length <= maxYamlLength;
 }

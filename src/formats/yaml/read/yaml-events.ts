@@ -7,18 +7,18 @@ import type { CST } from 'yaml';
 import {
   COLLECTION_STYLE,
   EVENT_ID,
-  isRefusal,
+  isParseError,
   maxParserDepth,
   tooDeep,
   type Event,
-  type Refusal,
+  type ParseError,
 } from './events.js';
 import type { YamlLibrary } from '../lazy-yaml.js';
 import { scalarEvent, type Properties } from './yaml-scalars.js';
 import { quotedEnd } from '../../../base/yaml-tokens/scalars.js';
 
 /** A parse error with the `yaml` package's error code. */
-export interface YamlRefusal extends Refusal {
+export interface YamlRefusal extends ParseError {
   readonly code: string;
 }
 
@@ -64,7 +64,7 @@ export function readYamlEvents(text: string, yaml: YamlLibrary): readonly Event[
 
 /** Whether the result is a parse error. */
 export function isYamlRefusal(result: readonly Event[] | YamlRefusal): result is YamlRefusal {
-  return isRefusal(result);
+  return isParseError(result);
 }
 
 function findRefusal(tokens: readonly CST.Token[], yaml: YamlLibrary): YamlRefusal | undefined {

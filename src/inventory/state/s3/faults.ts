@@ -109,13 +109,17 @@ function findWrongRegion(
   };
 }
 
-interface Refusal {
+interface DeniedRequest {
   readonly status: number;
   readonly errorCode: string | undefined;
   readonly error: Error;
 }
 
-function explainRefusal(request: S3Request, connection: Connection, refusal: Refusal): StateFault {
+function explainRefusal(
+  request: S3Request,
+  connection: Connection,
+  refusal: DeniedRequest,
+): StateFault {
   const { declaration, operation, subject } = request;
   const { status, errorCode, error } = refusal;
   const name = locationOfState(declaration);
@@ -143,7 +147,7 @@ function explainRefusal(request: S3Request, connection: Connection, refusal: Ref
 }
 
 /** S3 gives a code with every refusal. */
-function findIntermediary({ status, errorCode }: Refusal): StateFault | undefined {
+function findIntermediary({ status, errorCode }: DeniedRequest): StateFault | undefined {
   if (status === 407)
     return {
       code: 'state/unreachable',
@@ -160,7 +164,7 @@ function findIntermediary({ status, errorCode }: Refusal): StateFault | undefine
 
 function findAccessProblem(
   { operation, declaration, subject }: S3Request,
-  { status, errorCode = '', error }: Refusal,
+  { status, errorCode = '', error }: DeniedRequest,
 ): StateFault | undefined {
   const code = 'state/forbidden';
   const isDenied = status === 403 && errorCode === 'AccessDenied';

@@ -12,7 +12,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile, Coverage } from '../plays/changed-files.js';
 import { showsAllOfPatterns } from './play-hosts.js';
 import { haveSameMeaning, omitPlayVars, omitRoleParameters } from './same-meaning.js';
-import { findReaches, listReachedHosts, sortHosts, type Reach } from '../plays/side-users.js';
+import { findReaches, listReachedHosts, sortHosts, type SideUsers } from '../plays/side-users.js';
 import { listStillNamed } from './still-named.js';
 import { explainNamesake } from './unfound-roles.js';
 
@@ -70,7 +70,7 @@ export function listNotCompared(
 
 function listUsingHosts(
   side: PlaySide,
-  { kind, plays }: Reach,
+  { kind, plays }: SideUsers,
   user: FileUser,
   path: string,
 ): readonly string[] {
@@ -82,7 +82,7 @@ function coverageTest(
   sides: Both<PlaySide>,
   file: ChangedFile,
   coverage: Coverage,
-): (reach: Reach, user: FileUser) => boolean {
+): (reach: SideUsers, user: FileUser) => boolean {
   const isMeta = basename(dirname(file.new)) === 'meta';
   const omitsHosts = once(() => showsAllOfPatterns(sides, file));
   const onlyPlayVars = once(() =>

@@ -133,7 +133,7 @@ function tightenWithoutHosts(
   const isAccounted = (path: string): boolean =>
     samePaths.has(path) ||
     accounted.has(path) ||
-    evidence.ofFile(files.new.system.realPath(path))?.reach === 'differs';
+    evidence.ofFile(files.new.system.realPath(path))?.stage === 'differs';
   const others = inUnits.filter((file) => !isAccounted(file.old) && !isAccounted(file.new));
   return [...fates, ...others.map((file) => ofFile(files.new, file, noChangeWithGitVariables))];
 }
@@ -257,7 +257,7 @@ function judgeOrder(
   // The import of a playbook has no finding of its own, so it counts as shown if the review shows any move.
   const ofImport = evidence.showsMove ? 'differs' : 'traced';
   const reachOf = (unit: PlacedUnit): string =>
-    unit.kind === 'import' ? ofImport : (evidence.ofStep(unit)?.reach ?? 'skipped');
+    unit.kind === 'import' ? ofImport : (evidence.ofStep(unit)?.stage ?? 'skipped');
   const running = pairs.filter(
     (pair) => reachOf(pair.new) !== 'skipped' && reachOf(pair.old) !== 'skipped',
   );

@@ -84,13 +84,13 @@ export function judgeContent(
   const rendered = mapBoth(renderings, (text) => text ?? rendering ?? '');
   if (!evidence.areHostsKnown && rendering !== undefined)
     return judgeWithoutHosts(readTexts(), rendered, {
-      isShown: finding?.reach === 'differs',
+      isShown: finding?.stage === 'differs',
       isPrinted: evidence.isPrinted,
     });
-  if (finding?.reach === 'differs') return shown;
+  if (finding?.stage === 'differs') return shown;
   if (hasMoved) return rewritten;
   if (finding?.isSkipAssumed === true) return hangsOnUndefined;
-  if (finding?.reach === 'skipped') return skippedByAll;
+  if (finding?.stage === 'skipped') return skippedByAll;
   if (finding === undefined)
     return files.new.system.kindOf(file.new) === undefined
       ? idle('it is removed, and no task used it')

@@ -35,12 +35,12 @@ export interface Change {
 
 export function judgeLeaf(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const finding = findStep(change.evidence, unit);
-  if (finding?.reach === 'differs' && !isUnprintedOuterKeyword(change, unit, leaf)) return shown;
+  if (finding?.stage === 'differs' && !isUnprintedOuterKeyword(change, unit, leaf)) return shown;
   if (leaf.role === 'label' || change.counterparts.survives(unit, leaf)) return harmless;
   if (isPatternOfShownPlay(change, unit, leaf)) return shown;
   if (finding === undefined) return judgeUntraced(change.evidence, unit);
-  if (finding.isSkipAssumed && finding.reach !== 'differs') return hangsOnUndefined;
-  if (finding.reach === 'skipped') return skippedByAll;
+  if (finding.isSkipAssumed && finding.stage !== 'differs') return hangsOnUndefined;
+  if (finding.stage === 'skipped') return skippedByAll;
   if (!isRewritten(change, unit, leaf, finding)) return describeUnexplained(change, unit, leaf);
   if (change.evidence.feedsDifference(unit)) return shown;
   return namesAny(leaf, finding.assumedNames) ? hangsOnUndefined : rewritten;
@@ -55,7 +55,7 @@ function findStep(evidence: JoinedEvidence, unit: PlacedUnit): Finding | undefin
   return unit.kind === 'import' ? compared : evidence.ofStep(unit);
 }
 
-const compared: Finding = { reach: 'equal', isSkipAssumed: false, assumedNames: new Set() };
+const compared: Finding = { stage: 'equal', isSkipAssumed: false, assumedNames: new Set() };
 
 /**
  * Whether a leaf is a keyword of a play or role entry that both sides have, and the review does not print that keyword.
@@ -80,7 +80,7 @@ function isPatternOfShownPlay(
 ): boolean {
   if (evidence.areHostsKnown || scope !== 'play' || keys[0] !== 'hosts') return false;
   const rival = findRivalPlay(unit);
-  return rival !== undefined && evidence.ofStep(rival)?.reach === 'differs';
+  return rival !== undefined && evidence.ofStep(rival)?.stage === 'differs';
 }
 
 /**
@@ -93,10 +93,10 @@ function judgeUntraced(evidence: JoinedEvidence, { side, path }: PlacedUnit): Fa
   return evidence.isLoaded(path) ? unexplained('no play runs it') : skippedByAll;
 }
 
-function isRewritten(change: Change, unit: PlacedUnit, leaf: Leaf, { reach }: Finding): boolean {
+function isRewritten(change: Change, unit: PlacedUnit, leaf: Leaf, { stage }: Finding): boolean {
   const [key = ''] = leaf.keys;
   if (leaf.role === 'plumbing') return true;
-  if (reach === 'traced') return false;
+  if (stage === 'traced') return false;
   if (key === 'when' && leaf.role === 'condition') return true;
   if (key === 'hosts' && leaf.scope === 'play') return !isReorderedPattern(change, unit, leaf);
   if (key === 'gather_facts' && change.counterparts.listRivals(unit, leaf).length === 0)

@@ -24,12 +24,12 @@ export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fat
   const { evidence, counterparts } = change;
   const finding = evidence.ofVariable(unit.name);
   const task = unit.task && evidence.ofStep(unit);
-  if (finding?.reach === 'differs' || evidence.isPrinted(unit.name)) return shown;
-  if (evidence.isNested(unit.path) && evidence.ofFile(unit.path)?.reach === 'differs') return shown;
-  if (task?.reach === 'differs' && !isReadByAnsible(unit)) return shown;
+  if (finding?.stage === 'differs' || evidence.isPrinted(unit.name)) return shown;
+  if (evidence.isNested(unit.path) && evidence.ofFile(unit.path)?.stage === 'differs') return shown;
+  if (task?.stage === 'differs' && !isReadByAnsible(unit)) return shown;
   if (belongsToLoneStep(change, unit)) return shown;
   if (counterparts.survives(unit, leaf) || counterparts.isRenamed(unit)) return harmless;
-  if (task?.reach === 'skipped') return task.isSkipAssumed ? hangsOnUndefined : skippedByAll;
+  if (task?.stage === 'skipped') return task.isSkipAssumed ? hangsOnUndefined : skippedByAll;
   return judgeByReaders(change, unit, leaf);
 }
 
@@ -41,20 +41,20 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (evidence.kindOf(unit.path) === 'inventory') {
     if (!evidence.areHostsKnown) return unexplained('its effect on the tasks is not known');
     // The review lists each value of the inventory that changes on any host.
-    if (!isEditedInPlace || (finding !== undefined && finding.reach !== 'equal'))
+    if (!isEditedInPlace || (finding !== undefined && finding.stage !== 'equal'))
       return idle('every host keeps its value');
   } else if (!evidence.isLoaded(unit.path))
     return evidence.mayBeIncluded(unit.path) ? hangsOnUndefined : skippedByAll;
   if (isReadByAnsible(unit)) return unread;
-  if (finding === undefined || finding.reach === 'unread')
+  if (finding === undefined || finding.stage === 'unread')
     return judgeUnread(change, unit, finding !== undefined);
   if (finding.isSkipAssumed || namesAny(leaf, finding.assumedNames)) return hangsOnUndefined;
-  if (finding.reach === 'skipped') return idle('every host skips the tasks that read it');
-  if (finding.reach === 'overridden') return idle('another value wins on every host');
+  if (finding.stage === 'skipped') return idle('every host skips the tasks that read it');
+  if (finding.stage === 'overridden') return idle('another value wins on every host');
   const isRewritten =
     !isEditedInPlace ||
     isExtractedOrTemplate(counterparts, unit, leaf) ||
-    (finding.reach === 'equal' && isRequoted(change, unit, leaf));
+    (finding.stage === 'equal' && isRequoted(change, unit, leaf));
   return isRewritten ? rewritten : describeUnexplained(change, unit, leaf);
 }
 
@@ -67,7 +67,7 @@ function findReaders(
   const followed = evidence.ofVariable(unit.name);
   if (followed !== undefined || !isEditedInPlace) return followed;
   const finding = unit.task && evidence.ofStep(unit);
-  return finding?.reach === 'equal' && isNamed(evidence, unit.name) ? finding : undefined;
+  return finding?.stage === 'equal' && isNamed(evidence, unit.name) ? finding : undefined;
 }
 
 /**
@@ -105,7 +105,7 @@ function isOfLonePlays(evidence: Change['evidence'], unit: PlacedUnit): boolean 
     unit.task === undefined &&
     !isReadByAnsible(unit) &&
     evidence.ofVariable(unit.name) === undefined &&
-    evidence.ofFile(unit.path)?.reach === 'differs'
+    evidence.ofFile(unit.path)?.stage === 'differs'
   );
 }
 

@@ -61,7 +61,7 @@ export function openEvidence(all: readonly Evidence[]): JoinedEvidence {
       leaves.some(
         ({ scope, keys: [name = ''] }) =>
           scope === 'set_fact' &&
-          all.some(({ variables }) => variables.get(name)?.reach === 'differs'),
+          all.some(({ variables }) => variables.get(name)?.stage === 'differs'),
       ),
     ),
     ofFile: (path) => join(({ files }) => files.get(path)),

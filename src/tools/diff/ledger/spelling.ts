@@ -1,6 +1,6 @@
 /** When two leaves are the same literal in different spellings. Everything that is not listed here is a difference. */
 import type { Node } from '../../../formats/yaml/node.js';
-import { isSwitchKeyword, isSwitchOption } from '../switches.js';
+import { isBooleanKeyword, isBooleanOption } from '../boolean-options.js';
 import type { Leaf, Unit } from './model.js';
 import { respellFacts } from '../../../ansible/templates/fact-keys.js';
 
@@ -15,10 +15,10 @@ export function spell({ scope, keys, value, role }: Leaf): string {
   const trimmed = key === 'cmd' ? text.trim() : text;
   if (isTemplate(value)) return `template ${tidyTemplate(trimmed)}`;
   if (scope === 'variable' || value.kind === 'unsafe') return `${value.kind} ${text}`;
-  const isSwitch =
+  const takesBoolean =
     deeperKey === undefined &&
-    ((keywordScopes.has(scope) && isSwitchKeyword(key)) || isSwitchOption(key));
-  const flag = isSwitch ? readFlag(value) : undefined;
+    ((keywordScopes.has(scope) && isBooleanKeyword(key)) || isBooleanOption(key));
+  const flag = takesBoolean ? readFlag(value) : undefined;
   if (flag !== undefined) return `bool ${flag}`;
   if (value.kind !== 'int') return `${value.kind} ${trimmed}`;
   // A module converts a number to the type of its option, and `0644` is the mode that "0644" is.

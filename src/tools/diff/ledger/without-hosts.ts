@@ -54,12 +54,12 @@ export function listDisplaced(
   return pairs.flatMap((pair) => {
     const unit = pair.new;
     if (unit.kind === 'variable' && unit.task === undefined)
-      return changesFile && evidence.ofVariable(unit.name)?.reach !== 'differs'
+      return changesFile && evidence.ofVariable(unit.name)?.stage !== 'differs'
         ? { pair, fate: unexplained('it moves, so another value may win on some host') }
         : [];
     const isQuiet =
       unit.kind === 'task' &&
-      evidence.ofStep(unit)?.reach !== 'differs' &&
+      evidence.ofStep(unit)?.stage !== 'differs' &&
       !evidence.feedsDifference(unit);
     return isQuiet && (changesFile || changesBlock(pair))
       ? { pair, fate: unexplained('it moves, so other conditions may apply to it') }

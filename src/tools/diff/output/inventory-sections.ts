@@ -59,8 +59,8 @@ function listSectionsOn(
   const select = <Change extends ChangeHead>(changes: readonly Change[]): readonly Change[] =>
     changes.filter((change) => change.subject === subject);
   if (subject === 'host') {
-    const groups = gather(reviews, ({ changes, isUnconverted }) =>
-      changes.hosts.map((group) => ({ ...group, noun: isUnconverted ? 'groups' : 'tags' })),
+    const groups = gather(reviews, ({ changes, isOrdinary }) =>
+      changes.hosts.map((group) => ({ ...group, noun: isOrdinary ? 'groups' : 'tags' })),
     );
     return byInventories(title, groups, (alike) =>
       alike.map(({ changes, derived, noun }) => [

@@ -60,8 +60,8 @@ function wholePartRows({ unit, counts, removed, added }: PartDifference): Entry 
 /** A text that would look like one of the other side is cut to the place where they differ. */
 function cutAgainst(text: string, others: readonly string[]): string {
   const start = shorten(text, maxValueLength);
-  const twin = others.find((other) => shorten(other, maxValueLength) === start);
-  return twin === undefined ? start : contrast(text, twin)[0];
+  const lookalike = others.find((other) => shorten(other, maxValueLength) === start);
+  return lookalike === undefined ? start : contrast(text, lookalike)[0];
 }
 
 function describeRest(

@@ -1,8 +1,5 @@
 /** The variables that an inventory sets on each group, as in `[web:vars]` or through `group_variables`, whether or not the group has hosts. */
-import {
-  listAllGroupLayers,
-  listUnconvertedFiles,
-} from '../../../ansible/layers/open-inventory.js';
+import { listAllGroupLayers, listOrdinaryFiles } from '../../../ansible/layers/open-inventory.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
 import { readInventory, type PlaySide } from './play-side.js';
@@ -52,7 +49,7 @@ export const listEditedGroups = oncePerObject((sides: Both<PlaySide>): readonly 
     if (entry === undefined) return [];
     const isTyped = [sides.old, sides.new].every(
       ({ inventory }) =>
-        !listUnconvertedFiles(inventory).some(({ path }) => path === entry.source.path),
+        !listOrdinaryFiles(inventory).some(({ path }) => path === entry.source.path),
     );
     return {
       group,

@@ -55,7 +55,7 @@ export function sortHosts(side: PlaySide, hosts: ReadonlySet<string>): readonly 
 }
 
 /** The users of a file on one side. */
-export interface Reach extends FileUse {
+export interface SideUsers extends FileUse {
   readonly key: SideKey;
   readonly plays: Plays;
 }
@@ -65,8 +65,8 @@ export function findReaches(
   sides: Both<PlaySide>,
   file: ChangedFile,
   own: SideKey,
-): readonly Reach[] {
-  const findOn = (key: SideKey): readonly Reach[] => {
+): readonly SideUsers[] {
+  const findOn = (key: SideKey): readonly SideUsers[] => {
     for (const open of [sides[key].plays, sides[key].allPlays]) {
       const use = findUse(open(), file[key]);
       if (use !== undefined) return [{ ...use, key, plays: open() }];

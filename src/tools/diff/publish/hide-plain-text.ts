@@ -90,10 +90,10 @@ function hideSide(
     const { subject, name, keys, cause, [key]: aspect } = change;
     if (aspect === undefined) return change;
     // If both sides are exposed, showing one value would give away a part of the other.
-    const isOrdinaryOn = (key: SideKey): boolean =>
-      isOrdinaryEdit(change[key]?.value, change[otherOf(key)]?.value);
+    const isPlainOn = (key: SideKey): boolean =>
+      isPlainEdit(change[key]?.value, change[otherOf(key)]?.value);
     const isEditedInPlace = change.isSameLayer === true && !composed.has(keys[0] ?? '');
-    if (isEditedInPlace && exposed.every(isOrdinaryOn)) return change;
+    if (isEditedInPlace && exposed.every(isPlainOn)) return change;
     let shown = change;
     if (aspect.value?.holdsPlainText === true && !isHarmlessLoss(change, key))
       shown = { ...shown, [key]: { ...aspect, value: redactedDisplay } };
@@ -132,7 +132,7 @@ function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
 }
 
 /** Whether `counterpart` is a literal of the same kind, and not just `value` with a possible secret cut out. */
-function isOrdinaryEdit(
+function isPlainEdit(
   value: DisplayValue | undefined,
   counterpart: DisplayValue | undefined,
 ): boolean {

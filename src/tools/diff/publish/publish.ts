@@ -49,7 +49,7 @@ export function publish<Reader extends Audience>(
   audience: Reader,
   shared: Shared = share([comparison], audience),
 ): Review<ChangesFor<Reader>> {
-  const { names, hosts, isUnconverted, files, tasks, taskNotices, readers } = comparison;
+  const { names, hosts, isOrdinary, files, tasks, taskNotices, readers } = comparison;
   const { changes, hiddenSides } = hidePlainText(comparison);
   const hideCopies = createCopyHiders(comparison.replacedTexts).new;
   const withoutCopies = <Entry extends Record<'conditions' | 'guards', readonly string[]>>(
@@ -63,7 +63,7 @@ export function publish<Reader extends Audience>(
     ...publishRemainder(comparison, judge(comparison), changes.length > 0),
     names,
     hosts,
-    isUnconverted,
+    isOrdinary,
     hiddenSides: (['old', 'new'] as const).filter(
       (key) => hiddenSides.includes(key) || comparison.hiding?.hiddenSides.includes(key),
     ),

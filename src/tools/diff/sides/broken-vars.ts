@@ -3,8 +3,8 @@
  * with such a file, so the gate lets it read the side without them, and reports them like any file that does not load.
  */
 import { findPlaybookFolder } from '../../../ansible/environments/configured-sources.js';
-import { readSettings } from '../../../ansible/unconverted/ask-ansible.js';
-import { listReadable } from '../../../ansible/unconverted/copy-revision.js';
+import { readSettings } from '../../../ansible/ordinary/ask-ansible.js';
+import { listReadable } from '../../../ansible/ordinary/copy-revision.js';
 import { findLoadFault } from '../../../ansible/playbooks/refusals/load-faults.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { LoadOptions, SideOrigin } from './side.js';

@@ -6,7 +6,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { GitFailure } from '../../../base/git/repository.js';
 import { expandOperands, type Operands } from '../../discover/expand-operands.js';
 import { locateQuietly } from '../../discover/locate-quietly.js';
-import { unconvertedMember, type Member } from '../../discover/member.js';
+import { ordinaryMember, type Member } from '../../discover/member.js';
 import { awaitBoth, type Both } from '../both.js';
 import { describeAmbiguity } from './side-environments.js';
 import type { Machine, Snapshot } from './snapshots.js';
@@ -36,12 +36,12 @@ export async function listMembers(
   const locate = locateQuietly(system, (notFound) => {
     if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
   });
-  const expanded = await expandOperands(analysis, { ...search, locate, takesUnconverted: true });
+  const expanded = await expandOperands(analysis, { ...search, locate, takesOrdinary: true });
   const [folder = '', other] = search.operands;
   const isEmptyFolder =
     expanded.value.length === 0 && other === undefined && system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
-  const all = [...expanded.value, ...assumed.map((each) => unconvertedMember(system, each))];
+  const all = [...expanded.value, ...assumed.map((each) => ordinaryMember(system, each))];
   const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);
   return { members, isComplete: expanded.diagnostics.length === 0 || assumed.length > 0, failure };
 }

@@ -68,7 +68,7 @@ export function borrowEnvironment({ system }: Files, other: Environment): Enviro
   const sources = other.typed.length > 0 ? other.typed : other.sources;
   const format = findFormat(system, sources);
   if (format === 'typed' && other.typed.length === 0) return undefined;
-  const typed = format === 'unconverted' ? [] : other.typed;
+  const typed = format === 'ordinary' ? [] : other.typed;
   return { ...other, sources: typed.length > 0 ? other.sources : sources, typed };
 }
 

@@ -20,7 +20,7 @@ import {
 } from '../../../ansible/layers/open-inventory.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../../../ansible/layers/play-view.js';
 import { readController } from '../../../ansible/templates/controller.js';
-import { findUnreadSources } from '../../../ansible/unconverted/unread-sources.js';
+import { findUnreadSources } from '../../../ansible/ordinary/unread-sources.js';
 import type { PlaySettings } from '../../../ansible/vars-files/play-settings.js';
 import { rankGroups, rankOfAll } from '../../../ansible/vars-files/precedence.js';
 import {

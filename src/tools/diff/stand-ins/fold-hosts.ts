@@ -1,6 +1,6 @@
 /**
  * Shortens the lists of hosts in a comparison with *stand-ins*, the made-up hosts that take the place of unknown ones.
- * A *guest* is a stand-in for a group or host that no play names. The *twins* of a stand-in are those that it has
+ * A *guest* is a stand-in for a group or host that no play names. A stand-in has *absorbed* those that it has
  * replaced, because they would get the same plays and variables; they are listed again here.
  */
 import type { UnknownHosts } from '../../../ansible/layers/unknown-hosts.js';
@@ -72,10 +72,10 @@ function createFolder(
   allHosts: readonly string[],
 ): (hosts: readonly string[]) => readonly string[] {
   const guests = new Set(standIns.flatMap(({ name, visits }) => (visits ? name : [])));
-  const twinsOf = new Map(standIns.map(({ name, twins = [] }) => [name, twins]));
+  const absorbedBy = new Map(standIns.map(({ name, absorbed = [] }) => [name, absorbed]));
   const everyone = allHosts.filter((host) => !guests.has(host));
   return oncePerObject((hosts: readonly string[]) => {
-    const listed = new Set(hosts.flatMap((host) => [host, ...(twinsOf.get(host) ?? [])]));
+    const listed = new Set(hosts.flatMap((host) => [host, ...(absorbedBy.get(host) ?? [])]));
     if (everyone.every((host) => listed.has(host)))
       return listed.has('localhost') && !everyone.includes('localhost')
         ? [anyHost, 'localhost']

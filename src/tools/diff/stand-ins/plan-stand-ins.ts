@@ -59,7 +59,7 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
   return {
     standIns: distinct([
       { name: hostOfNoGroup, groups: [] },
-      ...joinTwins(distinct([...byPattern.values()].flat()), keyOfPlays),
+      ...joinAlike(distinct([...byPattern.values()].flat()), keyOfPlays),
       ...listMovedChildren(sides),
       ...guests,
     ]),
@@ -99,7 +99,7 @@ function distinct(standIns: readonly StandInHost[]): readonly StandInHost[] {
  * One stand-in serves the groups that have no variables and are in the same plays, as `a` and `b` may be with
  * `hosts: a:b`. `keyOfPlays` is equal for such groups, and undefined for one that has or may have variables.
  */
-function joinTwins(
+function joinAlike(
   standIns: readonly StandInHost[],
   keyOfPlays: (group: string) => string | undefined,
 ): readonly StandInHost[] {
@@ -108,10 +108,10 @@ function joinTwins(
     const isPlain = isStandInName(standIn.name) && otherGroup === undefined;
     return (isPlain ? keyOfPlays(group) : undefined) ?? standIn;
   });
-  return Array.from(alike.values(), ([first, ...twins]) => ({
+  return Array.from(alike.values(), ([first, ...absorbed]) => ({
     ...first,
-    groups: [first, ...twins].flatMap(({ groups }) => groups),
-    twins: twins.map(({ name }) => name),
+    groups: [first, ...absorbed].flatMap(({ groups }) => groups),
+    absorbed: absorbed.map(({ name }) => name),
   }));
 }
 

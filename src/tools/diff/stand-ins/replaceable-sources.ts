@@ -7,7 +7,7 @@ import { findSourceFiles } from '../../../ansible/ask/source-files.js';
 import type { Environment } from '../../../ansible/environments/environment.js';
 import { defaultIgnoredNames } from '../../../ansible/environments/source-folders.js';
 import { readLeniently } from '../../../ansible/environments/source-format.js';
-import { findUnreadSources } from '../../../ansible/unconverted/unread-sources.js';
+import { findUnreadSources } from '../../../ansible/ordinary/unread-sources.js';
 import { pluginName } from '../../../base/text/collection-names.js';
 import { scanIni } from '../../../formats/inventory-text/scan-ini.js';
 import type { Both } from '../both.js';

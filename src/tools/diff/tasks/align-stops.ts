@@ -2,7 +2,7 @@
  * Lines up the two sides of a playbook in *rows*, as a diff of texts does with lines. A *stop* is a place at which a
  * host may call something, such as a task. Two stops share a row if they have the same text in the same surroundings.
  */
-import { countEarlierTwins } from '../../../ansible/analysis/host-files/trace-writers.js';
+import { countEarlierRepeats } from '../../../ansible/analysis/host-files/trace-writers.js';
 import { isTemplated } from '../../../ansible/playbooks/name-pattern.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -62,7 +62,7 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
           memo(places, place, identify),
           sections,
           checkEntryPoint(step).length,
-          countEarlierTwins(step),
+          countEarlierRepeats(step),
           listWritten(step).map(ofNode),
         ].join(' '),
       );
@@ -71,13 +71,13 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
   });
   return (stops) => {
     const resolve = createResolver(stops);
-    const keyOf = ({ kind, step, missed, isReplaced, twin }: Stop, key: SideKey): string => {
+    const keyOf = ({ kind, step, missed, isReplaced, counterpart }: Stop, key: SideKey): string => {
       const entry = missed && entryOf(missed.gap, step);
       return [
         kind,
         ofStep[key](step),
         isReplaced,
-        twin && ofStep[key](twin),
+        counterpart && ofStep[key](counterpart),
         missed?.gap.name,
         entry && ofNode(entry),
         resolve(step, listNotified(step)),

@@ -118,7 +118,7 @@ function followVariable(
       return values?.some((node) => node === undefined || isEdited(node)) ?? true;
     });
   });
-  return finding.reach === 'equal' && !mayWin ? { ...finding, reach: 'overridden' } : finding;
+  return finding.stage === 'equal' && !mayWin ? { ...finding, stage: 'overridden' } : finding;
 }
 
 /** Whether a file of variables has one that is the cause of a difference. The ledger cannot look into an encrypted one. */
@@ -133,7 +133,7 @@ function setsAny(
       (key) =>
         paths[key] !== '' &&
         entriesOf(sides[key].plays().project.files.parseIf(paths[key]).root).some(
-          (entry) => variables.get(entry.key)?.reach === 'differs',
+          (entry) => variables.get(entry.key)?.stage === 'differs',
         ),
     )
   );

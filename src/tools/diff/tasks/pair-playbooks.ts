@@ -14,7 +14,7 @@ import { listFilesOfScope } from '../../../ansible/playbooks/reads.js';
 import { listCreated } from '../../../ansible/playbooks/run-time.js';
 import { listDistinctScopes, keyOfFiles } from '../../../ansible/playbooks/scope-files.js';
 import { hasWord } from '../../../ansible/playbooks/word-search.js';
-import { addIfImplicit } from '../../../ansible/unconverted/implicit-localhost.js';
+import { addIfImplicit } from '../../../ansible/ordinary/implicit-localhost.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';

@@ -7,7 +7,7 @@ import type { Catalog } from '../../../ansible/analysis/catalog/catalog.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import { mayRunTask } from '../../../ansible/analysis/catalog/stops.js';
 import { isWork, otherHost, type Step } from '../../../ansible/analysis/plays/steps.js';
-import type { Finding, Reach } from '../evidence.js';
+import type { Finding, Stage } from '../evidence.js';
 import type { SideKey } from '../model.js';
 import type { CatalogDiff } from './differences.js';
 
@@ -22,8 +22,8 @@ export interface Visit {
 
 const noNames: ReadonlySet<string> = new Set();
 
-export function findingOf(reach: Reach): Finding {
-  return { reach, isSkipAssumed: false, assumedNames: noNames };
+export function findingOf(stage: Stage): Finding {
+  return { stage, isSkipAssumed: false, assumedNames: noNames };
 }
 
 export function listVisits(
@@ -52,7 +52,7 @@ export function judgeVisits(visits: readonly Visit[]): Finding {
     real.flatMap(({ calls, host }) => calls.filter((call) => assumesUndefined(call, host))),
   );
   return {
-    reach: visits.some(runs) ? 'equal' : 'skipped',
+    stage: visits.some(runs) ? 'equal' : 'skipped',
     isSkipAssumed: real.some(
       (visit) => !runs(visit) && isAssumedSkipped(visit.catalog, visit.step, visit.host),
     ),

@@ -1,6 +1,6 @@
 /** Checks only the syntax of YAML and JSON, as leniently as the programs that read them. */
 import type { Source } from '../../../base/source/source.js';
-import { isRefusal, readEvents } from '../../../formats/yaml/read/events.js';
+import { isParseError, readEvents } from '../../../formats/yaml/read/events.js';
 import { readText } from '../../../formats/yaml/read/full-parse.js';
 import { readLenientJson } from '../../../formats/yaml/read/json.js';
 
@@ -20,7 +20,7 @@ function toSource(text: string): Source {
 /** Accepts any tag, several documents and duplicate keys. */
 function findYamlFault(text: string): number | undefined {
   const events = readEvents(text);
-  if (!isRefusal(events)) return undefined;
+  if (!isParseError(events)) return undefined;
   // The full parser also accepts the layouts that only js-yaml refuses.
   const fault = readText(toSource(text), text, true).diagnostics.find(
     ({ code }) => code === 'syntax/invalid' || code === 'syntax/invalid-space',

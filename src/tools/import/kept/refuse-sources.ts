@@ -1,7 +1,7 @@
 /** The reasons to stop `import --keep-files` before Ansible reads anything. */
 import { fileStart } from '../../../ansible/ask/log-diagnostics.js';
 import type { AnsibleSession } from '../../../ansible/ask/session.js';
-import { refuseRunning } from '../../../ansible/unconverted/confine.js';
+import { refuseRunning } from '../../../ansible/ordinary/confine.js';
 import { checkKeptFolders } from '../../../ansible/vars-files/kept-folders.js';
 import { findSourceFolders } from '../../../ansible/vars-files/play-settings.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';

@@ -32,7 +32,7 @@ import {
   runsWithTester,
   type Reader,
 } from './reaching-definitions.js';
-import { weighValues, type Reach } from './weigh-values.js';
+import { weighValues, type WayToCondition } from './weigh-values.js';
 import type { Conditions } from './written-conditions.js';
 
 type LookUp = Context['lookUp'];
@@ -51,7 +51,7 @@ export function openVariableTypes(
   const listDefinitions = indexDefinitions(files, hosts);
   const plays = once(() => hosts && openPlays(use.project, hosts.inventory, hosts.resolved));
   const runsWith = runsWithTester(use.project);
-  const findReach = (conditions: Conditions, name: string, isDirect: boolean): Reach => ({
+  const findReach = (conditions: Conditions, name: string, isDirect: boolean): WayToCondition => ({
     listCandidates: () =>
       listCandidates(use.project, plays(), conditions.owners.at(-1) ?? conditions.value, name),
     runsWith: (definition) => runsWith(definition, conditions.value.source),

@@ -9,7 +9,7 @@ interface Weighed {
 }
 
 /** What is known about the way from the places that set a variable to a condition. */
-export interface Reach {
+export interface WayToCondition {
   readonly listCandidates: () => readonly Candidates[];
   /** Whether a playbook may run both the definition and the condition. */
   readonly runsWith: (definition: Definition) => boolean;
@@ -24,7 +24,7 @@ export interface Reach {
 export function weighValues(
   [definitions, replaced]: readonly [readonly Definition[], readonly Definition[]],
   read: (definition: Definition) => readonly Possible[],
-  { listCandidates, runsWith, needsRun }: Reach,
+  { listCandidates, runsWith, needsRun }: WayToCondition,
 ): readonly Possible[] {
   if (definitions.length === 0) return [{ type: 'undefined' }];
   const values = definitions.map((definition) => ({ definition, possibles: read(definition) }));

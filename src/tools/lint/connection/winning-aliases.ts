@@ -11,7 +11,7 @@
  * The messages quote no value, since it may be a password.
  */
 import { isUsed } from '../../../ansible/analysis/uses.js';
-import { isSameData } from '../../../ansible/unconverted/host-layers.js';
+import { isSameData } from '../../../ansible/ordinary/host-layers.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';

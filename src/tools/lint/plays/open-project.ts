@@ -12,7 +12,7 @@ import { openTyped, type OpenInventory } from '../../../ansible/layers/open-inve
 import { openProject, withServices } from '../../../ansible/playbooks/project.js';
 import { isFileLayer } from '../../../ansible/file-use/other-uses.js';
 import { openVaultCopies } from '../../../ansible/file-use/vault-copies.js';
-import { withoutText } from '../../../ansible/unconverted/used-files.js';
+import { withoutText } from '../../../ansible/ordinary/used-files.js';
 import { decryptVarsFile } from '../../../ansible/vars-files/read-vars-file.js';
 import type { VarsFile } from '../../../inventory/resolve/host-files.js';
 import { everything } from '../../../inventory/resolve/select.js';

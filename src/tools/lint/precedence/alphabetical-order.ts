@@ -1,6 +1,6 @@
 /** Reports values that win only because of the alphabet. */
 import { findAnsibleRule } from '../../../ansible/layers/loss-rules.js';
-import { isSameData } from '../../../ansible/unconverted/host-layers.js';
+import { isSameData } from '../../../ansible/ordinary/host-layers.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { spanOf } from '../../../base/source/source.js';

@@ -5,7 +5,7 @@
  */
 import { findVarsFolder, isFileLayer, isLink } from '../../../ansible/file-use/other-uses.js';
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
-import { isSameData } from '../../../ansible/unconverted/host-layers.js';
+import { isSameData } from '../../../ansible/ordinary/host-layers.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { spanOf, type Span } from '../../../base/source/source.js';

@@ -1,6 +1,6 @@
 /** Finds `ansible_group_priority` where Ansible ignores it, and a priority in spite of which a deeper group wins. */
 import { findAnsibleRule } from '../../../ansible/layers/loss-rules.js';
-import { isSameData } from '../../../ansible/unconverted/host-layers.js';
+import { isSameData } from '../../../ansible/ordinary/host-layers.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf, type Span } from '../../../base/source/source.js';

@@ -85,12 +85,12 @@ function report(
   return unlessRefuted({ diagnostic: finding, fold }, doubt);
 }
 
-const switches = ['enabled', 'enable', 'active'];
+const enablingKeys = ['enabled', 'enable', 'active'];
 
-/** Whether a map on the way to a key has a switch such as `enabled: false`, which the readers test first. */
+/** Whether a map on the way to a key has an entry such as `enabled: false`, which the readers test first. */
 function isTurnedOff(map: Node, keys: readonly string[]): boolean {
   return keys.some((_key, depth) =>
-    switches.some((name) => flagOf(nodeAt(map, ...keys.slice(0, depth), name)) === false),
+    enablingKeys.some((name) => flagOf(nodeAt(map, ...keys.slice(0, depth), name)) === false),
   );
 }
 

@@ -5,7 +5,7 @@
  */
 import { describeLayer } from '../../../ansible/layers/host-layers.js';
 import { findAnsibleRule } from '../../../ansible/layers/loss-rules.js';
-import { isSameData } from '../../../ansible/unconverted/host-layers.js';
+import { isSameData } from '../../../ansible/ordinary/host-layers.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf, type Source } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';

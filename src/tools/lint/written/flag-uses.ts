@@ -20,14 +20,14 @@ const conditionEnd = /^[\s)"'\]]*(?:$|#|-?%\}|(?:and|or|else)\b)/;
 
 export function judgeFlagUses(uses: readonly Span[]): FlagUse {
   if (uses.length === 0) return { kind: 'unknown' };
-  const unconverted = uses.filter((use) => !conversion.test(textAfter(use)));
-  const test = unconverted.find(
+  const bareUses = uses.filter((use) => !conversion.test(textAfter(use)));
+  const test = bareUses.find(
     (use) =>
       conditionStart.test(textAt({ ...lineAround(use), end: use.start }).slice(-80)) &&
       conditionEnd.test(textAfter(use)),
   );
   if (test !== undefined) return { kind: 'tested', span: test };
-  return { kind: unconverted.length === 0 ? 'converted' : 'text' };
+  return { kind: bareUses.length === 0 ? 'converted' : 'text' };
 }
 
 function textAfter(use: Span): string {

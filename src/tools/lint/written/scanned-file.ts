@@ -7,10 +7,7 @@ import { Outline } from '../../../ansible/ask/outline/outline.js';
 import { allVarsFiles } from '../../../ansible/ask/source-files.js';
 import { isNotForAnsible } from '../../../ansible/file-use/project-text.js';
 import type { Files } from '../../../ansible/files/files.js';
-import {
-  listUnconvertedFiles,
-  type OpenInventory,
-} from '../../../ansible/layers/open-inventory.js';
+import { listOrdinaryFiles, type OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { listTaskSources } from '../conditions/written-conditions.js';
 import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
@@ -27,7 +24,7 @@ export interface LintedFile extends ScannedFile {
 
 /** The files of an ordinary inventory. */
 export function scanInventories(inventory: OpenInventory): readonly LintedFile[] {
-  return listUnconvertedFiles(inventory).flatMap((source) => {
+  return listOrdinaryFiles(inventory).flatMap((source) => {
     const content = classify(source);
     return (content && scanFile(source, content)) ?? [];
   });

@@ -52,12 +52,12 @@ export function membershipText(
   { inventory, ordinaryGroups }: ResolvedInventory,
 ): string {
   const memberships = membershipsOf(kind, resolved, inventory);
-  const isUnconverted = ordinaryGroups !== undefined;
-  if (memberships.length === 0) return `no ${isUnconverted && kind === 'tags' ? 'groups' : kind}\n`;
+  const isOrdinary = ordinaryGroups !== undefined;
+  if (memberships.length === 0) return `no ${isOrdinary && kind === 'tags' ? 'groups' : kind}\n`;
   return memberships
     .map(({ name, order, priority, state, span, through, assigner, records }) => {
-      const source = isUnconverted ? describeListing(through) : describeAssigner(through, assigner);
-      const line = `${name} (${isUnconverted ? 'depth' : 'order'} ${order}${describePriority({ priority })}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
+      const source = isOrdinary ? describeListing(through) : describeAssigner(through, assigner);
+      const line = `${name} (${isOrdinary ? 'depth' : 'order'} ${order}${describePriority({ priority })}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
       const lines = [line, ...records.map((origin) => `  ${recordOriginText(origin)}`)];
       return lines.map((text) => `${escapeControls(text)}\n`).join('');
     })

@@ -104,14 +104,14 @@ function tagParts({ resolved }: PictureSource, uses: UpstreamUses): Subgraph {
   const { inventory, hosts } = resolved;
   const counts = countBy(hosts, (host) => host.tags.map((tag) => tag.name));
   const tags = [...inventory.tags.values()];
-  const isUnconverted = resolved.ordinaryGroups !== undefined;
+  const isOrdinary = resolved.ordinaryGroups !== undefined;
   return {
     nodes: tags.map(({ name, order }) => ({
       id: `tag:${name}`,
-      kind: isUnconverted ? 'group' : 'tag',
+      kind: isOrdinary ? 'group' : 'tag',
       names: [name],
       hosts: counts.get(name) ?? 0,
-      order: isUnconverted ? undefined : order,
+      order: isOrdinary ? undefined : order,
       notes: [],
     })),
     arrows: tags.flatMap(({ name, includes, services }) => {

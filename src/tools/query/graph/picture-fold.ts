@@ -21,12 +21,12 @@ const maxArrows = 180;
 export function foldPicture(original: Picture, pinned: ReadonlySet<string>): Picture {
   let picture = original;
   for (const step of [
-    mergeTwins,
+    mergeAlike,
     mergePlainTags,
     mergeSmallSets,
     mergeParts,
     dropHosts,
-    mergeTwins,
+    mergeAlike,
     mergeRest,
   ]) {
     if (picture.nodes.length <= maxNodes && picture.arrows.length <= maxArrows) break;
@@ -54,7 +54,7 @@ const minShare = 0.3;
 const minFoldedNodes = 12;
 
 /**
- * The maximum number of rounds for the steps that repeat until nothing changes (`mergeTwins` and
+ * The maximum number of rounds for the steps that repeat until nothing changes (`mergeAlike` and
  * `mergeParts`). At the limit, they return the result so far.
  */
 const maxRounds = 100;
@@ -62,7 +62,7 @@ const maxRounds = 100;
 type FoldStep = (picture: Picture, pinned: ReadonlySet<string>) => Picture;
 
 /** Repeatedly merges nodes of one kind that have the same edges to the same nodes. */
-const mergeTwins: FoldStep = (picture, pinned) => {
+const mergeAlike: FoldStep = (picture, pinned) => {
   for (let round = 0; ; round++) {
     const before = picture;
     picture = merged(
@@ -86,7 +86,7 @@ const mergePlainTags: FoldStep = (picture, pinned) => {
         node.kind === 'tag' && !connected.has(node.id) ? `plain ${node.order ?? ''}` : node.id,
       ] as const,
   );
-  return mergeTwins(merged(picture, pinned, new Map(keys)), pinned);
+  return mergeAlike(merged(picture, pinned, new Map(keys)), pinned);
 };
 
 /**
@@ -139,7 +139,7 @@ const mergeRest: FoldStep = (picture, pinned) => {
   const keys = kinds.flatMap((kind) =>
     ranked(picture, kind).map((node, rank) => [node.id, rank < room ? node.id : 'rest'] as const),
   );
-  return mergeTwins(merged(picture, pinned, new Map(keys)), pinned);
+  return mergeAlike(merged(picture, pinned, new Map(keys)), pinned);
 };
 
 /** The nodes of a kind, sorted by number of hosts, then by number of edges, in descending order. */

@@ -22,13 +22,13 @@ export interface Page {
   readonly hasNext: boolean;
 }
 
-export interface Refusal {
+export interface FailedQuery {
   readonly fault: Diagnostic;
   /** The parameters whose values NetBox rejected. */
   readonly rejected?: readonly string[];
 }
 
-export type ListObjects = (query: Query) => Promise<Result<Page, Refusal>>;
+export type ListObjects = (query: Query) => Promise<Result<Page, FailedQuery>>;
 
 interface Client {
   readonly system: System;
@@ -79,7 +79,7 @@ export function connectToNetbox(
   return ok((query) => listObjects(client, query));
 }
 
-async function listObjects(client: Client, query: Query): Promise<Result<Page, Refusal>> {
+async function listObjects(client: Client, query: Query): Promise<Result<Page, FailedQuery>> {
   let url = new URL(client.endpoint);
   for (const [name, value] of query) url.searchParams.append(name, value);
   for (let redirects = 0; ; redirects++) {
@@ -139,7 +139,7 @@ function readPause(system: System, response: HttpResponse): number | undefined {
   return pause >= 0 ? pause : undefined;
 }
 
-function describeFailure(client: Client, { failure, detail }: HttpFailure): Refusal {
+function describeFailure(client: Client, { failure, detail }: HttpFailure): FailedQuery {
   if (failure === 'timeout') return { fault: reportExceeded(client.hostSource, 'time') };
   return refuse(
     client,
@@ -154,7 +154,7 @@ function describeServer({ endpoint, route: { proxy } }: Client): string {
   return endpoint.origin + (proxy === undefined ? '' : ` through the proxy ${new URL(proxy).host}`);
 }
 
-function readPage(client: Client, { status, body }: HttpResponse): Result<Page, Refusal> {
+function readPage(client: Client, { status, body }: HttpResponse): Result<Page, FailedQuery> {
   const read = readPythonJson({ ...nowhere.source, text: body }, nowhere);
   const root = read.ok && read.value.kind === 'map' ? read.value : undefined;
   if (status !== 200) return fail(describeStatus(client, status, root));
@@ -168,7 +168,7 @@ function readPage(client: Client, { status, body }: HttpResponse): Result<Page, 
 
 const urlHelp = "`url` must be the address of NetBox's start page";
 
-function describeStatus(client: Client, status: number, root: MapNode | undefined): Refusal {
+function describeStatus(client: Client, status: number, root: MapNode | undefined): FailedQuery {
   const entries = root?.entries ?? [];
   const reasons = entries.flatMap(({ key, value }) => {
     const text = value.kind === 'list' ? value.items[0] : value;
@@ -191,7 +191,7 @@ function describeStatus(client: Client, status: number, root: MapNode | undefine
   return refuse(client, `${describeServer(client)} answers with status ${status}${cause}`, help);
 }
 
-function refuse({ hostSource, token }: Client, reason: string, help?: string): Refusal {
+function refuse({ hostSource, token }: Client, reason: string, help?: string): FailedQuery {
   const secret = token.slice(token.lastIndexOf('.') + 1) || token;
   const safe = reason.replaceAll(token, '[token]').replaceAll(secret, '[token]');
   return { fault: reportFailedFetch(hostSource, shorten(safe, 600), help) };

@@ -10,7 +10,7 @@ import { entriesOf } from '../../../inventory/model/read.js';
 import { findEntry, type Entry, type Node } from '../../../formats/yaml/node.js';
 import { didYouMean, nearest } from '../../../base/text/suggest.js';
 import { reportFailedFetch } from '../read-input.js';
-import type { ListObjects, Query, Refusal } from './netbox-client.js';
+import type { ListObjects, Query, FailedQuery } from './netbox-client.js';
 
 /** Parameters that shape the answer, and select nothing. */
 const notFilters = /^(?:limit|offset|start|ordering|fields|omit|exclude|brief|format|export)$/;
@@ -52,7 +52,7 @@ export async function checkFilters(
     const kind = await tryFilter(hostSource, list, filter);
     if (!kind.ok) return [kind.error.fault];
     if (kind.value === 'ignored') faults.push(reportUnknown(filter));
-    if (kind.value === 'switch' && !isSwitchValue(filter))
+    if (kind.value === 'boolean' && !hasBooleanValue(filter))
       faults.push(
         diagnostic(
           'source/declaration',
@@ -64,7 +64,7 @@ export async function checkFilters(
   return faults;
 }
 
-function isSwitchValue({ value }: Entry): boolean {
+function hasBooleanValue({ value }: Entry): boolean {
   return /^(?:[Tt]rue|[Ff]alse)$/.test(listValues(value).join());
 }
 
@@ -74,7 +74,7 @@ async function tryFilter(
   list: ListObjects,
   filter: Entry,
   attempts = 3,
-): Promise<Result<'ignored' | 'switch' | 'other', Refusal>> {
+): Promise<Result<'ignored' | 'boolean' | 'other', FailedQuery>> {
   const name = filter.key;
   const any = await list(onlyOneId);
   if (!any.ok) return any;
@@ -88,15 +88,15 @@ async function tryFilter(
     matches += page.value.results.length;
   }
   if (matches === 2) return ok('ignored');
-  if (matches === 0 && !isSwitchValue(filter)) {
-    // A switch without a value on this object hides it for both, but ignores any other word.
+  if (matches === 0 && !hasBooleanValue(filter)) {
+    // A boolean field without a value on this object hides it for both, but ignores any other word.
     const page = await list([...sample, [name, 'neither-true-nor-false']]);
-    if (page.ok && page.value.results.length > 0) return ok('switch');
+    if (page.ok && page.value.results.length > 0) return ok('boolean');
   }
   // The object may have been hidden by its deletion.
   const again = await list(sample);
   if (!again.ok) return again;
-  if (again.value.results.length > 0) return ok(matches === 1 ? 'switch' : 'other');
+  if (again.value.results.length > 0) return ok(matches === 1 ? 'boolean' : 'other');
   if (attempts > 1) return await tryFilter(hostSource, list, filter, attempts - 1);
   const reason = `objects kept disappearing while the filter \`${name}\` was checked`;
   return fail({ fault: reportFailedFetch(hostSource, reason) });

@@ -13,7 +13,7 @@ import type { Files } from '../files/files.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay } from '../layers/play-view.js';
 import { withPlaybookFolder } from '../vars-files/play-settings.js';
-import type { AnsibleAnswer, UnconvertedRequest } from './ask-ansible.js';
+import type { AnsibleAnswer, OrdinaryRequest } from './ask-ansible.js';
 import { compareVarsFiles, reportUnsaved, type VarsFileChanges } from './changed-files.js';
 import { nameIdlePlugins } from './confine.js';
 import { createCrossCheck } from './cross-check.js';
@@ -23,9 +23,9 @@ import { askUnlessKept, type KeptAnswers } from './kept-answers.js';
 import { createSelector } from './members.js';
 
 /** Without a readable source, or after an error, the inventory is empty. */
-export async function loadUnconverted(
+export async function loadOrdinary(
   files: Files,
-  request: UnconvertedRequest,
+  request: OrdinaryRequest,
   kept: KeptAnswers = new Map(),
 ): Promise<Outcome<OpenInventory>> {
   const { value: answer, diagnostics } = await askUnlessKept(files.saved(), request, kept);
@@ -42,7 +42,7 @@ export async function loadUnconverted(
         written,
       );
   const loadWhole = once(
-    async () => (await loadUnconverted(files, { ...request, host: undefined }, kept)).value,
+    async () => (await loadOrdinary(files, { ...request, host: undefined }, kept)).value,
   );
   const inventory: OpenInventory = {
     ...written,
@@ -62,7 +62,7 @@ export async function loadUnconverted(
 /** Has only the layers whose place is known, and selects hosts without their values. */
 function openWritten(
   files: Files,
-  request: UnconvertedRequest,
+  request: OrdinaryRequest,
   answer: AnsibleAnswer,
   changes: VarsFileChanges,
 ): OpenInventory {
@@ -117,7 +117,7 @@ function listNames(answer: AnsibleAnswer, { present, before, after }: VarsFileCh
 
 function listWarnings(
   files: Files,
-  request: UnconvertedRequest,
+  request: OrdinaryRequest,
   answer: AnsibleAnswer,
 ): readonly Diagnostic[] {
   const wasConfined = !request.runsSources && answer.play.coreVersion !== undefined;

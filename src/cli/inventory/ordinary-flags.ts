@@ -3,10 +3,10 @@ import type { OpenOptions } from '../../ansible/analysis/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import {
   findEnvironment,
-  findUnconvertedSources,
+  findOrdinarySources,
   mergeWithTyped,
   notifyOfOtherInventory,
-  type UnconvertedSources,
+  type OrdinarySources,
 } from '../../ansible/environments/find-environment.js';
 import { overlay, type FileRead, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -17,19 +17,19 @@ import { playFlags, readPlayFlags } from './play-flags.js';
 import { useMeant } from './use-environment.js';
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 
-export const unconvertedFlags = {
+export const ordinaryFlags = {
   ...playFlags,
   'run-sources': {
-    kind: 'switch',
+    kind: 'boolean',
     description: 'for an ordinary inventory: run its scripts, plugins and password scripts',
   },
   'no-cache': {
-    kind: 'switch',
+    kind: 'boolean',
     description: "for an ordinary inventory: neither use nor store Ansible's reply in the cache",
   },
 } as const satisfies Flags;
 
-export interface UnconvertedFlagValues {
+export interface OrdinaryFlagValues {
   readonly 'playbook-dir': string | undefined;
   readonly 'vault-id': readonly string[];
   readonly 'vault-password-file': readonly string[];
@@ -40,8 +40,8 @@ export interface UnconvertedFlagValues {
   readonly searches?: boolean;
 }
 
-/** Sets `environment`, and `unconverted` if it has no typed inventory. Only a command with `--recursive` takes several of ours. */
-export function detectUnconverted(context: Context, options: UnconvertedFlagValues): Context {
+/** Sets `environment`, and `ordinary` if it has no typed inventory. Only a command with `--recursive` takes several of ours. */
+export function detectOrdinary(context: Context, options: OrdinaryFlagValues): Context {
   const { system, files, canRecurse } = context;
   const vault = listVaultOptions(options);
   let last: readonly [path: string, read: FileRead] | undefined;
@@ -57,16 +57,16 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
   const isOpen = located?.ok === false && located.error.cause === 'nothing-named';
   const project = isOpen ? searchProject(system, options) : undefined;
   const guessed = project && useMeant(context, project);
-  if (guessed !== undefined) return detectUnconverted(guessed, { ...options, searches: false });
+  if (guessed !== undefined) return detectOrdinary(guessed, { ...options, searches: false });
   const environment = located?.ok === true ? located.value : undefined;
   const detected =
     located === undefined
-      ? findUnconvertedSources(recording, { ...request, isRecursive: true })
-      : listUnconverted(environment);
+      ? findOrdinarySources(recording, { ...request, isRecursive: true })
+      : listOrdinary(environment);
   if (detected !== undefined) {
     if (environment?.origin === 'found') notifyOfOtherInventory(system, detected.sources[0] ?? '');
-    const unconverted = { ...detected, ...readOpenOptions(system, options) };
-    return { ...context, environment, unconverted };
+    const ordinary = { ...detected, ...readOpenOptions(system, options) };
+    return { ...context, environment, ordinary };
   }
   if (files.length > 1 && !canRecurse) return mergeOrRefuse(context, options);
   // The file that was recognized as ours is not read again for loading it.
@@ -89,14 +89,14 @@ export function detectUnconverted(context: Context, options: UnconvertedFlagValu
 }
 
 /** `--run-sources` is meant for the sources that the user knows of, so a search must not add any. */
-function searchProject(system: System, options: UnconvertedFlagValues): FoundProject | undefined {
+function searchProject(system: System, options: OrdinaryFlagValues): FoundProject | undefined {
   return options.searches && !options['run-sources'] ? findProject(system) : undefined;
 }
 
 /** Reads the values of `-i` as one environment. Undefined unless exactly one of them is a typed inventory. */
 export function mergeNamedSources(
   context: Context,
-  options: UnconvertedFlagValues,
+  options: OrdinaryFlagValues,
 ): Context | undefined {
   const { system, files } = context;
   const environment = mergeWithTyped(system, files);
@@ -106,20 +106,20 @@ export function mergeNamedSources(
   return { ...context, file, files: [file], environment, mixed };
 }
 
-function mergeOrRefuse(context: Context, options: UnconvertedFlagValues): Context {
+function mergeOrRefuse(context: Context, options: OrdinaryFlagValues): Context {
   const merged = mergeNamedSources(context, options);
   if (merged === undefined)
     throw new Misuse(`expected one inventory, got ${context.files.join(' and ')}`);
   return merged;
 }
 
-function listUnconverted(environment: Environment | undefined): UnconvertedSources | undefined {
+function listOrdinary(environment: Environment | undefined): OrdinarySources | undefined {
   return environment?.typed.length === 0
     ? { sources: environment.sources, areConfigured: environment.origin === 'configured' }
     : undefined;
 }
 
-export function readOpenOptions(system: System, options: UnconvertedFlagValues): OpenOptions {
+export function readOpenOptions(system: System, options: OrdinaryFlagValues): OpenOptions {
   const { playbookDir } = readPlayFlags(system, options);
   return { playbookDir, runsSources: options['run-sources'], vault: listVaultOptions(options) };
 }
@@ -129,16 +129,16 @@ export function readOpenOptions(system: System, options: UnconvertedFlagValues):
  * hosts values that only Ansible knows, and a prompt must not be repeated, so all are read at once.
  */
 export function narrowToHost(context: Context, host: string): Context {
-  const { unconverted, mixed } = context;
-  const options = unconverted ?? mixed;
+  const { ordinary, mixed } = context;
+  const options = ordinary ?? mixed;
   if (options === undefined || options.runsSources) return context;
   if (options.vault.some((option) => /^--ask-|[=@]prompt$/.test(option))) return context;
-  return unconverted === undefined
+  return ordinary === undefined
     ? { ...context, mixed: { ...options, host } }
-    : { ...context, unconverted: { ...unconverted, host } };
+    : { ...context, ordinary: { ...ordinary, host } };
 }
 
-function listVaultOptions(options: UnconvertedFlagValues): readonly string[] {
+function listVaultOptions(options: OrdinaryFlagValues): readonly string[] {
   return [
     ...options['vault-id'].map((id) => `--vault-id=${id}`),
     ...options['vault-password-file'].map((file) => `--vault-password-file=${file}`),

@@ -10,7 +10,7 @@ import {
   askAnsible,
   hasPassword,
   type AnsibleAnswer,
-  type UnconvertedRequest,
+  type OrdinaryRequest,
 } from './ask-ansible.js';
 import { compareVarsFiles, listInputs } from './changed-files.js';
 import { askOrReplay } from './stored-replies.js';
@@ -30,7 +30,7 @@ export interface KeptAnswer {
 /** `files` must have no unsaved texts. */
 export function askUnlessKept(
   files: Files,
-  request: UnconvertedRequest,
+  request: OrdinaryRequest,
   kept: KeptAnswers,
 ): Promise<Outcome<AnsibleAnswer>> {
   const { standIns: given = {}, ...rest } = request;
@@ -52,7 +52,7 @@ const ofRevisions = oncePerObject(
 );
 
 /** Revisions in which Ansible would get the same files share its answer. A script may give any. */
-function askOncePerContent(files: Files, request: UnconvertedRequest): KeptAnswer['outcome'] {
+function askOncePerContent(files: Files, request: OrdinaryRequest): KeptAnswer['outcome'] {
   const isSecret = hasPassword(request);
   const mayShare = !request.runsSources && (!isSecret || files.revision !== undefined);
   const inputs = mayShare ? digestInputs(files, request) : undefined;
@@ -67,7 +67,7 @@ function askOncePerContent(files: Files, request: UnconvertedRequest): KeptAnswe
 
 function isOutdated(
   files: Files,
-  request: UnconvertedRequest,
+  request: OrdinaryRequest,
   { value: answer, diagnostics }: Outcome<AnsibleAnswer>,
   saved: ReadonlySet<string>,
 ): boolean {

@@ -46,7 +46,7 @@ import { findUnreadSources } from './unread-sources.js';
 import { runFolder } from '../../base/source/display-name.js';
 import type { AnsibleSettings } from '../ask/settings.js';
 
-export interface UnconvertedRequest {
+export interface OrdinaryRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
   readonly sources: readonly string[];
   readonly playbookDir: string | undefined;
@@ -90,7 +90,7 @@ export interface AnsibleAnswer extends UsedFiles {
 
 interface Setup {
   readonly files: Files;
-  readonly request: UnconvertedRequest;
+  readonly request: OrdinaryRequest;
   readonly play: PlaySettings & { readonly playbookFolder: string };
   readonly spareSeconds: number;
 }
@@ -101,7 +101,7 @@ interface Setup {
  */
 export async function askAnsible(
   files: Files,
-  request: UnconvertedRequest,
+  request: OrdinaryRequest,
   { reply, spareSeconds = 0 }: { readonly reply?: Reply; readonly spareSeconds?: number } = {},
 ): Promise<Outcome<AnsibleAnswer>> {
   const { machine, revision } = files;
@@ -146,13 +146,13 @@ function replay({ settings, result, log }: Reply): LayersSession {
   };
 }
 
-export function hasPassword({ runsSources, vault }: UnconvertedRequest): boolean {
+export function hasPassword({ runsSources, vault }: OrdinaryRequest): boolean {
   return runsSources || vault.length > 0;
 }
 
 export function readSettings(
   files: Files,
-  { sources, playbookDir }: UnconvertedRequest,
+  { sources, playbookDir }: OrdinaryRequest,
 ): Setup['play'] {
   const { system } = files;
   const config = files.config();

@@ -1,5 +1,5 @@
 /**
- * The switches: the keywords, options and variables for which `yes` and `"yes"` are the same. Anywhere else, a text is taken to be
+ * The keywords, options and variables for which `yes` and `"yes"` are the same. Anywhere else, a text is taken to be
  * expected, and Ansible writes the boolean as `True`. A name that is missing here costs a line, never an all-clear.
  */
 
@@ -59,10 +59,10 @@ const ofAnsible = `
 const options = new Set(`${ofCore} ${ofCollections} ${withChoices}`.trim().split(/\s+/));
 const keywords = new Set(ofAnsible.trim().split(/\s+/));
 
-export function isSwitchOption(name: string): boolean {
+export function isBooleanOption(name: string): boolean {
   return options.has(name);
 }
 
-export function isSwitchKeyword(name: string): boolean {
+export function isBooleanKeyword(name: string): boolean {
   return keywords.has(name);
 }

@@ -5,7 +5,7 @@ import { fileStart } from '../ask/log-diagnostics.js';
 import { findSourceFiles } from '../ask/source-files.js';
 import type { Files } from '../files/files.js';
 import { readVarsFile } from '../vars-files/read-vars-file.js';
-import type { AnsibleAnswer, UnconvertedRequest } from './ask-ansible.js';
+import type { AnsibleAnswer, OrdinaryRequest } from './ask-ansible.js';
 import { planUsedFiles } from './used-files.js';
 
 export interface VarsFileChanges {
@@ -38,7 +38,7 @@ export function compareVarsFiles(files: Files, answer: AnsibleAnswer): VarsFileC
 /** `ansible.cfg`, and the files that the sources are or hold. */
 export function listInputs(
   files: Files,
-  { sources }: UnconvertedRequest,
+  { sources }: OrdinaryRequest,
   { ignoredNames }: AnsibleAnswer,
 ): readonly string[] {
   const { read, skipped } = findSourceFiles(files.system, sources, ignoredNames);
@@ -49,7 +49,7 @@ export function listInputs(
 /** A warning for each source, and for `ansible.cfg`, if Ansible has not seen its present text. */
 export function reportUnsaved(
   files: Files,
-  request: UnconvertedRequest,
+  request: OrdinaryRequest,
   answer: AnsibleAnswer,
 ): readonly Diagnostic[] {
   const saved = files.saved();

@@ -22,7 +22,7 @@ export interface Opened extends Outcome<OpenInventory> {
 const maxProcesses = 4;
 
 /** Has no entry for a typed inventory. */
-export async function openUnconverted(
+export async function openOrdinary(
   { analysis, members, allMembers }: Inventories,
   options: OpenOptions,
 ): Promise<ReadonlyMap<Member, Opened>> {

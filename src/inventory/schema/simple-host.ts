@@ -6,7 +6,7 @@
 import { findEntry, type ListNode, type MapNode, type Node } from '../../formats/yaml/node.js';
 
 /** True for a host that certainly fits the schema. */
-export function isOrdinaryHost(node: Node): boolean {
+export function isSimpleHost(node: Node): boolean {
   if (node.kind !== 'map') return false;
   let hasName = false;
   for (const { key, value } of node.entries) {
@@ -22,7 +22,7 @@ export function isOrdinaryHost(node: Node): boolean {
         if (value.kind !== 'map') return false;
         break;
       case 'transport':
-        if (value.kind !== 'map' || !isOrdinaryTransport(value)) return false;
+        if (value.kind !== 'map' || !isSimpleTransport(value)) return false;
         break;
       case 'amends':
         if (value.kind !== 'bool') return false;
@@ -39,7 +39,7 @@ function holdsStrings(list: ListNode): boolean {
   return true;
 }
 
-function isOrdinaryTransport(map: MapNode): boolean {
+function isSimpleTransport(map: MapNode): boolean {
   const type = findEntry(map, 'type')?.value;
   if (type === undefined)
     return map.entries.length > 0 && map.entries.every(({ key, value }) => isSshField(key, value));

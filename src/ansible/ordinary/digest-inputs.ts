@@ -7,7 +7,7 @@ import { driverFiles } from '../ask/driver.generated.js';
 import { findAnsible } from '../ask/start-driver.js';
 import type { Files } from '../files/files.js';
 import { listInstallationFolders } from '../plugin-setup/python-packages.js';
-import { readSettings, type UnconvertedRequest } from './ask-ansible.js';
+import { readSettings, type OrdinaryRequest } from './ask-ansible.js';
 import { confineEnvironment, describeSettings } from './confine.js';
 import { listReadable } from './copy-revision.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -21,7 +21,7 @@ export interface Inputs {
 }
 
 /** Undefined if an input cannot be read, or can be read only once, like a pipe. */
-export function digestInputs(files: Files, request: UnconvertedRequest): Inputs | undefined {
+export function digestInputs(files: Files, request: OrdinaryRequest): Inputs | undefined {
   const { system, machine } = files;
   const play = readSettings(files, request);
   const paths = listReadable(system, { ...request, play });

@@ -19,16 +19,16 @@ import { findKind } from '../files/file-kind.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { buildGroups, groupOfAll } from '../output/groups.js';
 import { emitHost } from '../output/list.js';
-import type { UnconvertedRequest } from './ask-ansible.js';
+import type { OrdinaryRequest } from './ask-ansible.js';
 import type { KeptAnswers } from './kept-answers.js';
-import { loadUnconverted } from './load-unconverted.js';
+import { loadOrdinary } from './load-ordinary.js';
 import { mergeSources } from './merge-sources.js';
 import { findUnreadSources } from './unread-sources.js';
 
 /** `request` has all sources. Ansible is started only if it can read one of the others. */
 export async function loadMixed(
   opened: Outcome<OpenInventory>,
-  request: UnconvertedRequest,
+  request: OrdinaryRequest,
   kept: KeptAnswers,
 ): Promise<Outcome<OpenInventory>> {
   const { value: typed, diagnostics } = opened;
@@ -55,7 +55,7 @@ export async function loadMixed(
     ...list('typed').map((path) => [path, own] as const),
   ]);
   const playbookDir = typed.readSettings(request.playbookDir).playbookFolder;
-  const other = await loadUnconverted(files, { ...request, playbookDir, standIns }, kept);
+  const other = await loadOrdinary(files, { ...request, playbookDir, standIns }, kept);
   if (!other.value.isSound)
     return alone(other.diagnostics.map((error) => reportUnmerged(typed, others, error)));
   const gaps = [...separate, ...other.value.unreadSources.map(asWarning)];
@@ -70,7 +70,7 @@ export async function loadMixed(
 /** `gaps` are the warnings about the sources that are left out. Any of those may have a host that is not known. */
 function withGaps(
   inventory: OpenInventory,
-  { needsAllSources = false }: UnconvertedRequest,
+  { needsAllSources = false }: OrdinaryRequest,
   gaps: readonly Diagnostic[],
   others: readonly Diagnostic[] = [],
 ): OpenInventory {

@@ -11,7 +11,7 @@ import { inspectSocketPaths } from './socket-paths.js';
 import { inspectVarsFiles } from './vars-files.js';
 
 /** `unreadLevel` is the level for a source that is missing or was not run. */
-export function inspectUnconverted(
+export function inspectOrdinary(
   name: string,
   { value: inventory, diagnostics: read }: Outcome<OpenInventory>,
   unreadLevel: Severity,

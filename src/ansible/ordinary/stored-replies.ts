@@ -8,12 +8,7 @@ import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { mayBeIgnored } from '../../base/git/may-be-ignored.js';
 import type { System } from '../../base/platform/system.js';
 import { openFiles, type Files } from '../files/files.js';
-import {
-  askAnsible,
-  type AnsibleAnswer,
-  type Reply,
-  type UnconvertedRequest,
-} from './ask-ansible.js';
+import { askAnsible, type AnsibleAnswer, type Reply, type OrdinaryRequest } from './ask-ansible.js';
 import { digestInputs, digestInstallation, type Inputs } from './digest-inputs.js';
 import { openReplyStore, type ReplyStore } from './reply-store.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -31,7 +26,7 @@ const latest = oncePerObject(
 );
 
 /** `request` must have no password, and run no sources. */
-export function askOrReplay(files: Files, request: UnconvertedRequest, inputs: Inputs): Asked {
+export function askOrReplay(files: Files, request: OrdinaryRequest, inputs: Inputs): Asked {
   const key = JSON.stringify([request.sources, request.host]);
   const earlier = latest(files.texts).get(key);
   const asked =
@@ -42,7 +37,7 @@ export function askOrReplay(files: Files, request: UnconvertedRequest, inputs: I
   return asked;
 }
 
-async function askUnlessStored(files: Files, request: UnconvertedRequest, inputs: Inputs): Asked {
+async function askUnlessStored(files: Files, request: OrdinaryRequest, inputs: Inputs): Asked {
   const store = await openReplyStore(files.machine);
   const installation = store && digestInstallation(store.system);
   if (store === undefined || installation === undefined) return await askAnsible(files, request);
@@ -84,7 +79,7 @@ function narrow(reply: Reply, host: string): Reply | undefined {
 async function mayStore(
   { system }: ReplyStore,
   files: Files,
-  request: UnconvertedRequest,
+  request: OrdinaryRequest,
   { digest, paths }: Inputs,
 ): Promise<boolean> {
   if (Object.values(request.standIns ?? {}).some(({ values }) => values !== undefined))

@@ -15,7 +15,7 @@ import { nowhere } from '../ask/exact-json.js';
 import { foldValue, spelledKeys } from '../layers/fold.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { viewAsPlay, type PlayLayers } from '../layers/play-view.js';
-import type { AnsibleAnswer, UnconvertedRequest } from './ask-ansible.js';
+import type { AnsibleAnswer, OrdinaryRequest } from './ask-ansible.js';
 import { certainlyAgrees } from './plain-agreement.js';
 import { isSameData, parseJson } from './host-layers.js';
 
@@ -29,7 +29,7 @@ const noPlayLayers: PlayLayers = { below: [], above: [] };
  */
 export function createCrossCheck(
   answer: AnsibleAnswer,
-  { runsSources }: Pick<UnconvertedRequest, 'runsSources'>,
+  { runsSources }: Pick<OrdinaryRequest, 'runsSources'>,
   written: OpenInventory,
   edited?: OpenInventory,
 ): (host: string) => readonly Layer[] {

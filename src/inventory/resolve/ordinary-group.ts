@@ -1,5 +1,5 @@
 /** A group as Ansible has read it from an inventory in its own formats. */
-export interface UnconvertedGroup {
+export interface OrdinaryGroup {
   readonly name: string;
   readonly hosts: readonly string[];
   readonly children: readonly string[];
