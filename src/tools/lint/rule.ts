@@ -7,12 +7,12 @@ export type LintInputs = Partial<ProjectInputs> & { readonly typed?: Linted | un
 
 type Input = keyof LintInputs;
 
-/** A slow rule yields `undefined` to allow a pause. */
+/** The findings of a rule. A slow rule also yields `undefined`, to allow a pause. */
 type Findings = Iterable<RuleFinding | undefined>;
 
 export interface LintRule {
   readonly needs: readonly Input[];
-  /** Finds nothing if an input that it needs is absent. */
+  /** Runs the rule. It finds nothing if an input that it needs is absent. */
   readonly find: (inputs: LintInputs) => Findings;
   /** The function from the rule's own file. It identifies a rule that several records name. */
   readonly search: object;
@@ -20,7 +20,10 @@ export interface LintRule {
   readonly isOfPlaybooks?: boolean;
 }
 
-/** `search` gets the inputs in the order of `needs`, and then all that the run has. */
+/**
+ * Makes a rule from a function. `search` gets the needed inputs in the order of `needs`, and then the object with all
+ * inputs.
+ */
 export function rule<const Needs extends readonly Input[]>(
   needs: Needs,
   search: (

@@ -1,4 +1,4 @@
-/** Which ignore comments a run must not call unused, because it cannot tell. */
+/** Decides which ignore comments a run must not call unused, because another run may need them. */
 import { join } from 'node:path';
 import { once } from '../../base/data/memo.js';
 import type { Code } from '../../base/diagnostics/codes.js';
@@ -11,7 +11,10 @@ import { recordOf } from './records/all-records.js';
 import type { Need } from './records/record.js';
 import type { LintInputs } from './rule.js';
 
-/** Returns a test for a code in an ignore comment that may be reported by a run that reads more, or reads another inventory. */
+/**
+ * Returns a function that takes a code in an ignore comment, and says whether another run may report it: one that reads
+ * more, or reads another inventory.
+ */
 export function createElsewhereTest(inputs: LintInputs): (word: Span) => boolean {
   const { typed, files } = inputs;
   const isShared = typed && sharedFinder(typed);
@@ -30,6 +33,7 @@ export function createElsewhereTest(inputs: LintInputs): (word: Span) => boolean
   };
 }
 
+/** Whether this run has all the inputs that it takes to find every finding of a code. */
 function canFindAll(inputs: LintInputs, code: Code): boolean {
   const { rules, needs } = recordOf(code);
   const needsFiles =

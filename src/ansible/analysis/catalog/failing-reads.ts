@@ -1,6 +1,6 @@
 /**
  * Says whether a play with hosts fails on a read of a missing key, such as `groups['web']`. The read may stand in a task,
- * in a template file, or in the value of a variable that these read through any number of others. The places of reads
+ * in a template file, or in the value of a variable that these read, also through other variables. The places of reads
  * only pick the steps. Each of these is then evaluated, so a value that loses and a branch that is off do not count.
  */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -25,10 +25,10 @@ export interface FailingStep {
   readonly host: string;
 }
 
-/** A step is evaluated for so many hosts that run it and differ in what it reads. */
+/** The most hosts for which a step is evaluated. Only hosts that run it and differ in what it reads count. */
 const maxHosts = 20;
 
-/** A read is followed through a chain of so many variables. */
+/** The longest chain of variables through which a read is followed. */
 const maxDepth = 20;
 
 /** Returns a function that finds a step which fails on the read of `key` at a place. `inventory` has the files of the inventory. */
@@ -69,7 +69,10 @@ export function openFailingReads(
   return (place, key) => findAt(place, key, 0);
 }
 
-/** A file is indexed in pieces of so many characters, so that a search does not go through all its items. */
+/**
+ * The number of characters in one piece of a file. The index goes by pieces, so that a search does not go through all
+ * items of the file.
+ */
 const pieceLength = 2000;
 
 /** Returns a function that lists the items whose span contains a place. */
@@ -97,7 +100,10 @@ interface EvaluatedPart {
   readonly span: Span;
 }
 
-/** The tasks of a play without hosts are left out. Ansible evaluates `hosts` itself in any case. */
+/**
+ * Lists the texts that the plays evaluate. Of a play without hosts, only `hosts` is listed, which Ansible evaluates in
+ * any case.
+ */
 function listEvaluatedParts({ planned }: Catalog): readonly EvaluatedPart[] {
   const tasks = planned
     .map((play) => play.run())
@@ -120,7 +126,10 @@ function listEvaluatedSpans(step: Step): readonly Span[] {
   return [step.node, ...inherited, ...templates];
 }
 
-/** Of the hosts that the inventory lacks, only the implicit `localhost` counts. */
+/**
+ * The hosts of a play that the inventory has. If it has none and the play names `localhost`, `otherHost` stands for the
+ * implicit `localhost`.
+ */
 const listHosts = oncePerObject((run: PlayRun): readonly string[] => {
   const isLocal = listPatternParts(run.play).some(({ value }) => controllerNames.has(value));
   const hosts = [...run.listHosts()].filter((host) => host !== otherHost);

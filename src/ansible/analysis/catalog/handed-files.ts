@@ -14,7 +14,8 @@ import type { Catalog } from './catalog.js';
 import { readVariables } from './stops.js';
 
 /**
- * `path` is a real path. The answer is no only if the value has the name of the file, and each time in another folder.
+ * Says whether the variable `name` names the file at the real path `path` on a host. The answer is `no` only if the
+ * value has paths with the name of that file, and all of them lead elsewhere.
  */
 export function judgeHanding(
   catalog: Catalog,

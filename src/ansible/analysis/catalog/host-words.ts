@@ -1,4 +1,8 @@
-/** The words for what a text may read of hosts, through `hostvars`, `groups` and the hosts of the play. `words.ts` has all others. */
+/**
+ * Lists what a text may read of hosts, through `hostvars`, `groups` and the hosts of the play. Each such thing is a
+ * *word*: `groups.web` gives `group web`, and `hostvars[db].port` gives `hostvars port`. `words.ts` has all other
+ * words.
+ */
 import { checkSyntax, type TemplateForm } from '../../../inventory/expr/template-files.js';
 import { findHostvarsReads, type HostvarsRead } from '../names/read-hostvars.js';
 
@@ -6,7 +10,7 @@ export type Words = readonly string[];
 
 export const anyVariable = '*';
 export const anyGroup = 'group *';
-/** The hosts of the play, or the first of them. */
+/** The word for the hosts of the play, or the first of them. */
 export const playHosts = 'play hosts';
 
 export function ofOtherHost(name: string): string {
@@ -17,10 +21,10 @@ export function groupWord(name: string): string {
   return `group ${name}`;
 }
 
-/** The word `hostvars` itself stands for which hosts and groups there are. */
+/** The words for a read of anything about other hosts. `hostvars` alone stands for which hosts and groups there are. */
 export const anyOfOtherHosts: Words = ['hostvars', ofOtherHost(anyVariable)];
 
-/** A template binds a name to the entry of a host, or binds `inventory_hostname`. */
+/** The word for a template that binds a name to the entry of a host, or binds `inventory_hostname`. */
 const boundHost = 'bound host';
 
 /** What a text reads through `hostvars`. `code` is its Jinja, which is only scanned if the text has no `form` or cannot be parsed. */
@@ -44,7 +48,10 @@ function wordsOfRead({ name = anyVariable, isOfSameHost }: HostvarsRead): Words 
   return name === anyVariable || name === 'groups' ? ['hostvars', name] : [name];
 }
 
-/** Takes the words of a template with those of its files. A name that one of them binds to a host may be read in another. */
+/**
+ * Adds `anyOfOtherHosts` to the joint words of a template and the files that it includes, if one of them binds a name
+ * to a host. Another of these files may read anything through that name.
+ */
 export function withSharedHosts(words: Words): Words {
   const isShared =
     words.includes(boundHost) &&
@@ -52,16 +59,16 @@ export function withSharedHosts(words: Words): Words {
   return isShared ? [...words, ...anyOfOtherHosts] : words;
 }
 
-/** `hostvars[host].name`, `hostvars[host]['name']`, `hostvars[host].get('name')` or `map('extract', hostvars, 'name')`. */
+/** Matches `hostvars[host].name`, `hostvars[host]['name']`, `hostvars[host].get('name')` or `map('extract', hostvars, 'name')`. */
 const fixedRead =
   /\bhostvars(?:\[(?:[^[\]]|\[[^[\]]{0,99}\]){1,99}\](?:\.(\w+)\b(?!\()|(?:\[|\.get\()["'](\w+)["'](?=[\],)]))|, *\[?["'](\w+)["'](?= *[\],)]))/g;
 
-/** `map('extract', hostvars) | selectattr('a', …) | map(attribute='b')`. */
+/** Matches a chain such as `map('extract', hostvars) | selectattr('a', …) | map(attribute='b')`. */
 const extractedRead =
   /\bhostvars\)(?:\s*\|\s*(?:select|reject)attr\(["'][\w.]+["'](?:,[^|()]{0,99})?\))*\s*\|\s*map\(attribute=["'][\w.]+["']/g;
 
 /**
- * `groups.web`, `groups['web']` or `groups.get('web')`, which capture the name, or `groups[name]`, which does not. The
+ * Matches `groups.web`, `groups['web']` and `groups.get('web')`, whose name it captures, and `groups[name]`. The
  * argument in `dict(groups=names)` is no match, nor is the key in `user.groups`.
  */
 const groupRead =
@@ -72,7 +79,10 @@ export function wordsOfHosts(text: string): Words {
   return [...scanHostvars(text), ...wordsOfGroups(text)];
 }
 
-/** For a text that cannot be parsed as one template, such as a whole file of tasks. */
+/**
+ * Finds the reads of `hostvars` with regular expressions, in a text that cannot be parsed as one template, such as a
+ * whole file of tasks.
+ */
 function scanHostvars(code: string): Words {
   if (!code.includes('hostvars')) return [];
   const chains = code.match(extractedRead) ?? [];

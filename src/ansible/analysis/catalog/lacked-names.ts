@@ -17,15 +17,21 @@ import { readItems } from '../host-files/read-items.js';
 import { listNamedFiles } from '../plays/steps.js';
 import type { Catalog } from './catalog.js';
 
-/** The later items of a loop hardly ever need another name. */
+/** The most items of a loop that are evaluated. Later ones hardly ever need another name. */
 const maxPasses = 10;
 
 const laterConditions = ['changed_when', 'failed_when', 'until'];
 
-/** These keys of a task are evaluated in another way, only on demand, or without failing. */
+/**
+ * The keys of a task that are not read like its arguments. Ansible evaluates them as conditions, only on demand, or
+ * without failing.
+ */
 const otherKeys: ReadonlySet<string> = new Set(['name', 'vars', 'when', ...laterConditions]);
 
-/** Undefined if the host skips the task. For the start of a play, only its `hosts` is evaluated. */
+/**
+ * Lists the names and keys that a step needs and a host lacks. Undefined if the host skips the task. For the start of a
+ * play, only its `hosts` is evaluated.
+ */
 export function listLackedNames(
   { access, engineOf }: Catalog,
   step: Step,
@@ -65,13 +71,13 @@ function evaluateTask(
     readAll(renderer, scope, values);
     for (const key of laterConditions)
       for (const condition of itemsOf(nodeAt(step.node, key))) decide(renderer, scope, condition);
-    // Of several templates, it is not known which belongs to this item.
+    // If the task names several templates, all are rendered, since it is not known which belongs to this item.
     const paths = step.task.action === 'template' ? listNamedFiles(step, host).paths : [];
     for (const path of paths) renderFile(renderer, scope, path);
   }
 }
 
-/** Undefined if only a run decides the condition. */
+/** Returns whether a condition holds, or undefined if only a run decides it. */
 function decide(
   { engine, scopes }: Renderer,
   scope: TemplateScope,
@@ -79,7 +85,7 @@ function decide(
 ): boolean | undefined {
   const holds = scopes.decide(scope, condition);
   if (typeof holds === 'boolean') return holds;
-  // `scopes.decide` keeps to itself what the condition lacks.
+  // `scopes.decide` does not record which names the condition lacks, so it is evaluated once more.
   const expression = parseWhen(condition);
   if (expression !== undefined) engine.capture(scope, expression);
   return undefined;

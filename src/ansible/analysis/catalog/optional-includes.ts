@@ -1,5 +1,5 @@
 /**
- * An include of a file that a project may have or lack, and for which `stat` looks first:
+ * Recognises the include of an optional file, for which `stat` looks first:
  *
  *     - local_action: stat path=hooks/{{ inventory_hostname }}.yml
  *       register: hook
@@ -23,8 +23,8 @@ import { callOf } from './keywords.js';
 import { workTreeOf } from '../../../base/git/work-tree.js';
 
 /**
- * Whether the gap of a step is only such a file, which the project lacks for this host. The include then reads nothing.
- * A file that Git ignores may exist on the machine that runs the play.
+ * Whether the file that a step cannot read is an optional one, which the project lacks for this host. The include then
+ * reads nothing. A file that Git ignores does not count, since it may exist on the machine that runs the play.
  */
 export function isAbsentOption(gap: Gap, step: Step, host: string): boolean {
   const { task } = step;
@@ -45,7 +45,10 @@ export function isAbsentOption(gap: Gap, step: Step, host: string): boolean {
   });
 }
 
-/** Without white space: `hook.stat.exists`, perhaps with `|bool`, `|default(false)` or `==true`. It captures `hook`. */
+/**
+ * Matches `hook.stat.exists` and captures `hook`. `|bool`, `|default(false)` or `==true` may follow. The text must have
+ * no white space.
+ */
 const existenceTest =
   /^\(?(\w+)\.stat\.(?:exists|isreg)(?:\|bool|\|d(?:efault)?\([Ff]alse\)|(?:==|is)[Tt]rue)*\)?$/;
 
@@ -71,7 +74,10 @@ function findTestedPath(step: Step, host: string, result: string): string | unde
   return reach === 'known' ? text : undefined;
 }
 
-/** Whether all places of a name lie in the project, have no file, and would be tracked by Git. */
+/**
+ * Whether a file is certainly absent: each path at which Ansible looks for it lies in the project, does not exist, and
+ * is not ignored by Git.
+ */
 function isAbsent(step: Step, subfolder: string, name: string): boolean {
   const { files, root } = step.run.interpreter.project;
   const top = workTreeOf(files.system, root) ?? root;

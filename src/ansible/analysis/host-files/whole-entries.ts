@@ -25,11 +25,11 @@ export interface BrokenEntry {
   readonly template: FoundTemplate;
   /** Says which variable of which host it is, and what it lacks. It quotes no value. */
   readonly message: string;
-  /** Empty if it lacks a key, or a name that no template spells out. */
+  /** The undefined names. Empty if the template lacks a key, or a name that no template spells out. */
   readonly missingNames: readonly string[];
 }
 
-/** The templates that are evaluated for one task, on all its hosts together. */
+/** The most templates that are evaluated for one task, on all its hosts together. */
 const maxTemplates = 10_000;
 
 /** An entry that lies deeper in a list or map is not found. */
@@ -70,8 +70,12 @@ export function listBrokenIn(renderer: Renderer, step: Step, entry: Value): read
   });
 }
 
+/** The state of the search for the broken variables of one step. */
 interface Search {
-  /** It has limits of its own, so that the search takes nothing from the templates that tasks do read. It opens no secret. */
+  /**
+   * A separate engine, so that the search does not use up the limits of the templates that tasks do read. It opens no
+   * secret.
+   */
   readonly engine: Engine;
   readonly results: Map<Value, readonly BrokenEntry[]>;
   templatesLeft: number;

@@ -27,7 +27,10 @@ function hasPrefix(name: string): boolean {
   return name.startsWith('ansible_');
 }
 
-/** Network interfaces are facts too, and their names are often this short, as in `ansible_lan`. */
+/**
+ * The longest name that is taken for a network interface. Interfaces are facts too, and often have short names, as in
+ * `ansible_lan`.
+ */
 const maxInterfaceLength = 'ansible_lan'.length;
 
 /** Whether a name looks like one of Ansible's, and is none of the well-known ones. */
@@ -40,7 +43,7 @@ export function isDoubtfulAnsibleName(name: string): boolean {
   );
 }
 
-/** Such as `ansible_nas_` for `ansible_nas_domain`. */
+/** The family of a name is its first two words, such as `ansible_nas_` for `ansible_nas_domain`. */
 function familyOf(name: string): string {
   return `${name.split('_', 2).join('_')}_`;
 }
@@ -56,7 +59,7 @@ const listAnsibleFamilies = once(
   () => new Set([...[...listAnsibleNames()].map(familyOf), ...familiesOfPlugins]),
 );
 
-/** A single name with a prefix may be the setting of a plugin that we do not know. */
+/** The fewest names of a family that a project must set. A single one may be the setting of an unknown plugin. */
 const minFamilySize = 2;
 
 /** Whether the project itself sets other names with the same first two words, such as `ansible_nas_*`. */

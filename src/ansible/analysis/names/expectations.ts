@@ -1,4 +1,7 @@
-/** The signs that a project means a name to have no visible definition, so that reading it is no mistake. */
+/**
+ * Finds the signs that a project leaves a name without a visible definition on purpose, so that reading it is no
+ * mistake.
+ */
 import { basename } from 'node:path';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Span } from '../../../base/source/source.js';
@@ -25,7 +28,7 @@ export interface Expectation {
   readonly span: Span;
 }
 
-/** They count wherever they are in the project. `isPassed` adds the names that it passes with `-e`. */
+/** Lists the signs for a name, wherever they are in the project. Passing the name with `-e` is left to `isPassed`. */
 export function listExpectations(scope: NameScope, name: string): readonly Expectation[] {
   const { project, sources } = scope;
   return [
@@ -42,7 +45,10 @@ export function listExpectations(scope: NameScope, name: string): readonly Expec
   ];
 }
 
-/** Undefined unless the mention gives the name a value in a place that no play of this environment evaluates. */
+/**
+ * Says which sign a mention is. Undefined unless it gives the name a value in a place that no play of this environment
+ * evaluates.
+ */
 function classifyAssignment(scope: NameScope, mention: Span): Expectation['kind'] | undefined {
   const { project } = scope;
   const { path } = mention.source;
@@ -98,7 +104,10 @@ const listAssertions = oncePerObject(({ steps }: PlayRun): readonly Task[] =>
   ),
 );
 
-/** An assertion checks the names in its conditions and in its loop, but not those in its messages. */
+/**
+ * Whether an assertion checks a read. It checks the names in its conditions and in its loop, but not those in its
+ * messages.
+ */
 function isChecked(assertion: Task, { guard, span }: NameRead): boolean {
   const checked = guard.kind === 'none' ? findLoop(assertion)?.value : assertion.node;
   return checked !== undefined && encloses(checked, span);

@@ -5,12 +5,16 @@ import { isMistyped, openNearNames, passesOn, type NearName } from './near-names
 import type { NameScope } from './scope.js';
 import { listSetters } from './setters.js';
 
-/** A common prefix starts many names, and each of them costs a search of the project. */
+/**
+ * The most longer names that are checked. A common prefix starts many names, and each of them costs a search of the
+ * project.
+ */
 const maxLonger = 10;
 
 /**
- * Returns a function that gives, for one of `names`, the set name that it mistypes, or else the only set name that
- * has one more word at its end. A name of one word lacks none, since many names start with such a word.
+ * Returns a function that finds what was meant by one of `names`. That is a set name which it mistypes, or else the
+ * only set name with one more word at its end, such as `db_host_name` for `db_host`. A name of one word gets no longer
+ * name, since many names start with such a word.
  */
 export function openMeantNames(
   scope: NameScope,

@@ -9,11 +9,11 @@ import type { Definition } from '../definitions.js';
 /** A known name, and how it differs from the one that is read. The examples are for a read of `db_main_host`. */
 export type NearName = { readonly name: string } & (
   | {
-      /** `db_main_hots`, `db_main_host2` and `DB_main_host`. */
+      /** In this order: `db_main_hots`, `db_main_host2` and `DB_main_host`. */
       readonly difference: 'letter' | 'digit' | 'case';
     }
   | {
-      /** `db_main_host_name`, `shop_db_main_host`, `db_host`, `db_main_hostname` and `db_main_port`. */
+      /** In this order: `db_main_host_name`, `shop_db_main_host`, `db_host`, `db_main_hostname` and `db_main_port`. */
       readonly difference:
         | 'last word'
         | 'added word'
@@ -25,8 +25,9 @@ export type NearName = { readonly name: string } & (
     }
 );
 
-/** Longer names are not compared word by word, and only so many names with one other word are listed. */
+/** A name with more words than this is not compared word by word. */
 const maxWords = 12;
+/** The most known names that are tried for each word that may have been replaced. */
 const maxAlike = 50;
 
 /**
@@ -77,7 +78,10 @@ export function openNearNames(
   return (name) => memo(answers, name, list);
 }
 
-/** Names that differ by case or by one word have the same first word or the same last word. */
+/**
+ * The known names that share their first or last word with one of `names`. Only these can differ from it by case or by
+ * one word.
+ */
 function listCandidates(
   names: readonly string[],
   knownNames: ReadonlySet<string>,
@@ -89,7 +93,7 @@ function listCandidates(
   return [...knownNames].filter((name) => firstWords.has(first(name)) || lastWords.has(last(name)));
 }
 
-/** A name without one of its words. */
+/** A name without one of its words. `db_main_host` without the word `main`, at index 1, has the rest `db_host`. */
 interface Rest {
   readonly whole: string;
   readonly rest: string;
@@ -103,7 +107,7 @@ function listRests(whole: string): readonly Rest[] {
   return words.map((word, at) => ({ whole, rest: words.toSpliced(at, 1).join('_'), word, at }));
 }
 
-/** Shorter names are one letter apart by chance. */
+/** The shortest name that can count as mistyped. Shorter names are one letter apart by chance. */
 const minLength = 5;
 
 /** Whether a slip of the fingers explains the difference. */

@@ -25,9 +25,9 @@ export interface Access {
 }
 
 export interface AccessStep {
-  /** Undefined if it is computed. */
+  /** The name or key. Undefined if it is computed. */
   readonly word: string | undefined;
-  /** The node that has the word. That of an attribute ends with it. */
+  /** The node that has the word. For an attribute, it is all of `db.port`, with the word at its end. */
   readonly node: JinjaNode;
   /** Set if the spelling itself allows the word to be missing. */
   readonly allowedBy?: 'default' | 'test';
@@ -35,7 +35,7 @@ export interface AccessStep {
 
 type NodeOf<Type> = JinjaNode & { readonly type: Type };
 
-/** Undefined unless the whole node is an access. */
+/** Reads a node as an access to a variable. Undefined unless the whole node is one. */
 export function readAccess(node: JinjaNode): Access | undefined {
   const access = readWritten(node);
   if (access?.root === 'vars' && access.steps.length > 1)
@@ -50,7 +50,7 @@ export function readAccess(node: JinjaNode): Access | undefined {
   return access;
 }
 
-/** The name and the constant keys of an access, such as `db.port`, each with all that comes before it. */
+/** The path to each step of an access, up to the first computed key. `db.port` gives `db` and `db.port`. */
 export function listPaths({ steps }: Access): readonly string[] {
   const paths: string[] = [];
   for (const { word } of steps) {
@@ -95,6 +95,7 @@ export function listLookedUp(node: NodeOf<'call'>): readonly Access[] {
   }));
 }
 
+/** Reads an access as it is written, so that `vars` or `hostvars` is still its first step. */
 function readWritten(node: JinjaNode): Access | undefined {
   if (node.type === 'name') {
     const steps = [{ word: node.name, node }];
@@ -135,7 +136,7 @@ function readCall(node: NodeOf<'call'>): Access | undefined {
   return lookedUp.length === 1 ? lookedUp[0] : undefined;
 }
 
-/** For `'port' in db` and `'port' not in db.keys()`. */
+/** Reads `'port' in db` and `'port' not in db.keys()`. */
 function readMembership({ first, rest }: NodeOf<'compare'>): Access | undefined {
   const [comparison] = rest;
   if (rest.length > 1 || comparison?.operator.endsWith('in') !== true) return undefined;
@@ -143,7 +144,7 @@ function readMembership({ first, rest }: NodeOf<'compare'>): Access | undefined 
   return addStep(withoutKeysCall(comparison.operand), { ...stepOf(first), allowedBy: 'test' });
 }
 
-/** `db.keys()` and `db | list` have the same members as `db`. */
+/** Returns `db` for `db.keys()` and `db | list`, which have the same members. */
 function withoutKeysCall(node: JinjaNode): JinjaNode {
   if (node.type === 'filter' && node.name === 'list') return withoutKeysCall(node.value);
   const isKeys =
@@ -158,7 +159,7 @@ export interface Extraction {
   readonly isMapped: boolean;
 }
 
-/** For `extract(hostvars, KEYS)` and `map('extract', hostvars, KEYS)`, also without the keys. */
+/** Recognises `extract(hostvars, KEYS)` and `map('extract', hostvars, KEYS)`, also without the keys. */
 export function findExtraction(node: NodeOf<'filter' | 'test'>): Extraction | undefined {
   const isMapped = shortPluginName(node.name) === 'map';
   const filter = isMapped ? stringOf(node.args.positional[0]) : node.name;

@@ -19,7 +19,7 @@ export interface Tested {
   readonly ifFalse: readonly string[];
 }
 
-/** Some words, and those of the scopes around them. Entering a scope copies nothing. */
+/** The names or paths of one scope, with a link to the scope around it, so that entering a scope copies nothing. */
 export interface Nested {
   readonly words: ReadonlySet<string>;
   readonly outer: Nested | undefined;
@@ -61,7 +61,10 @@ function negate({ ifTrue, ifFalse }: Tested): Tested {
   return { ifTrue: ifFalse, ifFalse: ifTrue };
 }
 
-/** `a and b` is false if `a` is, or if `a` is true and `b` is false. */
+/**
+ * What `left and right` has tested. It is false if `left` is, or if `left` is true and `right` is false, so `ifFalse`
+ * has the paths that are tested in both cases.
+ */
 function both(left: Tested, right: Tested): Tested {
   const ifRightIsFalse = new Set([...left.ifTrue, ...right.ifFalse]);
   return {
@@ -70,7 +73,7 @@ function both(left: Tested, right: Tested): Tested {
   };
 }
 
-/** For `is defined`, `in` and their opposites. */
+/** Reads the tests `is defined` and `in`, and their opposites. */
 function readDirectTest(node: JinjaNode): Tested | undefined {
   if (node.type === 'test' && isDefinedTest(node.name)) {
     const tested = { ifTrue: listPathsBelow(node.value), ifFalse: [] };

@@ -61,11 +61,14 @@ export function visitExpression(node: JinjaNode, scope: ReadScope, guard = ungua
     visitBranches(node.test, [node.then, node.otherwise], scope, guard);
   } else
     for (const part of partsOf(node))
-      visitExpression(part, scope, handsUp(node, part, guard) ? guard : unguarded);
+      visitExpression(part, scope, guardCoversPart(node, part, guard) ? guard : unguarded);
 }
 
-/** A list with an undefined item is defined itself, so only a filter that looks at the items guards them. */
-function handsUp(node: JinjaNode, part: JinjaNode, guard: Guard): boolean {
+/**
+ * Whether the guard of a node also covers one of its parts. A list with an undefined item is defined itself, so only a
+ * filter that looks at the items, such as `select('defined')`, guards them.
+ */
+function guardCoversPart(node: JinjaNode, part: JinjaNode, guard: Guard): boolean {
   if ('object' in node) return part === node.object;
   if (guard.kind !== 'optional' || guard.by !== 'select') return false;
   return isLiteralCollection(node) || isLiteralCollection(part) || part.type === 'binary';
@@ -88,8 +91,8 @@ function visitBranches(
 
 function visitAccess(access: Access, scope: ReadScope, guard: Guard): void {
   const { root, steps, operands, fallbacks } = access;
-  const isJinjas = jinjaFunctions.has(root) && steps[0]?.node.type === 'name';
-  if (!isJinjas && !holds(scope.bound, root)) {
+  const isJinjaFunction = jinjaFunctions.has(root) && steps[0]?.node.type === 'name';
+  if (!isJinjaFunction && !holds(scope.bound, root)) {
     const guards = listPaths(access).map((path, index) => {
       const allowedBy = steps[index]?.allowedBy;
       if (allowedBy !== undefined) return optionalBy(allowedBy);
@@ -106,7 +109,9 @@ function guardOfFallback(outer: Guard): Guard {
   return outer.kind === 'none' ? optionalBy('fallback') : outer;
 }
 
-/** A variable cannot be called, so a name before `(` is a function or macro. A method is no key. */
+/**
+ * Visits a call. The name before `(` is no read: it is a function, a macro or a method, and never a variable or key.
+ */
 function visitCall(node: Call, scope: ReadScope, guard: Guard): void {
   const lookedUp = listLookedUp(node);
   for (const access of lookedUp) visitAccess(access, scope, guard);

@@ -21,7 +21,7 @@ import { isDefaultFilter, isDefinedTest } from './read-conditions.js';
 import { listBoundNames } from './read-statements.js';
 
 export interface HostvarsRead {
-  /** Undefined if any variable may be read. */
+  /** The variable that is read. Undefined if it may be any. */
   readonly name: string | undefined;
   /** True for a read of `hostvars[inventory_hostname]`. */
   readonly isOfSameHost: boolean;
@@ -61,6 +61,10 @@ export function findHostvarsReads(statements: readonly JinjaStatement[]): Hostva
   return { reads, seesOtherHosts, bindsHosts: rebindsHost || holderCount > 1 };
 }
 
+/**
+ * Walks a template once. `takers` says what `if`, `set` and `for` do with the part of `hostvars` that their expression
+ * gives. Any other statement reads that part as a whole.
+ */
 function searchTemplate(search: Search, statements: readonly JinjaStatement[]): void {
   const takers = new Map<JinjaNode, (part: Part) => void>();
   walkStatements(statements, (statement) => {
@@ -149,7 +153,10 @@ function entryOf({ rebindsHost }: Search, host: JinjaNode): Part {
   return isSame ? 'entry of the same host' : 'entry';
 }
 
-/** `word` is undefined for a computed key. */
+/**
+ * Follows one key into a part of `hostvars`. A key of `hostvars` or of a list of entries gives an entry, and a key of
+ * an entry is noted as a read. `word` is undefined for a computed key.
+ */
 function takeKey(
   search: Search,
   part: Part | undefined,

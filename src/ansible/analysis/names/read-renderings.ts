@@ -35,8 +35,9 @@ export interface Rendering {
   readonly bound: readonly ReadonlySet<string>[];
 }
 
+/** One place where a task, a lookup or a template names a file. */
 interface Naming {
-  /** Undefined if the file is copied. */
+  /** How the file is rendered. Undefined if it is copied. */
   readonly rendering: Rendering | undefined;
   /** True if the name has a template, so that it may mean another file. */
   readonly isGuess: boolean;
@@ -44,7 +45,10 @@ interface Naming {
 
 type NamingIndex = Map<string, Naming[]>;
 
-/** Empty for a file that is only copied, and undefined if no task is known to name it. */
+/**
+ * Lists the ways in which a file is rendered. Empty for a file that is only copied, and undefined if no task is known
+ * to name it.
+ */
 export function findRenderings(project: Project, path: string): readonly Rendering[] | undefined {
   const { system } = project.files;
   const { kind, role } = classifyPath(project, path);
@@ -77,7 +81,7 @@ const indexesOf = oncePerObject((_project: Project) => new Map<string | undefine
 
 const mayNameFile = (text: string): boolean => /template|copy|["'.]file["']/.test(text);
 
-/** For the tasks of one role, or of the whole project. */
+/** Maps the real path of each file to the places that name it, in the tasks of one role or of the whole project. */
 function indexNamings(project: Project, role: string | undefined): NamingIndex {
   const index: NamingIndex = new Map();
   const byRole = indexScopes(project);

@@ -76,7 +76,10 @@ function visitIf({ branches }: StatementOf<'if'>, outer: BodyScope): void {
   }
 }
 
-/** The body of `{% for port in ports | default([]) %}` runs only if `ports` is set, so the iterable is a condition too. */
+/**
+ * Visits a loop. Its iterable counts as a condition too: the body of `{% for port in ports | default([]) %}` runs only
+ * if `ports` is set.
+ */
 function visitFor(statement: StatementOf<'for'>, scope: BodyScope): void {
   const { targets, iterable, condition, body, otherwise = [] } = statement;
   const ofItem = condition ? findTested(condition).ifTrue : [];

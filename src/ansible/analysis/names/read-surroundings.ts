@@ -14,7 +14,7 @@ import { holds } from './read-conditions.js';
 import { findRenderings, indexScopes } from './read-renderings.js';
 import { readTaskFile } from './read-yaml.js';
 
-/** `tested` is a name or a path such as `groups.web`. */
+/** Whether every way into a file has a `when` that tests `tested`, which is a name or a path such as `groups.web`. */
 export function isTestedAround(project: Project, file: string, tested: string): boolean {
   const answers = memo(answersOf(project), tested, () => new Map<string, boolean>());
   return memo(answers, file, () => {
@@ -70,7 +70,10 @@ const indexIncludes = oncePerObject((project: Project) =>
   ),
 );
 
-/** An imported playbook counts only through its imports, although it could be run alone. */
+/**
+ * Maps the real path of each playbook to its plays, each with the imports that lead to it. An imported playbook counts
+ * only through its imports, although it could be run alone.
+ */
 const indexImports = oncePerObject(({ playbooks, files }: Project) => {
   const imported = new Set(
     playbooks.flatMap(({ path, paths }) => paths.filter((to) => to !== path)),

@@ -40,7 +40,10 @@ export function parseCode(code: JinjaCode): SyntaxCheck {
   return memo(checksOfSource(span.source), key, () => checkSyntax(text, form, options));
 }
 
-/** A text that cannot be parsed has no reads. `tested` has the paths that the conditions around the text have tested. */
+/**
+ * Lists the reads in a text, or none if it cannot be parsed. `tested` has the paths that the conditions around the text
+ * have tested.
+ */
 export function listReadsOfText(code: JinjaCode, tested?: Nested): readonly NameRead[] {
   const { statements, headerLength } = parseCode(code);
   const shift = headerLength + (code.part?.offset ?? 0);

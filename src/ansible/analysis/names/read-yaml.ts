@@ -45,7 +45,7 @@ export const listReadsOfValue = oncePerObject((value: Node): readonly NameRead[]
   return collector.reads;
 });
 
-/** For a list of plays or tasks, and the `meta/main.yml` of a role. */
+/** The reads in a list of plays or tasks, or in the `meta/main.yml` of a role. */
 export const readTaskFile = oncePerObject((root: Node): YamlReads => {
   const collector = createCollector();
   visitTasks(collector, root, undefined);
@@ -101,7 +101,10 @@ function visitTask(collector: Collector, task: MapNode, outer: Nested | undefine
     for (const { value } of entries) visitConditions(collector, value, tested);
 }
 
-/** Returns what is tested once all conditions hold. Ansible stops at the first that does not. */
+/**
+ * Collects the reads in some conditions, and returns what is tested once all of them hold. Each condition guards the
+ * later ones, since Ansible stops at the first that is false.
+ */
 function visitConditions(
   { reads }: Pick<Collector, 'reads'>,
   conditions: Node | undefined,
@@ -125,8 +128,9 @@ function visitConditions(
 }
 
 /**
- * Before 2.19, Ansible first renders the templates in a condition, and then evaluates the result. In that result,
- * digits take the place of each template here. `line` is the string of `key=value` that has the condition.
+ * Returns the pieces of Jinja in a condition. Before 2.19, Ansible first renders the templates in a condition, and then
+ * evaluates the result. So `{{ a }} > b` is read twice: as a template, and as the expression `1111111 > b`, in which
+ * digits keep the offsets. `line` is the string of `key=value` that has the condition.
  */
 function splitCondition(condition: Node & { kind: 'string' }, line?: Node): readonly JinjaCode[] {
   const text = condition.value;
@@ -168,7 +172,10 @@ function visitCall(collector: Collector, task: MapNode, tested: Nested | undefin
     pushAll(collector.reads, listLoopedNames(task));
 }
 
-/** An assertion asks for a name if it fails without it. `x is undefined or x > 1` does not. */
+/**
+ * Marks a read in an assertion as asked for, if the assertion fails without the name. `x is undefined or x > 1` does
+ * not.
+ */
 function asAsserted(
   read: NameRead,
   required: Nested | undefined,
@@ -181,7 +188,7 @@ function asAsserted(
   return isAsked ? { ...read, guard: asserted } : read;
 }
 
-/** The loop of an assertion has the names for `that: vars[item] is defined`. */
+/** The names in the loop of an assertion such as `that: vars[item] is defined`. Each counts as asked for. */
 function listLoopedNames(task: MapNode): readonly NameRead[] {
   const reads: NameRead[] = [];
   for (const { key, value } of task.entries) {

@@ -30,7 +30,10 @@ import { listReadsOfCondition, listReadsOfValue, readTaskFile } from './read-yam
 export { expectsUnset, listReadsOfCondition, listReadsOfText, listReadsOfValue };
 export type { Guard, KeyRead, NameRead } from './read-model.js';
 
-/** In the order of the files. `inventory` has the files of the inventory, which count also outside the project. */
+/**
+ * Lists the reads of a name, in the order of the files. `inventory` has the files of the inventory, which count also
+ * outside the project.
+ */
 export function findReads(
   project: Project,
   name: string,
@@ -47,14 +50,15 @@ export function findReads(
     .filter(({ text }) => text.includes(name))
     .map((source) => readInventory(project, source));
   const reads = [...inInventory, ...inFiles].flatMap((all) => groupByName(all).get(name) ?? []);
-  // A `when` that tests the name is a read too. Only `'web' in group_names` guards a name that it does not have.
+  // A `when` that tests the name is an optional read itself, so without such a read there is no outer guard. The
+  // exception is `'web' in group_names`, which guards `groups.web`.
   const mayBeTested =
     name === 'groups' ||
     reads.some((read) => [read, ...read.keys].some(({ guard }) => guard.kind === 'optional'));
   return mayBeTested ? reads.map((read) => withOuterGuards(project, read)) : reads;
 }
 
-/** A place that aliases or several tasks lead to is listed once. */
+/** Lists the reads of all names in a file. A place that aliases or several tasks lead to is listed once. */
 export function listReadsOfFile(project: Project, path: string): readonly NameRead[] {
   return memo(readsByPath(project), path, () => {
     const source = project.files.readIf(path, (text) => !isVaultText(text));
@@ -70,7 +74,10 @@ const groupByName = oncePerObject((reads: readonly NameRead[]) =>
   groupedBy(reads, ({ name }) => name),
 );
 
-/** Of two reads at one place, the first counts: the `that` of an assertion is visited before its task. */
+/**
+ * Keeps the first read of a name at each place, and sorts the reads by place. The first is the one that counts, since
+ * the `that` of an assertion is visited before its task.
+ */
 function distinct(reads: readonly NameRead[]): readonly NameRead[] {
   const byPlace = new Map<string, NameRead>();
   for (const read of reads) memo(byPlace, `${read.span.start} ${read.name}`, () => read);
@@ -131,7 +138,9 @@ const readYamlInventory = oncePerObject((root: Node) =>
   ]),
 );
 
-/** Each line of an INI inventory is parsed alone, so that one with foreign braces does not hide the others. */
+/**
+ * The reads in an INI inventory. Each line is parsed alone, so that one with foreign braces does not hide the others.
+ */
 const readLines = oncePerObject((source: Source) =>
   [...source.text.matchAll(/^(?![ \t]*[#;]).*\{[{%].*/gm)].flatMap(({ 0: value, index: start }) =>
     listReadsOfText({ value, span: { source, start, end: start + value.length }, form: 'value' }),

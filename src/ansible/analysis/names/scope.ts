@@ -46,7 +46,7 @@ export function isEvaluated(scope: NameScope, path: string): boolean {
   return kind === 'playbook' || kind === 'tasks' || kind === 'variables';
 }
 
-/** Any other file that a task names is taken to be copied. */
+/** Whether a file is a template by its path. Any other file that a task names is taken to be copied. */
 export function isTemplate(project: Project, path: string): boolean {
   return path.endsWith('.j2') || liesIn(project, path, 'templates');
 }

@@ -1,4 +1,4 @@
-/** What visibly sets a name, and which reads of it these definitions do not reach. */
+/** Finds the visible definitions of a name, and the reads of it that they do not reach. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { isWithin } from '../../../base/source/relative-path.js';
@@ -24,17 +24,17 @@ export function listSetters(scope: NameScope, name: string): readonly Definition
 
 /**
  * The evaluated reads of a name that no definition reaches on any host. A definition anywhere in a playbook counts for
- * all its plays, and one playbook with it is enough for a file.
+ * all its plays. A file that several playbooks use has no such read if one of them defines the name.
  */
 export function listUnsetReads(scope: NameScope, name: string): readonly NameRead[] {
   const { project, sources } = scope;
   const setters = listSetters(scope, name).flatMap(({ span }) => listUsers(scope, span));
   if (!setters.every(isPlay)) return [];
-  const setting = new Set(setters.flatMap((play) => listPlaybooks(project, play)));
+  const definingPlaybooks = new Set(setters.flatMap((play) => listPlaybooks(project, play)));
   // A value of the inventory is evaluated in whichever play reads it.
   const isSetFor = (user: FileUser): boolean =>
     isPlay(user) && user.service === undefined
-      ? listPlaybooks(project, user).some((playbook) => setting.has(playbook))
+      ? listPlaybooks(project, user).some((playbook) => definingPlaybooks.has(playbook))
       : setters.length > 0;
   return findReads(project, name, sources).filter(
     ({ through, span }) =>
@@ -57,14 +57,17 @@ const indexPlaybooks = oncePerObject(({ playbooks }: Project) =>
 
 /** The definitions of a name, sorted by how they can reach a host whose layers in the inventory lack it. */
 export interface SettersByOrigin {
-  /** In a play, a role, a file for `-e`, or a group that tasks may fill. Any host may get these. */
+  /** The definitions in a play, a role, a file for `-e`, or a group that tasks may fill. Any host may get these. */
   readonly ofRun: readonly Definition[];
-  /** In this inventory. Only the hosts that have them in their layers get these. */
+  /** The definitions in this inventory. A host gets them only if they are in its layers. */
   readonly ofInventory: readonly Definition[];
   readonly ofOtherEnvironments: readonly Definition[];
 }
 
-/** `homes` are the real paths of the inventory's sources, and of its `group_vars` and `host_vars`. */
+/**
+ * Sorts definitions by their origin. `homes` are the real paths of the inventory's sources, and of its `group_vars` and
+ * `host_vars`.
+ */
 export function sortSetters(
   definitions: readonly Definition[],
   use: FileUse,

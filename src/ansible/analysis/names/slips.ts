@@ -1,4 +1,4 @@
-/** Which of two near names is the slip, so that no suggestion offers it as the cure. */
+/** Decides which of two near names is the slip, so that no suggestion offers the misspelled one. */
 import { findReads } from './reads.js';
 import type { NameScope } from './scope.js';
 import { listDefinitions } from './setters.js';
@@ -24,7 +24,10 @@ function countPlaces({ reads, definitions }: Usage): number {
   return reads + definitions;
 }
 
-/** Which of a name that is read and a near name that is set is the slip, because fewer places have it. */
+/**
+ * Says which name is the slip: the one that is read, or the near one that is set. It is the one that fewer places have,
+ * but never a set name that is also read.
+ */
 export function findRarerSlip(
   scope: NameScope,
   read: string,

@@ -1,4 +1,7 @@
-/** What may set a name without our seeing it. Each rule decides which of these doubts keep it quiet. */
+/**
+ * Finds what may set a name without a visible definition, such as a vault or a missing role. Each rule decides which of
+ * these keep it from reporting.
+ */
 import { basename, join } from 'node:path';
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import { classifySpelledName } from '../../../base/secrecy/secret-names.js';
@@ -37,7 +40,10 @@ export interface UnseenQuestion {
   readonly isInventoryRead: boolean;
 }
 
-/** Each kind is listed at most once. `-e` may set any name, and `isPassed` says whether the project uses it for one. */
+/**
+ * Lists what may set a name unseen, each kind at most once. `-e` is not listed, since it may set any name. `isPassed`
+ * says whether the project uses it for this one.
+ */
 export function listUnseenSetters(
   scope: NameScope,
   { name, read, isInventoryRead }: UnseenQuestion,
@@ -66,7 +72,7 @@ export function listGapsInUse(scope: NameScope, name: string): readonly Gap[] {
   return gaps.filter(({ span }) => isInUse(scope, span.source.path));
 }
 
-/** False for a project whose users bring their own variables, since it has neither `group_vars` nor `host_vars`. */
+/** Whether a project has files in `group_vars` or `host_vars`. Without any, its users bring their own variables. */
 const hasVarsFiles = oncePerObject(({ files, inventoryFolders, plays }: Project): boolean =>
   [...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)])]
     .flatMap((folder) => varsKinds.flatMap((kind) => files.listFiles(join(folder, kind))))
@@ -108,7 +114,7 @@ export function includesUnreadFile(scope: NameScope, place: Span): boolean {
   return isLoadedAt(scope, place, includes);
 }
 
-/** Any play may evaluate a value of the inventory. */
+/** Whether a play that evaluates a read loads one of the files. Any play may evaluate a read in the inventory. */
 function isLoadedAt(
   scope: NameScope,
   read: Span,
@@ -154,7 +160,7 @@ export function compareWithMissingRoles(
   return [...words].some(isRelated) ? 'related word' : undefined;
 }
 
-/** From the flag to the name, in one line or in lines that end with a backslash. */
+/** Matches from `-e` or `extra-vars` to the end of a text, in one line or in lines that end with a backslash. */
 const afterFlag = /(?:(?<![\w-])-e|extra[-_]vars)(?:.|\\\r?\n)*$/;
 const isAssigned = /^(?:=|\\?["']?:)/;
 const maxCommandLength = 300;
@@ -232,7 +238,7 @@ export function hiddenValueTester(use: FileUse, plays: Plays): (host: LayeredHos
 
 /** A source of the inventory that was not read. */
 export interface UnreadSource {
-  /** Such as "`aws_ec2.yml`". */
+  /** The name of the source in messages, such as "`aws_ec2.yml`". */
   readonly label: string;
   /** Whether it may provide this host or group, or add hosts to the group. */
   mayProvide(kind: VarsKind, name: string): boolean;

@@ -1,4 +1,7 @@
-/** Explains an edit in a repository that is itself a role, if its playbook names a missing role that was not guessed to be this one. */
+/**
+ * Explains why no play reaches an edit in a repository that is itself a role. Its playbook names a role that is not
+ * found, and that role may be the repository under another name.
+ */
 import { listMissing } from '../../../ansible/analysis/project-gaps.js';
 import type { Files } from '../../../ansible/files/files.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
@@ -7,7 +10,10 @@ import type { Project } from '../../../ansible/playbooks/model.js';
 import { adviseOnSettings, linkAsRole } from '../../../ansible/playbooks/needed-setting.js';
 import { someNames } from '../../../base/text/some-names.js';
 
-/** Undefined unless the file at `path` is a part of the role that holds a playbook of a project. */
+/**
+ * Returns the explanation for the file at `path`. Undefined unless the role of that file holds a playbook, and the
+ * project of that playbook lacks a role.
+ */
 export function explainUnnamedRole(
   files: Files,
   path: string,
@@ -24,11 +30,11 @@ function explainInProject(project: Project, role: string): string | undefined {
   if (play === undefined) return undefined;
   const missing = listMissing(project).filter(({ kind }) => kind === 'missing-role');
   const names = [...new Set(missing.map(({ name }) => name))];
-  const [first, other] = names;
+  const [first, second] = names;
   if (first === undefined) return undefined;
-  const name = other === undefined ? first : 'NAME';
+  const name = second === undefined ? first : 'NAME';
   const advice = adviseOnSettings([linkAsRole(files.system, role, name, play.folder.config)]);
-  return other === undefined
+  return second === undefined
     ? `the role \`${first}\` is not found; if it is the role that has this file, ${advice}`
     : `the roles ${someNames(names)} are not found; if one is the role that has this file, ${advice}`;
 }

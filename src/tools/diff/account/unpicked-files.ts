@@ -16,7 +16,10 @@ import { inputsOfArguments } from '../tasks/describe-calls.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/edits.js';
 
-/** `uncovered` are the files that no compared call is known to read. */
+/**
+ * Splits the `uncovered` files, which no compared call is known to read, into those that no host picks and those that
+ * remain uncompared.
+ */
 export function splitUnpicked(
   uncovered: readonly UncomparedFile[],
   edits: Edits,
@@ -29,6 +32,10 @@ export function splitUnpicked(
   return { uncompared: uncovered.filter(({ file }) => !dropped.has(file)), unpicked };
 }
 
+/**
+ * The candidates that no call reads, although every task that computes a fitting name was evaluated. Empty if the
+ * comparison has left out any host, task or playbook.
+ */
 function listUnpicked(
   candidates: readonly EditedFile[],
   { extent, origins }: Edits,
@@ -52,7 +59,7 @@ function listUnpicked(
     return (
       !visits.some((visit) => mayReadUnseen(visit, file)) &&
       file.computedNamers.every((namer) => {
-        const calls = visits.filter(({ call }) => evaluates(call, namer));
+        const calls = visits.filter(({ call }) => evaluatesName(call, namer));
         return calls.length > 0 && calls.every(({ call }) => hasFoundSources(call));
       })
     );
@@ -75,13 +82,16 @@ function listVisits({ reached, causes: ofSteps }: CatalogDiff, causes: Causes): 
   );
 }
 
-/** A missing role is taken to read only the files that a variable names. */
+/**
+ * Whether a call may read the file in a part that was not evaluated. A missing role does not count: it is taken to read
+ * only the files that a variable names.
+ */
 function mayReadUnseen({ key, host, call }: Visit, { paths }: EditedFile): boolean {
   return call.gap?.kind !== 'missing-role' && isOpaque(call) && mayReadFile(call, host, paths[key]);
 }
 
-/** Whether the name is written in the task of a call, or in a template that it has rendered. */
-function evaluates({ step: { node }, used }: Call, { file, range }: Namer): boolean {
+/** Whether a call evaluates a computed name: the name is written in its task, or in a template that it has rendered. */
+function evaluatesName({ step: { node }, used }: Call, { file, range }: Namer): boolean {
   const isInRange = range === undefined || (range.start <= node.start && node.start < range.end);
   return used.has(file) || (node.source.path === file && isInRange);
 }

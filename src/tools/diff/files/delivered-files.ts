@@ -29,7 +29,7 @@ export interface FileEdits {
   readonly displayFile: (name: string) => string;
 }
 
-/** The `paths` of the changed files are real paths. */
+/** Returns the functions that look up a file which a task reads. The `paths` of the changed files are real paths. */
 export function openFileEdits(
   sides: Both<PlaySide>,
   changed: readonly { readonly paths: Both<string> }[],
@@ -61,7 +61,10 @@ export interface Delivery {
   readonly action: FileAction | undefined;
 }
 
-/** An encrypted file may only be encrypted anew, so its edit has an entry of its own. */
+/**
+ * Lists the files that only one side reads, and those that both read with different contents. An edited vault is not
+ * listed: it may only be encrypted anew, so its edit has an entry of its own.
+ */
 export function listDeliveries(
   inputs: Both<Inputs>,
   { findFileAction }: FileEdits,
@@ -72,7 +75,7 @@ export function listDeliveries(
       new Map(
         listInputs(ofSide)
           .flatMap(({ kind, name, text }) => (kind === 'file' ? [[name, text] as const] : []))
-          // A name without a text gives way to the same name with one.
+          // If a file is listed both with and without its text, the one with the text comes last and wins.
           .sort(([, left], [, right]) => Math.sign(left.length) - Math.sign(right.length)),
       ),
   );
@@ -81,17 +84,17 @@ export function listDeliveries(
     const isEdited = before !== text && !isVaultText(before) && !isVaultText(text);
     return isEdited ? { name, side: undefined, action: 'changed' } : [];
   });
-  const lone = (['new', 'old'] as const).flatMap((side) =>
+  const ofOneSide = (['new', 'old'] as const).flatMap((side) =>
     [...texts[side].keys()]
       .filter((name) => !texts[otherOf(side)].has(name))
       .map((name) => ({ name, side, action: findFileAction(name, side) })),
   );
-  return [...edited, ...lone];
+  return [...edited, ...ofOneSide];
 }
 
 export const readsFile = createInputTest(({ kind }) => kind === 'file');
 
-/** Many hosts share a content. */
+/** The inputs of those segments of a content that read a file. They are cached, since many hosts share a content. */
 const listReadInputs = oncePerObject((content: Content): Inputs =>
   ('segments' in content ? content.segments : []).flatMap((segment) => {
     if (segment.kind === 'text') return [];
@@ -100,7 +103,10 @@ const listReadInputs = oncePerObject((content: Content): Inputs =>
   }),
 );
 
-/** The changed files behind one destination. The entry of a copy names its source, unless it is no longer written. */
+/**
+ * The changed files that the content of one destination reads. A plain copy has none, since its entry names its source.
+ * A copy that is no longer written counts as plain only if its source and destination have the same base name.
+ */
 export function listDeliveriesOfWrites(
   writes: Both<FileWrite | undefined>,
   edits: FileEdits,
@@ -126,7 +132,7 @@ export function withoutNamed(
   );
 }
 
-/** For people, a remark counts the files beyond these. */
+/** The most files that a remark for people names. It only counts the rest. */
 const maxNamed = 20;
 
 /** Remarks such as "reads keys/ann.pub (added)" and "setup.sh changed". */

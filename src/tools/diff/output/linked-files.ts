@@ -1,13 +1,16 @@
 /**
- * Environments may reach one file through links of their own. Their findings in it get the name of the file itself,
- * which is the one that Git shows, so that the pool makes one entry of each edit.
+ * Renames the findings in a file that environments reach through different links. They get the name of the file itself,
+ * which is the one that Git shows, so that the joined review has one entry for each edit.
  */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { ChangeHead, Place, Review, SeveralReviews } from '../review.js';
 import { reviewOf } from './inventories.js';
 import { unite } from './pool.js';
 
-/** `follow` gives the absolute path and the display name of the file to which a display name leads. */
+/**
+ * Returns the reviews with one name for each linked file. `follow` gives the absolute path and the display name of the
+ * file to which a display name leads.
+ */
 export function joinLinkedFiles(
   several: SeveralReviews,
   follow: (file: string) => Pick<Place, 'file' | 'path'>,
@@ -40,32 +43,32 @@ function rename(
   review: Review,
   targets: ReadonlyMap<string, Pick<Place, 'file' | 'path'>>,
 ): Review {
-  const move = <Finding extends { readonly place: Place }>(finding: Finding): Finding => {
+  const renamePlace = <Finding extends { readonly place: Place }>(finding: Finding): Finding => {
     const { place } = finding;
     const target = targets.get(place.file);
     if (target === undefined) return finding;
     const text = target.file + place.text.slice(place.file.length);
     return { ...finding, place: { ...place, ...target, text } };
   };
-  const moveSide = (side: ChangeHead['old']): ChangeHead['old'] =>
-    side?.place === undefined ? side : move({ ...side, place: side.place });
-  const movePlay = <Change extends ChangeHead>(change: Change): Change => {
+  const renameSide = (side: ChangeHead['old']): ChangeHead['old'] =>
+    side?.place === undefined ? side : renamePlace({ ...side, place: side.place });
+  const renamePlay = <Change extends ChangeHead>(change: Change): Change => {
     const file = (change.new ?? change.old)?.place?.file ?? '';
     const target = change.subject === 'play' ? targets.get(file) : undefined;
     if (target === undefined) return change;
     const name = change.name.replace(file, () => target.file);
-    return { ...change, name, old: moveSide(change.old), new: moveSide(change.new) };
+    return { ...change, name, old: renameSide(change.old), new: renameSide(change.new) };
   };
   const { others, notices } = review.changes;
   return {
     ...review,
-    changes: { ...review.changes, others: others.map(movePlay), notices: notices.map(movePlay) },
+    changes: { ...review.changes, others: others.map(renamePlay), notices: notices.map(renamePlay) },
     tasks: review.tasks.map((task) => ({
-      ...move(task),
+      ...renamePlace(task),
       playbooks: task.playbooks.map((name) => targets.get(name)?.file ?? name),
     })),
-    files: review.files.map(move),
-    taskNotices: review.taskNotices.map(move),
-    warnings: review.warnings.map(move),
+    files: review.files.map(renamePlace),
+    taskNotices: review.taskNotices.map(renamePlace),
+    warnings: review.warnings.map(renamePlace),
   };
 }

@@ -1,4 +1,7 @@
-/** The values that a change gives the tasks which start to run, or a part that was not read. Each has one entry, however many tasks and files read it. */
+/**
+ * Lists the entries for settings: the values that a change gives to tasks which start to run, or to a part that was not
+ * read. Each setting has one entry, however many tasks and files read it.
+ */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Setting } from '../review.js';
 import type { Effect } from './effects.js';

@@ -7,7 +7,10 @@ import { listEditedTags } from './inline-variables.js';
 import { viewHosts } from './play-cases.js';
 import { readInventory } from './play-side.js';
 
-/** With `followsTasks`, the layers of the plays already show the change for the hosts whose groups are known. */
+/**
+ * Lists the changed values of the hosts that a task may put into the group of an edited tag. With `followsTasks`, hosts
+ * whose groups are known are left out, because the layers of the plays already show their changes.
+ */
 export function compareJoinedHosts(
   { sides, pairs, renames }: Comparison,
   followsTasks: boolean,

@@ -1,4 +1,4 @@
-/** Tells the parts of a task, as it is written, that may be the plain text of a secret from those that read a variable. */
+/** Sorts the written text of a task into the variables that it reads, and the literal text, which may be a secret. */
 import { listReadsOfText, parseCode } from '../../../ansible/analysis/names/read-text.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -7,7 +7,7 @@ import { codeRanges } from '../../../inventory/expr/scan-jinja.js';
 /** A variable, followed by the keys that a template reads of it. */
 export type ReadPath = readonly [name: string, ...keys: string[]];
 
-/** These may read a variable whose name is in a string. */
+/** The words with which code may read a variable whose name is in a string, as in `lookup('vars', 'port')`. */
 const readsByName = /\b(?:vars|extract|lookup|query|q)\b/;
 
 /** What a template in `node` reads. If the parser cannot tell, each word of its code may be a variable. */
@@ -37,7 +37,10 @@ export function isBarePath(code: string): boolean {
   return /^[A-Za-z_]\w*(?:\.[A-Za-z_]\w*|\[[A-Za-z_]\w*\])*$/.test(code.trim());
 }
 
-/** The texts of a value, each with its place, and without the names in `{{ … }}`. Empty if it only reads variables. */
+/**
+ * Lists the literal texts in a value, each after its path. Plain reads of variables are blanked, so
+ * `{url: "http://{{ host }}"}` gives `.url http://{{}}`. Empty if the value only reads variables.
+ */
 export function listLiterals(node: Node | undefined, place = ''): readonly string[] {
   if (node === undefined) return [];
   if (node.kind === 'list')

@@ -10,7 +10,7 @@ import type { Reader } from '../publish/publish-written.js';
 import { inputsOfArguments } from './describe-calls.js';
 import type { CatalogDiff, Difference } from './differences.js';
 
-/** The inputs of its arguments, its keywords and the contents of its files. */
+/** The inputs of a call: those of its arguments, its keywords and the contents of its files. */
 export function inputsOfCall(call: Call): Inputs {
   return [
     inputsOfArguments(call),
@@ -28,7 +28,10 @@ export function variableOf({ name }: { readonly name: string }): string {
   return name.replace(/\W.*/s, '');
 }
 
-/** A publicity that also hides each variable which one of the new calls reads under `no_log`, or for a file of secrets. */
+/**
+ * Extends the rules on what may be printed. They then also hide each variable that a new call reads under `no_log`, or
+ * while it writes a file of secrets.
+ */
 export function withPrivateReads(
   publicity: Publicity,
   differences: readonly Difference[],

@@ -1,6 +1,7 @@
 /**
- * Finds the edited variables whose edit no pair of calls shows. Either only a part that was not read may use them, such as
- * a role that is not installed, or only tasks that start to run and so have no old call:
+ * Finds the edited variables whose edit no comparison of an old and a new call shows. Such a variable is used only by a
+ * part that was not read, such as a role that is not installed, or only by tasks that start to run and so have no old
+ * call:
  *
  *     # defaults/main.yml
  *     has_limit: true    # was false, so every host skipped the task that reads `limit`
@@ -43,7 +44,10 @@ export interface EditedValue extends Edit {
   readonly readers: Difference[];
 }
 
-/** The variables in `listed` are left out, because the review shows them already. */
+/**
+ * Lists the edited definitions with the calls that read them. The variables in `listed` are left out, because the
+ * review shows them already.
+ */
 export function findEditedValues(
   sides: Both<PlaySide>,
   { files }: Edits,
@@ -51,7 +55,7 @@ export function findEditedValues(
   listed: readonly Change[],
 ): readonly EditedValue[] {
   const readers = differences.filter(
-    (difference) => difference.suspects ?? startsUnshown(difference),
+    (difference) => difference.suspects ?? startsWithoutShownValues(difference),
   );
   if (readers.length === 0 || files.length === 0) return [];
   const listEdited = openEditedDefinitions(sides, files);
@@ -73,8 +77,11 @@ export function findEditedValues(
   return [...values.values()].filter(({ entry }) => !shown.has(entry.key));
 }
 
-/** A task shows its arguments if they are newly written or belong to new items of its loop, but never the content of a new file. */
-function startsUnshown({
+/**
+ * Whether a call starts to run, and its entry does not show the values that it reads. An entry shows the arguments if
+ * they are newly written or belong to new items of a loop, but never the content of a new file.
+ */
+function startsWithoutShownValues({
   calls,
   comparer,
   switches,
@@ -124,7 +131,8 @@ function openEditedDefinitions(
     const oldMaps = listLayers(oldStep, host, 'old')
       .filter((layer) => layer.kind === kind && findFile.old(layer.vars.source) === file)
       .map((layer) => layer.vars);
-    // The old step is in the same play, but may be in another block or include, so it does not tell what is new in those.
+    // The old step is in the same play, but may be in another block or include. A name that it lacks therefore counts
+    // as added only in the `vars` of the play.
     return compareMaps(oldMaps, vars).filter(
       ({ old }) => old !== undefined || kind === 'play_vars',
     );
@@ -151,13 +159,16 @@ const listUsedNames = oncePerObject((call: Call): readonly string[] =>
   listInputs(inputsOfCall(call)).map(variableOf),
 );
 
-/** These, and the variables that its task and the includes around it mention, as in `when`. */
+/** The variables that a call uses, and those that its task and the includes around it only mention, as in `when`. */
 const listReadNames = oncePerObject(
   (call: Call): ReadonlySet<string> =>
     new Set([...listUsedNames(call), ...listChain(call.step).flatMap(listReads).flat()]),
 );
 
-/** The variables that a call of both sides uses. Its entry shows their edit, or hides it for a reason. */
+/**
+ * The variables used by the calls that have an old counterpart. The entry of such a call shows their edit, or hides it
+ * for a reason.
+ */
 function listComparedNames(differences: readonly Difference[]): ReadonlySet<string> {
   const calls = new Set(
     differences.flatMap(({ calls, suspects }) =>
@@ -167,7 +178,10 @@ function listComparedNames(differences: readonly Difference[]): ReadonlySet<stri
   return new Set([...calls].flatMap(listUsedNames));
 }
 
-/** Returns a function that gives the edits which a call reads. Their words are the same for all calls and hosts. */
+/**
+ * Returns a function that lists the edited values which the new call of a difference reads. Each value is worded once,
+ * for all calls and hosts.
+ */
 export function describeEditedValues(
   compared: CatalogDiff,
   values: readonly EditedValue[],

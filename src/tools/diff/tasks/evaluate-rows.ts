@@ -1,11 +1,14 @@
-/** Evaluates the rows of one host, until the limit on the work is reached. */
+/**
+ * Evaluates the rows of one host, until the limit on the work is reached. A row pairs a step of the old side with the
+ * same step of the new side, and may lack either.
+ */
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import type { Both } from '../both.js';
 import type { Row } from './align-stops.js';
 
-/** The calls in each row that can be compared, in the order of the rows. */
+/** Maps the index of each row that can be compared to its calls, in the order of the rows. */
 export type CallsByRow = ReadonlyMap<number, Both<readonly Call[]>>;
 
 interface RowRequest {
@@ -14,7 +17,10 @@ interface RowRequest {
   readonly listCalls: (row: number) => Both<readonly Call[]>;
 }
 
-/** The rows that only one side has come first, and count only together, since the call of one may have moved to another. */
+/**
+ * Evaluates the rows with the `wanted` indexes, starting with those that only one side has. If the limit cuts these
+ * short, the result is empty, since a call may have moved from one such row to another.
+ */
 export function evaluateRows(
   wanted: readonly number[],
   { rows, mayEvaluate, listCalls }: RowRequest,

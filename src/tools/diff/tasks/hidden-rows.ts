@@ -8,7 +8,7 @@ import type { Causes } from './causes.js';
 import type { Edits } from './edits.js';
 
 export interface HiddenFiles {
-  /** A file that hides one of the variables among the causes. */
+  /** Finds the name of a file that hides one of the variables among the causes. */
   readonly findFile: (causes: Causes) => string | undefined;
   /**
    * Whether the entry of such a file stands for a row on a host, so that the row is not evaluated. A row that only one

@@ -12,8 +12,8 @@ import type { CatalogDiff, Difference } from './differences.js';
 type Part = Call | FileWrite['span'];
 
 /**
- * Gives a key for the task of a pair, which is the same on both sides. It is empty unless hosts make the pair differ,
- * and no edit of the task.
+ * Gives the key of the task behind a pair of calls or files. The key is the same on both sides. It is empty unless the
+ * pair differs because of the hosts, and not because the task was edited.
  */
 export type FindTask = (pair: Both<Part | undefined>) => string;
 
@@ -22,25 +22,26 @@ export function findTasksOfMovedHosts(
   origins: Origins,
 ): FindTask {
   if (origins.select(({ kind }) => kind === 'group') === noCauses) return () => '';
-  const ofHosts = origins.select(({ kind }) => kind === 'host' || kind === 'group');
-  const ofTexts = origins.select(
+  const hostCauses = origins.select(({ kind }) => kind === 'host' || kind === 'group');
+  const textCauses = origins.select(
     ({ kind, name }) => ['task', 'file', 'near file'].includes(kind) && name !== playHosts,
   );
   const tasks = new Map<Part | undefined, string>();
   const keyOf = oncePerObject(keyOfValue);
-  const isOfHosts = ({ calls, causes }: Difference): boolean => {
-    if (commonOf(causes, ofHosts) === noCauses) return false;
-    if (calls.old && calls.new) return commonOf(causes, ofTexts) === noCauses;
-    // Each task of a play that gains its first host has a text as its cause, edited or not.
+  const isCausedByHosts = ({ calls, causes }: Difference): boolean => {
+    if (commonOf(causes, hostCauses) === noCauses) return false;
+    if (calls.old && calls.new) return commonOf(causes, textCauses) === noCauses;
+    // If a play gains its first host, all its tasks have a text among their causes, so the causes do not tell which of
+    // them are edited.
     return (['old', 'new'] as const).every((key) => !calls[key] || !isEdited(calls[key].step, key));
   };
   for (const difference of [...differences, ...dormant]) {
     const { old = [], new: current = [] } = difference.calls;
     for (const call of [old, current].flat())
       for (const part of [call, ...call.files.map(({ span }) => span)])
-        // Hosts share these objects, so another host may have had another cause.
+        // Hosts share calls and spans. An empty key stays, since it means that another host had another cause.
         if (tasks.get(part) !== '')
-          tasks.set(part, isOfHosts(difference) ? keyOf(call.step.node) : '');
+          tasks.set(part, isCausedByHosts(difference) ? keyOf(call.step.node) : '');
   }
   return ({ old, new: current }) => tasks.get(current ?? old) ?? '';
 }

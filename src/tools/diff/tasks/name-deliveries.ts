@@ -37,7 +37,10 @@ export function withDeliveries(
   return { ...judged, lines: [...judged.lines, ...remarks.map(remarkLine)] };
 }
 
-/** An item that only one side has is compared with another item of its loop, since all items share what the loop has read. */
+/**
+ * Lists the files in which the old and the new call differ. An item of a loop that only one side has is compared with
+ * another item (`fellow`), since all items share what the loop has read.
+ */
 function findDeliveries(
   { calls, fellow }: Difference,
   tools: Publicity & FileEdits,
@@ -45,7 +48,7 @@ function findDeliveries(
   const compared = mapBoth(calls, (call) => call ?? fellow);
   const inputs = mapBoth(compared, (call) => (call ? listReadInputs(call) : []));
   // The name of a file that the change leaves alone may come from a value that is hidden.
-  const namesUnchanged = [compared.old, compared.new].every(
+  const mayNameUnchangedFiles = [compared.old, compared.new].every(
     (call) =>
       call !== undefined &&
       !isPrivate(call.keywords) &&
@@ -56,13 +59,14 @@ function findDeliveries(
   return listDeliveries(inputs, tools).filter(
     ({ side, action }) =>
       (side ? calls[side] : calls.old && calls.new) !== undefined &&
-      (action !== undefined || namesUnchanged),
+      (action !== undefined || mayNameUnchangedFiles),
   );
 }
 
 /**
- * The inputs of those parts of a call that read a file. What it only has through the result of another task is named
- * in the entry of that task, and what `template` and `copy` read is named with their files.
+ * The inputs of those parts of a call that read a file. Two kinds of files are left out: one that comes through the
+ * result of another task is named in the entry of that task, and one that `template` or `copy` reads is named with the
+ * written file.
  */
 const listReadInputs = oncePerObject((call: Call): Inputs => {
   const { args, inputs, files } = call;
@@ -73,7 +77,10 @@ const listReadInputs = oncePerObject((call: Call): Inputs => {
   );
 });
 
-/** The file that a glob has found, since a task may use only its name. Its content does not count. */
+/**
+ * The file of the project that is the item of a call, as in a loop over a glob. Its text is left empty, since the task
+ * may use only its name.
+ */
 function findFileOfItem({ item, step }: Call): Inputs {
   const { files, root } = step.run.interpreter.project;
   const path = textOfArgument(item) ?? '';
@@ -81,7 +88,10 @@ function findFileOfItem({ item, step }: Call): Inputs {
   return isFile ? [{ kind: 'file', name: relativePath(root, path), text: '' }] : [];
 }
 
-/** Whether a call sends the files that it names, as `script` and `synchronize` do. Other files are then a certain change. */
+/**
+ * Whether a call sends the files that it names, as `script` and `synchronize` do. If these files differ, the task
+ * certainly changes.
+ */
 function sendsSource({ module, args }: Call): boolean {
   return module === 'script' || textOfArgument(args.get('src')) !== undefined;
 }

@@ -31,7 +31,7 @@ import { findAddedRoles, type AddedRoles } from './role-settings.js';
 import { listSetNames } from './skipped-edits.js';
 import type { WritePair } from '../files/pair-files.js';
 
-/** What the comparison has found, and will word. */
+/** The results of the comparison, before they are put into words. */
 export interface FoundChange {
   readonly request: Pick<Comparison, 'secrets'> &
     Pick<EditRequest, 'extent'> & { readonly diff: Diff; readonly all: readonly ChangedFile[] };
@@ -40,6 +40,10 @@ export interface FoundChange {
   readonly editedValues: readonly EditedValue[];
 }
 
+/**
+ * Prepares the wording of tasks and files: finds the secrets, and sets up what hides them. `noted` is filled later,
+ * with the sides on which a line was hidden as a possible secret.
+ */
 export function openPresentation(
   sides: Both<PlaySide>,
   { request, edits, compared, editedValues }: FoundChange,
@@ -92,7 +96,10 @@ export function openPresentation(
   return { secrets, replacedTexts, noted, publicity, isInFiles, playVariables, details };
 }
 
-/** A role that is not installed may take the same value as a parameter or as a variable of its play, so all these count as one text. */
+/**
+ * Joins the parameters of missing roles and the variables of their plays into one text for each side. A change may move
+ * a value from the one to the other, and the role still gets it.
+ */
 function joinRoleInputs(
   { differences }: CatalogDiff,
   ofPlays: readonly Both<Call>[],
@@ -110,14 +117,17 @@ function joinRoleInputs(
   return [{ label: '', contents }];
 }
 
-/** Many hosts have the same pair of calls. */
+/** Lists each pair of calls once. Many hosts have the same pair. */
 function listDistinct(calls: readonly Both<Call | undefined>[]): readonly Both<Call | undefined>[] {
   return [...groupedBy(calls, ({ old }) => old ?? null).values()].flatMap((same) =>
     Array.from(groupedBy(same, (pair) => pair.new ?? null).values(), ([first]) => first),
   );
 }
 
-/** The files and arguments that differ, each once. Empty unless one of them reads a secret, which is the usual case. */
+/**
+ * The files and arguments that differ, each once. Usually the list is empty: it is only needed if one side of a pair
+ * reads a secret that the other does not.
+ */
 function listEditedTexts(
   pairs: readonly WritePair[],
   calls: readonly Both<Call | undefined>[],

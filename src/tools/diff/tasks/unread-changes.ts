@@ -54,7 +54,7 @@ function listUnreadFiles(
     });
 }
 
-/** A playbook that cannot be read may run on any host whose values change. */
+/** Gives an entry for each playbook that cannot be read, since it may run on any host whose values change. */
 function listUnreadPlaybookChanges(
   side: PlaySide,
   edits: Edits,

@@ -6,7 +6,10 @@ import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';
 
-/** True if the change edits such a place, or makes a play ask for one more role or file that is not there. */
+/**
+ * Whether the change edits a file that cannot be read, may hide a file of variables from Git, or makes a play ask for
+ * one more role or file that is not there.
+ */
 export function mayHideNames(sides: Both<PlaySide>, edited: readonly ChangedFile[]): boolean {
   const isEdited = edited.some(
     (file) => isUnreadable(sides.old, file.old) || isUnreadable(sides.new, file.new),

@@ -27,7 +27,7 @@ export function listLostValues(
   differences: readonly Difference[],
 ): readonly GateWarning[] {
   const callsByName = new Map<string, Call>();
-  const verdicts = new Map<string, boolean>();
+  const hasSetterByName = new Map<string, boolean>();
   // A name that has lost all its definitions is left to `undefined-names.ts`.
   const hasSetter = (name: string): boolean =>
     listSetters(toNameScope(sides.new.plays()), name).length > 0;
@@ -38,7 +38,7 @@ export function listLostValues(
     for (const name of listNeededNames(call))
       if (
         !callsByName.has(name) &&
-        memo(verdicts, name, hasSetter) &&
+        memo(hasSetterByName, name, hasSetter) &&
         isLostOnHost(difference, call, name)
       )
         callsByName.set(name, call);
@@ -59,7 +59,10 @@ function listUnset(inputs: Inputs): readonly string[] {
   return listInputs(inputs).flatMap(({ kind, name }) => (kind === 'unset' ? name : []));
 }
 
-/** A host with encrypted `host_vars` may well override a default there, as others do in plain text. */
+/**
+ * Whether the host had a value for the name on the old side, and has none on the new side. A host with encrypted
+ * `host_vars` does not count: it may well set the name there, as other hosts do in plain text.
+ */
 function isLostOnHost({ host, findOldStep }: Difference, { step }: Call, name: string): boolean {
   const oldStep = isGuest(step, host) ? undefined : findOldStep?.();
   const { project } = step.run.interpreter;

@@ -1,4 +1,7 @@
-/** What both kinds of `lint/left-undefined` share: which signs spare a name, and the words on what may still set it. */
+/**
+ * The parts of `lint/left-undefined` that serve both a name without any definition and a name that only some hosts
+ * lose: which signs prevent the warning, and the words on what may still set the name.
+ */
 import { isPlay } from '../../../ansible/analysis/file-users.js';
 import {
   listExpectations,
@@ -17,33 +20,33 @@ import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 
-/** Whether the new side means the name to have no visible definition at this read. */
+/** Whether it is on purpose that the new side has no visible definition of the name at this read. */
 export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boolean {
   const plays = sides.new.plays();
   const scope = toNameScope(plays);
   const oldScope = toNameScope(sides.old.plays());
-  const formerHomes = new Set(
+  const oldDefiningFiles = new Set(
     listSetters(oldScope, name).map(({ span }) => sides.old.identify(span.source.path)),
   );
-  const spares = ({ kind, span }: Expectation): boolean => {
+  const showsIntent = ({ kind, span }: Expectation): boolean => {
     switch (kind) {
       case 'guarded':
         return true;
       // A change that deletes a default and starts to ask for the name does both on purpose.
       case 'asked':
         return (
-          formerHomes.size === 0 ||
+          oldDefiningFiles.size === 0 ||
           !listExpectations(oldScope, name).some((old) => old.kind === 'asked')
         );
       // A definition that became a comment documents nothing.
       case 'documented':
-        return !formerHomes.has(sides.new.identify(span.source.path));
+        return !oldDefiningFiles.has(sides.new.identify(span.source.path));
       case 'other environment':
-        return formerHomes.size === 0;
+        return oldDefiningFiles.size === 0;
     }
   };
   return (
-    listExpectations(scope, name).some(spares) ||
+    listExpectations(scope, name).some(showsIntent) ||
     isPassed(scope.project, name) ||
     findComputedSetting(plays, listUsers(scope, read).filter(isPlay), name) !== 'no'
   );
@@ -67,7 +70,7 @@ const setterWords: Readonly<Record<UnseenSetter['kind'], string | undefined>> = 
   'secret store': undefined,
 };
 
-/** Such as "A vault or `-e` may still set it." */
+/** The sentence on what may still set a name, such as "A vault or `-e` may still set it." */
 export function describeUnseenSetters(unseen: readonly UnseenSetter[]): string {
   const setters = unseen.flatMap(({ kind }) => setterWords[kind] ?? []).join(', ');
   if (setters === '') return 'Only `-e` may still set it.';

@@ -13,7 +13,10 @@ const aboutVariables: ReadonlySet<Code> = new Set<Code>([
   'lint/unread-variable',
 ]);
 
-/** The remark then names the slip, in place of the suggestion. */
+/**
+ * Drops the suggestion of a warning if the change has introduced the suggested name as a slip. The remark then names
+ * the slip instead.
+ */
 export function withoutOfferedSlip(sides: Both<PlaySide>, warning: GateWarning): GateWarning {
   const { code, subject, suggestion, remark = '' } = warning;
   if (!aboutVariables.has(code) || subject === undefined || suggestion === undefined)

@@ -31,6 +31,7 @@ import {
 } from './result-reads.js';
 import { listConditions, type Conditions } from './written-conditions.js';
 
+/** A quick test for the conditions that are worth parsing. */
 const mayMisread = /fail|succe|change|\bor\b/;
 
 /** The keys of a result through which a condition reads an outcome. */
@@ -69,7 +70,10 @@ function listReads({ value }: Conditions): readonly (readonly [StringNode, Resul
   );
 }
 
-/** In `probe is failed or probe.rc != 0`, the first part is needless, and the second does its work. */
+/**
+ * Whether another part of the conditions does the work of a misread one. In `probe is failed or probe.rc != 0`, the
+ * first part is only needless.
+ */
 function isHarmless(read: ResultRead, condition: StringNode, { value }: Conditions): boolean {
   if (read.asks === 'whole' || !isNeutral(read, parseString(condition))) return false;
   return itemsOf(value)
@@ -83,7 +87,10 @@ function parseString(span: StringNode): readonly JinjaStatement[] {
   return parseCode({ value: span.value, span, form, options: noOptions }).statements;
 }
 
-/** In a loop over `probe.results`, the outcome of the item is that of `probe`. */
+/**
+ * Turns a read of `item` into one of `probe` if the task loops over `probe.results`, since the same keywords decide the
+ * outcome of each item.
+ */
 function resolveItem(read: ResultRead, { owners }: Conditions): ResultRead {
   const task = owners.at(-1);
   const variable = textOf(nodeAt(task, 'loop_control', 'loop_var')) ?? 'item';

@@ -20,7 +20,7 @@ export interface Registration {
   /** The value of its `register`. */
   readonly register: Node;
   readonly list: TaskList;
-  /** Where the next include of its list starts. */
+  /** The offset at which the next include of its list starts. `Infinity` if none follows. */
   readonly nextInclude: number;
 }
 
@@ -42,7 +42,10 @@ function listRegistrations(list: TaskList): readonly Registration[] {
   return registrations;
 }
 
-/** Returns a function that lists the tasks. The list is empty if anything else may have set the name. */
+/**
+ * Returns a function that lists the tasks which may have registered a name for some conditions. The list is empty if
+ * anything other than `register` may have set the name.
+ */
 export function openRegistrations(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
@@ -52,7 +55,7 @@ export function openRegistrations(
   const placeOf = ({ source, start }: Span): string =>
     `${start} ${project.files.system.realPath(source.path)}`;
   const byPlace = oncePerObject(
-    (all: readonly Registration[]) => new Map(all.map((each) => [placeOf(each.register), each])),
+    (all: readonly Registration[]) => new Map(all.map((registration) => [placeOf(registration.register), registration])),
   );
   return (name, { keyword, value: { source }, owners }) => {
     const all = indexRegistrations(project).get(name);
@@ -66,24 +69,27 @@ export function openRegistrations(
     const owner = owners.at(-1);
     const isLast = last !== undefined && owner !== undefined && isLastBefore(project, last, owner);
     const registrations = (isLast ? nearest : [...nearest, ...earlier]).map(findRegistration);
-    return registrations.every((each) => each !== undefined) ? registrations : [];
+    return registrations.every((registration) => registration !== undefined) ? registrations : [];
   };
 }
 
-/** Whether no other task can have set the name when the `owner` of a condition runs. A skipped task registers too. */
+/**
+ * Whether a registration is certainly the last to set its name before the `owner` of a condition runs. A `when` on the
+ * registering task does not matter, since a skipped task registers too.
+ */
 function isLastBefore(
   project: Project,
   { task, list, nextInclude }: Registration,
   owner: Node,
 ): boolean {
   if (task.node === owner) return true;
-  const holds = (outer: Node | undefined): boolean =>
+  const containsOwner = (outer: Node | undefined): boolean =>
     outer !== undefined && outer.start <= owner.start && owner.end <= outer.end;
   // A handler runs only if it is notified, a `rescue` only after a failure, and that failure ends its block early.
   const isHandler =
-    classifyPath(project, list.path).kind === 'handlers' || holds(nodeAt(list.play, 'handlers'));
+    classifyPath(project, list.path).kind === 'handlers' || containsOwner(nodeAt(list.play, 'handlers'));
   const mayBePassedOver = task.blocks.some(
-    (block, index) => nodeAt(block, 'rescue') !== undefined && !holds(task.parts[index]),
+    (block, index) => nodeAt(block, 'rescue') !== undefined && !containsOwner(task.parts[index]),
   );
   return !isHandler && !mayBePassedOver && owner.start <= nextInclude;
 }

@@ -14,7 +14,7 @@ export interface ResultRead {
   readonly name: string;
   /** The expression that reads it. */
   readonly node: JinjaNode;
-  /** `whole` is an operand of `or`. */
+  /** What the condition asks about. `whole` means that the result itself is an operand of `or`. */
   readonly asks: Outcome | 'whole';
 }
 
@@ -55,7 +55,9 @@ export function isNeutral({ node }: ResultRead, statements: readonly JinjaStatem
   return outer.type === 'logic' && isTrue === (outer.operator === 'and');
 }
 
-/** The name in `probe.results`, which holds the results of a loop. */
+/**
+ * Returns `probe` for `probe.results`, which holds the results of a loop. The filters `default` and `list` may follow.
+ */
 export function findLoopedResult(node: JinjaNode): string | undefined {
   if (node.type === 'filter' && /^(?:d|default|list)$/.test(node.name))
     return findLoopedResult(node.value);
@@ -63,21 +65,24 @@ export function findLoopedResult(node: JinjaNode): string | undefined {
   return key === 'results' && more.length === 0 ? name : undefined;
 }
 
-/** For `probe is failed`. */
+/** Reads a test such as `probe is failed`. */
 function readTest(node: JinjaNode): ResultRead | undefined {
   if (node.type !== 'test') return undefined;
   const [name, ...keys] = listWords(node.value);
   return keys.length === 0 ? toRead(name, node, shortPluginName(node.name)) : undefined;
 }
 
-/** For `probe.results | select('failed')` and `probe.results | selectattr('failed')`. */
+/** Reads `probe.results | select('failed')` and `probe.results | selectattr('failed')`. */
 function readSelection(node: JinjaNode): ResultRead | undefined {
   if (node.type !== 'filter' || !/^(?:select|reject)(?:attr)?$/.test(node.name)) return undefined;
   const [word = '', test = ''] = node.args.positional.map(stringOf);
   return test.endsWith('defined') ? undefined : toRead(findLoopedResult(node.value), node, word);
 }
 
-/** For `probe.failed`. Whether the key exists is another question, which tells a skipped task. */
+/**
+ * Reads a key such as `probe.failed`. `probe.failed is defined` and `'failed' in probe` do not count: they ask whether
+ * the task was skipped.
+ */
 function readKey(node: JinjaNode, parent: JinjaNode | undefined): ResultRead | undefined {
   if (node.type === 'compare' || (parent?.type === 'test' && parent.name.endsWith('defined')))
     return undefined;
@@ -91,7 +96,10 @@ function toRead(name: string | undefined, node: JinjaNode, word: string): Result
   return name === undefined || asks === undefined ? undefined : { name, node, asks };
 }
 
-/** The names that are operands of an `or` whose truth counts. In `(probe or {}).rc`, it gives a value instead. */
+/**
+ * The bare names that an `or` takes as truth values. `probe` in `(probe or {}).rc` is none, since that `or` picks a
+ * value.
+ */
 function listWholeOperands(node: JinjaNode, isOperand: boolean): readonly ResultRead[] {
   if (node.type === 'name') return isOperand ? [{ name: node.name, node, asks: 'whole' }] : [];
   if (node.type === 'logic')

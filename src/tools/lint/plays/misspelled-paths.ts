@@ -35,7 +35,7 @@ export function findMisspelledPaths(
   return [...findMisspelledRoles(files.use.project), ...findMisspelledFiles(files, hosts)];
 }
 
-/** Like the hint, the finding is at the first use of a name. */
+/** Reports each misspelled role at the first use of its name, where the hint on a missing role would be. */
 function findMisspelledRoles(project: Project): readonly RuleFinding[] {
   const unchecked = new Set(listGaps(project).filter(({ kind }) => kind === 'missing-role'));
   return project.plays.flatMap((play) =>
@@ -67,7 +67,8 @@ function findMeantRole(project: Project, play: Play, gap: Gap): string | undefin
   );
   if (near === undefined || isThirdParty(project, path) || mayBeSupplied(project, play, gap))
     return undefined;
-  // Git ignores the whole folder into which the requirements are installed.
+  // Git may ignore the whole folder into which roles are installed. That is no excuse if the requirements name the near
+  // role.
   if (mayBeElsewhere(project, near) && !isInSupplyLists(project, near.name)) return undefined;
   return installed ? `${collection}.${near.name}` : near.name;
 }
@@ -81,12 +82,12 @@ function findMisspelledFiles(
   const copied = new Set(
     listNamedByTasks(project).filter(({ subfolder }) => subfolder === 'files'),
   );
-  const isOfHost = createHostTest(files, hosts);
+  const isNamedAfterHost = createHostTest(files, hosts);
   return [...copied, ...listLookedUpFiles(files, hosts)].flatMap((named) => {
     if (!isMissing(use, named)) return [];
     const { name, span, subfolder } = named;
     const near = findNearPath(project.files, listSearchedFolders(project, named), name);
-    if (near === undefined || mayBeElsewhere(project, near) || isOfHost(near)) return [];
+    if (near === undefined || mayBeElsewhere(project, near) || isNamedAfterHost(near)) return [];
     if (listPreparedNames(use).has(basename(name))) return [];
     const finding = report(subfolder === 'files' ? 'file' : 'template', name, span, near.name);
     const former = copied.has(named)
@@ -96,11 +97,15 @@ function findMisspelledFiles(
   });
 }
 
+/** Whether the missing path may only be absent from this checkout, as one that Git ignores is. */
 function mayBeElsewhere(project: Project, { missingPath }: NearPath): boolean {
   return checkoutTester(project, project.root)(missingPath);
 }
 
-/** Returns a test for a file that is named after another host than its neighbour, as `webb.key` is beside `weba.key`. */
+/**
+ * Returns a function that says whether a missing file is named after a host. For a host `webb`, `webb.key` is no slip
+ * for `weba.key`.
+ */
 function createHostTest(
   { use }: LintedFiles,
   hosts: LintedHosts | undefined,

@@ -15,7 +15,8 @@ import { isThirdParty } from './third-party.js';
 export function findVersionsInPlays({ use, listLayers }: LintedFiles): readonly RuleFinding[] {
   const { project } = use;
   const { files } = project;
-  // The inventory has its own rule, which covers its services, and a file of `group_vars` that `vars_files` names too.
+  // The services and files of the inventory are left to its own rule, even a file of `group_vars` that `vars_files`
+  // names too.
   const ofInventory = once(() => new Set(listLayers().map(({ vars }) => vars.source.path)));
   const plays = project.plays.filter(({ service }) => service === undefined);
   const paths = new Set([

@@ -15,7 +15,10 @@ const leadingOperator =
 /** An operator after the last word of a command, as in `cd /srv; make`. */
 const trailingOperator = /(?<!\\)(?:;|\|\|?|&&)$/;
 
-/** Maps a word anywhere in a command to the later words that it takes itself, or hands to a shell. */
+/**
+ * Maps a word anywhere in a command to the later operators that are no mistake, because the program takes them itself
+ * or hands them to a shell. An example is the `;` after `-exec`.
+ */
 const takenAfterWord = toTable({
   'ssh autossh rsh adb cmd.exe powershell powershell.exe pwsh': /./,
   '-exec -execdir -ok -okdir tmux': /;$/,
@@ -24,25 +27,29 @@ const takenAfterWord = toTable({
   'redis-cli valkey-cli': /^>[^>/]/,
 });
 
-/** The same for the programs whose names are common arguments too. They count only as the first word. */
+/**
+ * Maps a program to the operators that it takes itself. These names are common arguments too, so they count only as the
+ * first word.
+ */
 const takenByProgram = toTable({ 'watch parallel': /./, 'expr test [': /^[<>|&]$/ });
 
 /** An option whose value is a separator, as in `cut -d ; -f 1`. */
 const separatorOption = /^(?:-[dF]|--[\w-]*(?:delimiter|separator))$/;
 
-/** The place of the first operator. */
+/** Returns the range of the first operator in a command that only a shell would understand. */
 export function findShellOperator(command: string): OffsetRange | undefined {
   if (!/[|&;<>`]|\$\(/.test(command)) return undefined;
   const ranges = listWords(command);
   const words = ranges.map(({ start, end }) => command.slice(start, end));
-  // A program such as `{{ ssh_command }}` may bring its host along.
+  // A program such as `{{ ssh_command }}` may include the host, and then hands the rest to a remote shell.
   if (isTemplated(words[0] ?? '') && /ssh(?![\w-]*(?:key|dir|path))/.test(words[0] ?? ''))
     return undefined;
   const taken = new Set<RegExp>();
   for (const [index, { start }] of ranges.entries()) {
     const word = words[index] ?? '';
     const previous = words[index - 1] ?? '';
-    // No program takes an operator directly after its name. In `systemctl restart ssh && …`, `ssh` is an argument.
+    // The program is looked for two words back, since none takes an operator directly after its name. In
+    // `systemctl restart ssh && …`, `ssh` is an argument.
     const name = posix.basename(words[index - 2] ?? '');
     const pattern =
       takenAfterWord.get(name) ?? (index === 2 ? takenByProgram.get(name) : undefined);

@@ -27,7 +27,7 @@ import { listArguments } from './written-arguments.js';
 
 type Arguments = ReadonlyMap<string, Entry>;
 
-const validating: ReadonlySet<string> = new Set(
+const modulesWithValidate: ReadonlySet<string> = new Set(
   'assemble blockinfile copy lineinfile replace template'.split(' '),
 );
 
@@ -51,7 +51,7 @@ const neededPaths: ReadonlyMap<string, readonly (readonly string[])[]> = new Map
   }).map(([module, paths]) => [module, paths.split(' ').map((names) => names.split('|'))]),
 );
 
-/** These arguments are no paths, but make one needless. */
+/** The arguments that are no paths but make one needless, as `content` does for `src`. */
 const replacingPath: ReadonlySet<string> = new Set(['content', 'clone']);
 
 export function findUnusableArguments({ use: { project } }: LintedFiles): readonly RuleFinding[] {
@@ -70,7 +70,7 @@ function checkTask(project: Project, task: Task): readonly RuleFinding[] {
   const findings =
     module === 'command'
       ? checkCommand(args)
-      : [...checkPaths(module, args), ...(validating.has(module) ? checkValidate(args) : [])];
+      : [...checkPaths(module, args), ...(modulesWithValidate.has(module) ? checkValidate(args) : [])];
   if (findings.length === 0 || writtenModule.startsWith('ansible.builtin.')) return findings;
   return mayBeAdded(project, 'module', module) ? [] : findings;
 }
@@ -117,7 +117,7 @@ function checkPaths(module: string, args: Arguments): readonly RuleFinding[] {
   });
 }
 
-/** The message has only words of Ansible and of the shell, so the gate may print it. */
+/** Makes a finding whose message the gate may print, since it has only words of Ansible and of the shell. */
 function report(span: Span, message: string, help: string): RuleFinding {
   const forGate = { cause: `${message}.` };
   return { diagnostic: diagnostic('lint/unusable-argument', span, message, { help, forGate }) };

@@ -7,7 +7,10 @@ import { spanOf } from '../../../base/source/source.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../../formats/yaml/node.js';
 
-/** The arguments that certainly reach the module. The task's own beat those of the keyword `args`. */
+/**
+ * Maps the name of each argument that certainly reaches the module to its entry. An argument written with the module
+ * beats one under the keyword `args`.
+ */
 export function listArguments(
   task: Task,
   { entries, freeForm }: WrittenCall,

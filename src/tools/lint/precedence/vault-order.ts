@@ -20,7 +20,10 @@ interface Vault {
   readonly file: FileLayer;
 }
 
-/** Ansible prefers the file of `winner`, although the tag of `loser` has the higher order. */
+/**
+ * Two vaults in the wrong order: Ansible prefers the file of `winner`, although the tag of `loser` has the higher
+ * order.
+ */
 interface Reversal {
   readonly winner: Vault;
   readonly loser: Vault;
@@ -49,7 +52,7 @@ export function findReversedVaults(
   return [...byTags.values()].map((reversal) => report(reversal, [...reversal.hosts]));
 }
 
-/** `vaults` are in Ansible's order, lowest first. */
+/** Lists the reversed pairs among the vaults of one host. `vaults` are in Ansible's order, lowest first. */
 function listReversals(vaults: readonly Vault[]): readonly Reversal[] {
   return vaults.flatMap((winner, position) =>
     vaults

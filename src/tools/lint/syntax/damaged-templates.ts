@@ -25,7 +25,7 @@ import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
 
-/** Any sign of damage. Few templates have one. */
+/** A quick test for split braces or a conflict marker. Few templates have either. */
 const mayBeDamaged = /\{\s+[{%]|<{7} |>{7} /;
 
 /** Matches `{ { name } }`, whose expression it captures, and `{ % if … % }`. */
@@ -107,14 +107,14 @@ function isJinja(expression: string, isVariable: (name: string) => boolean): boo
   const { statements } = checkSyntax(expression, 'expression', noOptions);
   const [output] = statements;
   if (output?.type !== 'output' || output.value.type === 'tuple') return false;
-  let hasSign = false;
+  let looksLikeJinja = false;
   walkExpressions(statements, (node) => {
-    hasSign ||=
+    looksLikeJinja ||=
       (node.type === 'name' && isVariable(node.name)) ||
       (node.type === 'filter' && hasFilter(node.name)) ||
       findLookup(node) !== undefined;
   });
-  return hasSign;
+  return looksLikeJinja;
 }
 
 /**

@@ -21,7 +21,10 @@ const subfolders: ReadonlyMap<string | undefined, NamedFile['subfolder']> = new 
 
 const namesLookup = /\b(?:lookup|query|q)\s*\(\s*["'][\w.]*(?:file|template)["']/;
 
-/** Each place is listed once. Omits the lookups whose task or expression is prepared for a missing file. */
+/**
+ * Lists the files that lookups name, once for each place. Omits the lookups whose task or expression is prepared for a
+ * missing file.
+ */
 export function listLookedUpFiles(
   files: LintedFiles,
   hosts: LintedHosts | undefined,

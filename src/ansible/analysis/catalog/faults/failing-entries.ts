@@ -28,7 +28,10 @@ import { toFault, type Fault } from './model.js';
 
 type Job = TaskJob & { readonly host: string };
 
-/** What a broken entry does to a loop. */
+/**
+ * What a broken entry does to a loop. An entry of `hostvars` is broken if one of its variables needs something
+ * undefined.
+ */
 export type EntryInLoop =
   | { readonly kind: 'loop fails'; readonly fault: Fault }
   /** The item of one pass is undefined for the task that reads it. */
@@ -37,7 +40,10 @@ export type EntryInLoop =
 /** Before 2.19, these lookups evaluate their terms once more. */
 const evaluatesTerms: ReadonlySet<string> = new Set(['nested', 'together']);
 
-/** `entries` are those that the arguments of a call hold. */
+/**
+ * The fault for the first broken one of the `entries` that the arguments of a call hold. Undefined unless the core is
+ * known to be 2.19 or later.
+ */
 export function findFailingEntry(job: TaskJob, entries: readonly Value[]): Fault | undefined {
   if (!isNewCore(job)) return undefined;
   const [broken] = entries.flatMap((entry) => listBrokenIn(job.renderer, job.step, entry));
@@ -70,12 +76,15 @@ export function findEntryInLoop(job: Job, passes: readonly Pass<Raw>[]): EntryIn
   return undefined;
 }
 
-/** A call that fails on an undefined item would only name the missing variable, which the task never mentions. */
-export function explainByEntry(entry: Entry, ofEntry: Fault): Entry {
+/**
+ * Gives a call that fails on an undefined item the message of the broken entry. Its own message would only name the
+ * missing variable, which the task never mentions.
+ */
+export function explainByEntry(entry: Entry, faultOfHostvars: Fault): Entry {
   if (entry.kind !== 'call' || entry.fault?.kind !== 'expression') return entry;
   const { missingNames } = entry.fault;
-  if (!ofEntry.missingNames.some((name) => missingNames.includes(name))) return entry;
-  return { ...entry, fault: { ...entry.fault, message: describeFault(ofEntry) } };
+  if (!faultOfHostvars.missingNames.some((name) => missingNames.includes(name))) return entry;
+  return { ...entry, fault: { ...entry.fault, message: describeFault(faultOfHostvars) } };
 }
 
 function isNewCore({ renderer }: TaskJob): boolean {
@@ -114,7 +123,10 @@ function createTaskTest({ renderer, step, host }: Job): (broken: BrokenEntry) =>
   };
 }
 
-/** The item becomes the failing template, so that `default` and `is defined` guard it as they do in Ansible. */
+/**
+ * Replaces the item of a pass by the failing template, so that `default` and `is defined` guard it as they do in
+ * Ansible.
+ */
 function undefineItem(job: Job, pass: Pass<Raw>, { template }: BrokenEntry): Pass<Raw> {
   const { renderer, step, host } = job;
   const [name = 'item'] = listLoopVariables(step.task);
@@ -123,7 +135,10 @@ function undefineItem(job: Job, pass: Pass<Raw>, { template }: BrokenEntry): Pas
   return { ...pass, locals: new Map(pass.locals).set(name, item) };
 }
 
-/** Without a `label`, the whole item is the label. */
+/**
+ * Whether the label of a pass fails on its undefined item. Without a `label`, it does, since the whole item is the
+ * label.
+ */
 function failsInLabel({ renderer, step, host }: Job, { locals }: Pass<Raw>): boolean {
   const label = nodeAt(step.node, 'loop_control', 'label');
   if (label === undefined) return true;
