@@ -1,6 +1,6 @@
 /**
- * Ranks the layers of an amended tag for a trace. An amendment lies above its own tag, but not above the other
- * tags of that order, so those meet the merged value of both.
+ * Ranks the layers of an amended tag for a trace. An amendment overrides its own tag, but not the other tags of that
+ * order. These are compared with the merged value of the tag and its amendments.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Layer } from '../../inventory/resolve/layer.js';

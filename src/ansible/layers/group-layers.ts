@@ -11,16 +11,19 @@ import type { PlaySettings } from '../vars-files/play-settings.js';
 type ListLayers = (group: RankedGroup, settings: PlaySettings) => readonly Layer[];
 
 export interface GroupLayers {
-  /** All that a group carries. A host gets this if a play or another source puts it there. */
+  /** Lists all values that a group carries. A host gets them if a play or another source puts it into the group. */
   readonly listAll: ListLayers;
   /**
-   * The part that can change a host which the inventory itself puts into the group. Such a host has
-   * each variable as its own, which overrides that of the group unless Ansible merges maps.
+   * Lists the values of a group that can change a host which the inventory itself puts there. Such a host has each
+   * variable as its own, which overrides that of the group, so only maps count, and only if Ansible merges them.
    */
   readonly listForMembers: ListLayers;
 }
 
-/** `resolveAll` is called when the first layer is needed. Equal calls return the same layers. */
+/**
+ * Returns the functions that list the layers of a group. `resolveAll` is called when the first layer is needed. Equal
+ * calls return the same layers.
+ */
 export function openGroupLayers(resolveAll: () => ResolvedInventory): GroupLayers {
   const byGroup = once(() => indexByGroup(resolveAll()));
   const mapNames = once(() => {

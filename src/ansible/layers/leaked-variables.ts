@@ -40,9 +40,9 @@ interface Crossing {
   readonly owner: Member;
   /** The setting `group_variables`, or the start of the file. */
   readonly span: Span;
-  /** Undefined for a file. */
+  /** The group that carries the variables. Undefined if they come from a file. */
   readonly group?: string;
-  /** Empty for a file that cannot be read. */
+  /** The names of the variables. Empty for a file that cannot be read. */
   readonly names: Iterable<string>;
 }
 
@@ -53,7 +53,7 @@ interface Leak extends Crossing {
   readonly receivers: Set<Member>;
 }
 
-/** A host alone and together with the other inventories. */
+/** A host as it is with only its own inventory, and as it is if Ansible also reads the others. */
 interface HostInBoth {
   readonly alone: ResolvedHost;
   readonly together: ResolvedHost;
@@ -111,7 +111,10 @@ function startLeak(crossing: Crossing): Leak {
   return { ...crossing, names: new Set(), hosts: new Set(), receivers: new Set() };
 }
 
-/** The other inventories come last, because their files win most often in that order. */
+/**
+ * Resolves each host of an inventory alone and together with the others. The other inventories come last, because their
+ * files win most often in that order.
+ */
 function viewHosts(
   { inventory, resolution: { loaded, resolved } }: Member,
   others: readonly Member[],

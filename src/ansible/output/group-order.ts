@@ -14,7 +14,7 @@ const unorderedByGroup = oncePerObject(
   (_inventory: ReadInventory) => new Map<string, ReadonlySet<string>>(),
 );
 
-/** Empty if Ansible always lists the hosts of the group in the same order. */
+/** The hosts of a group that have no fixed position. Empty if Ansible always lists them in the same order. */
 export function findUnorderedHosts(inventory: ReadInventory, group: string): ReadonlySet<string> {
   return memo(unorderedByGroup(inventory), group, () => walkLevels(inventory, group));
 }
@@ -52,7 +52,7 @@ function walkLevels({ groups }: ReadInventory, group: string): ReadonlySet<strin
         .filter((host) => !seenHosts.has(host)),
     ),
   ];
-  // Each item of a level has the children of one parent, whose order is fixed.
+  // A level has one list for each parent, with the children of that parent. The order within a list is fixed.
   for (let level = [[group]]; level.length > 0;) {
     const blocks = level.map(listNewHosts).filter((hosts) => hosts.length > 0);
     const isFixed = new Set(blocks.map((hosts) => hosts.join('\n'))).size < 2;

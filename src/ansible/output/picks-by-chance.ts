@@ -12,7 +12,7 @@ export interface PickByChance {
   readonly span: Span;
 }
 
-/** `parts` are the parts of a host pattern, with or without their signs. */
+/** Finds the parts of a host pattern that pick a host by chance. A part may start with `!` or `&`. */
 export function findPicksInPatterns(
   inventory: ReadInventory,
   parts: readonly Spanned<string>[],
@@ -26,7 +26,7 @@ export function findPicksInPatterns(
   });
 }
 
-/** `isTyped` is true for a typed inventory, in which the group is a tag. */
+/** Makes the warning for a pick. `isTyped` is true for a typed inventory, in which the group is a tag. */
 export function reportPick(
   inventory: ReadInventory,
   { group, span }: PickByChance,

@@ -1,4 +1,7 @@
-/** A repository that is itself a role may have a playbook that applies it. This finds that role, and the names that it goes by. */
+/**
+ * Finds the role around a playbook, and the names that it goes by. A repository that is itself a role may have a
+ * playbook that applies it.
+ */
 import { basename, join } from 'node:path';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';

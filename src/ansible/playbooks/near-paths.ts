@@ -9,12 +9,16 @@ export interface NearPath {
   readonly name: string;
   /** Where the missing file would lie, if it were in the same base folder. */
   readonly missingPath: string;
-  /** The part of the written name between two slashes that has the slip, and the word in it that has the slip. */
+  /** The part of the written name that has the slip, between two slashes. */
   readonly segment: string;
+  /** The word of `segment` that has the slip. `.`, `_` and `-` separate words. */
   readonly word: string;
 }
 
-/** `bases` are the folders in which Ansible looks for `name`, in order. `fits` says whether a path is of the wanted kind. */
+/**
+ * Finds an existing path that is one slip from `name`. `bases` are the folders in which Ansible looks for `name`, in
+ * order. `fits` says whether a path is of the wanted kind.
+ */
 export function findNearPath(
   files: ProjectFiles,
   bases: readonly string[],
@@ -40,7 +44,10 @@ export function findNearPath(
   return undefined;
 }
 
-/** Siblings are alike on purpose. They differ in a number, or in a letter of an abbreviation, as `id_rsa` and `id_dsa` do. */
+/**
+ * Whether a written name is a slip for an existing one. Names that differ in a number, or in a letter of an
+ * abbreviation, are alike on purpose, as `id_rsa` and `id_dsa` are.
+ */
 function isSlip(written: string, existing: string): boolean {
   if (!areTwins(written, existing) || !differInLetters(written, existing)) return false;
   if (written.length !== existing.length) return true;

@@ -8,7 +8,7 @@ import type { Gap } from './project-files.js';
 import { isRequirements, listRequirements } from './requirements.js';
 import { listNamesakes } from './tracked-roles.js';
 
-/** The role may come from a submodule, a searched collection, the requirements or another search path. */
+/** Whether a missing role may come from a submodule, a searched collection, the requirements or another search path. */
 export function mayBeSupplied(project: Project, play: Play, gap: Gap): boolean {
   const { name, span, submodule } = gap;
   const searchesCollections =

@@ -43,8 +43,8 @@ const ignoresOrder = /^(?:sort|length|count|min|max)$/;
 const treatsItemsAlike = /^(?:list|unique|map|d|default|(?:select|reject)(?:attr)?)$/;
 
 /**
- * True for `a | union(b) | join`, but not for `a | union(b) | sort` or `x in a | union(b)`.
- * With `readsSet`, any variable may be the result of a set filter.
+ * Whether a result depends on the order that a set filter gives. It does for `a | union(b) | join`, but not for
+ * `a | union(b) | sort` or `x in a | union(b)`. With `readsSet`, any variable may be the result of a set filter.
  */
 export function dependsOnSetOrder(node: ExpressionNode, readsSet = false): boolean {
   return dependsOnOrder(node, (part) => {
@@ -55,7 +55,10 @@ export function dependsOnSetOrder(node: ExpressionNode, readsSet = false): boole
   });
 }
 
-/** True for `groups.all | join`, but not for `x in groups.all`. Without `group`, any group may be unordered. */
+/**
+ * Whether a result depends on the order of the hosts in a group. It does for `groups.all | join`, but not for
+ * `x in groups.all`. Without `group`, any group may be unordered.
+ */
 export function dependsOnGroupOrder(node: ExpressionNode, group?: UnorderedGroup): boolean {
   return dependsOnOrder(node, (part) => {
     const position = findPickedHost(part)?.position ?? -1;
@@ -66,7 +69,10 @@ export function dependsOnGroupOrder(node: ExpressionNode, group?: UnorderedGroup
   });
 }
 
-/** `isShuffled` says whether a part has an order that is left to chance, and is undefined if its own parts decide. */
+/**
+ * Whether a result depends on an order that is left to chance. `isShuffled` says whether a part has such an order, and
+ * returns undefined if the parts inside it decide.
+ */
 function dependsOnOrder(
   node: ExpressionNode,
   isShuffled: (part: ExpressionNode) => boolean | undefined,

@@ -28,7 +28,10 @@ interface Entrance {
   readonly isStatic: boolean;
 }
 
-/** `place` lies in the task that has the word, or that renders the template which has it. */
+/**
+ * Whether a wrong word is guarded by a condition on the version. `place` lies in the task that has the word, or that
+ * renders the template which has it.
+ */
 export function isForOtherVersion(project: Project, wrong: WrongWord, place: Span): boolean {
   const isSlip = wrong.history === undefined && wrong.intended !== undefined;
   if (isSlip || !mentionsVersion(project)) return false;
@@ -36,11 +39,11 @@ export function isForOtherVersion(project: Project, wrong: WrongWord, place: Spa
   return isGuarded(project, place, wrong.kind === 'module');
 }
 
-const hasVariable = (text: string): boolean => text.includes('ansible_version');
+const namesVersion = (text: string): boolean => text.includes('ansible_version');
 
 const mentionsVersion = oncePerObject((project: Project): boolean =>
   listProjectFiles(project).some(
-    (path) => isTaskFile(path) && project.files.readIf(path, hasVariable),
+    (path) => isTaskFile(path) && project.files.readIf(path, namesVersion),
   ),
 );
 
@@ -64,17 +67,20 @@ function isGuarded(project: Project, place: Span, failsAtLoad: boolean): boolean
   });
 }
 
-/** Looks at the task, blocks and entry of `roles` in which the place is written. */
+/** Whether the task, a block or the entry of `roles` around a place has a `when` that mentions `ansible_version`. */
 function hasGuardAround({ files }: Project, { source, start }: Span): boolean {
-  let node = isTaskFile(source.path) ? files.parseIf(source.path, hasVariable).root : undefined;
+  let node = isTaskFile(source.path) ? files.parseIf(source.path, namesVersion).root : undefined;
   while (node !== undefined) {
-    if (stringsIn(itemsOf(nodeAt(node, 'when'))).some(hasVariable)) return true;
+    if (stringsIn(itemsOf(nodeAt(node, 'when'))).some(namesVersion)) return true;
     node = listParts(node).find((part) => part.start <= start && start < part.end);
   }
   return false;
 }
 
-/** The includes of a file, and the uses of its role. Of the files of tasks, a use leads only to the one at which it starts. */
+/**
+ * The ways into a file: its includes, and the uses of its role. For a file of tasks, only the uses that start at this
+ * file count.
+ */
 function listEntrances(project: Project, path: string): readonly Entrance[] {
   const { files } = project;
   const { kind, role = '' } = classifyPath(project, path);

@@ -1,10 +1,16 @@
 /** Corrects the slips in the name of a secret. The value of `db_pasword` is as secret as that of `db_password`. */
 import { areTwins } from '../text/twins.js';
 
-/** The words whose twins count as slips. Shorter ones, such as `pass`, have too many twins that are words themselves. */
+/**
+ * The words whose twins, which are one edit away, count as slips. Shorter words, such as `pass`, have too many twins
+ * that are words themselves.
+ */
 const nouns = ['password', 'passphrase', 'passwd', 'secret', 'token', 'apikey', 'credential'];
 
-/** Such short words count together with the word before them. */
+/**
+ * The names that end in a short word, such as `key` or `pass`. Such a word is corrected only together with the word
+ * before it.
+ */
 const pairs = ['api_key', 'private_key', 'access_key', 'become_pass', 'ssh_pass', 'db_pass'];
 
 const nounForms = [...nouns, ...nouns.map((noun) => `${noun}s`)];
@@ -16,7 +22,10 @@ const garbledPassword = /p(?:a?s{1,3}|sas)w{1,2}[or]{1,4}d(?=s?\d*$)/;
 const otherWords =
   /^(?:passed|secrete[ds]?|secnet|(?:ta|te|wo)kens?|toke[ds]?|aptkey|ap[pt]_key|d[bn]_pa(?:rs|[dlnty]s)|db_[bm]ass)$/;
 
-/** Each slip that `respell` corrects has one of these, or a part of `secretHint`. There is a line for each word. */
+/**
+ * The source of a regular expression that finds the names which may have a slip, with one line for each word. Each slip
+ * that `respell` corrects matches it or `secretHint`.
+ */
 export const slipHint = [
   'pas|p?ssw|psw|psas|sword|sphrase|swd',
   'cret|secr|se.{0,2}ret|sec.{0,2}et|sceret|sercet|secert',
@@ -26,7 +35,7 @@ export const slipHint = [
   '(?:become|ssh|db).{0,2}(?:pa|ps|ap|ass|p.ss|p.ass)',
 ].join('|');
 
-/** Takes and returns a name in snake case. */
+/** Corrects the slips in a name in snake case: `db_pasword` becomes `db_password`. */
 export function respell(name: string): string {
   const words = name
     .split('_')

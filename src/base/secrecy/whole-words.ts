@@ -4,7 +4,10 @@
  */
 import { overlappingRanges, type OffsetRange } from '../source/ranges.js';
 
-/** Letters and digits, also with `-` or `.` between them, as in the name of a package or host. `\n` is a line break. */
+/**
+ * Captures a word: letters and digits, also with `-` or `.` between them, as in the name of a package or host. An
+ * escape such as `\n` is no part of a word.
+ */
 const word = String.raw`\\[nrt]|([\p{L}\p{M}\p{N}_]+(?:[-.]+[\p{L}\p{M}\p{N}_]+)*)`;
 
 /** Extends each range over the words that overlap or touch it. */

@@ -42,7 +42,10 @@ export function warnOfLostInventory(
   return { ...comparison, warnings: [warning, ...(comparison.warnings ?? [])] };
 }
 
-/** Undefined unless an `ansible.cfg` of the old side names the inventory. */
+/**
+ * Finds the warning, if the change has lost the inventory. That requires an `ansible.cfg` of the old side that names
+ * it.
+ */
 export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning | undefined {
   const { old, new: current } = origins;
   if (old.environment?.origin !== 'configured') return undefined;
@@ -63,7 +66,7 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
   const earlier = setting.value.filter((source) => old.analysis.files.system.kindOf(source));
   const sources = earlier.map(toNewSide);
   const dropped = sources.filter((source) => exists(source) && !isNamedBy(system, named, source));
-  const wrong = named.filter((source) => !exists(source) && !isKeptOutOfGit(current, source));
+  const nonexistent = named.filter((source) => !exists(source) && !isKeptOutOfGit(current, source));
   const list = (paths: readonly string[]): string =>
     `\`${describeEnvironment(system, { sources: paths })}\``;
   const file = `\`${displayName(system, path)}\``;
@@ -77,13 +80,14 @@ export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning |
     return warn(
       `${file} ${after.file ? 'no longer names' : 'is removed, and it named'} the inventory ${list(dropped)}, which is still there. Without -i, Ansible finds none of its hosts.`,
     );
-  const added = wrong.filter((source) => !setting.value.map(toNewSide).includes(source));
+  const added = nonexistent.filter((source) => !setting.value.map(toNewSide).includes(source));
   if (dropped.length > 0 && added.length > 0)
     return warn(
       `${file} names ${list(added)}, which does not exist, in place of the inventory ${list(dropped)}, which is still there.`,
     );
-  return wrong.length === named.length && wrong.some((source) => sources.includes(source))
-    ? warn(`${file} still names the inventory ${list(wrong)}, which is no longer there.`)
+  return nonexistent.length === named.length &&
+    nonexistent.some((source) => sources.includes(source))
+    ? warn(`${file} still names the inventory ${list(nonexistent)}, which is no longer there.`)
     : undefined;
 }
 
@@ -93,7 +97,7 @@ function isNamedElsewhere({ environment }: SideOrigin, path: string): boolean {
   return config !== undefined && config !== path;
 }
 
-/** The key `inventory`, or else the start of the file. */
+/** The place of the key `inventory` in the `ansible.cfg` at `path`, or else the start of that file. */
 function locateSetting({ analysis }: SideOrigin, path: string, file?: ConfigFile): Span {
   const { system } = analysis.files;
   const source = { path, name: displayName(system, path), text: readLeniently(system, path).text };

@@ -32,7 +32,7 @@ export function startInProject(
   };
 }
 
-/** Undefined if a side has no inventory, or several and no default. */
+/** Finds both sides for two operands. Undefined if a side has no inventory, or several and no default. */
 export function findProjectSides(
   machine: Machine,
   words: Both<string>,
@@ -42,7 +42,10 @@ export function findProjectSides(
   return old && current && dropMissingSources({ old, new: current });
 }
 
-/** A project has the inventory that a command reads there. Any other path is itself an inventory. */
+/**
+ * Finds the side for one operand. The folder of a project stands for the inventory that a command reads there. Any
+ * other path is itself an inventory.
+ */
 function findSide(
   machine: Machine,
   word: string,

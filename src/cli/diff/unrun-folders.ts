@@ -18,8 +18,9 @@ import { affectedEnvironments } from '../../tools/discover/affected-environments
 import { withMissingSources } from './complete-pair.js';
 
 /**
- * Whether nothing explains why both revisions lack all the sources that an `ansible.cfg` names: Git would track them,
- * and they are in no submodule. The settings in use are those of a real run, and so are those that the user names.
+ * Whether a folder may be unrun: both revisions lack all the sources that its `ansible.cfg` names, although Git would
+ * track them and they are in no submodule. An `ansible.cfg` that is in use, or that the user names, belongs to a real
+ * run.
  */
 export function mayBeUnrun({ analysis }: Machine, pair: InventoryPair): boolean {
   const { environment, isRequired } = pair.member;
@@ -44,23 +45,23 @@ export function listLoneEdits(
   others: readonly Claimant[],
 ): readonly string[] {
   const claimed = new Set(others.flatMap(({ claims }) => [...claims.claimed]));
-  const left = pair.changed.filter((path) => !claimed.has(path));
-  if (left.length === 0) return [];
+  const unclaimed = pair.changed.filter((path) => !claimed.has(path));
+  if (unclaimed.length === 0) return [];
   const environment = pair.expected.new;
-  const affected = affectedEnvironments(pair.new.analysis.files, [environment], left, {
+  const affected = affectedEnvironments(pair.new.analysis.files, [environment], unclaimed, {
     machine: system,
   });
   const causes = new Set(affected.get(environment)?.map(({ file }) => file));
   const completed = withMissingSources(pair);
-  const areReached = reachesEnvironment(system, completed, left);
-  return left.filter(
+  const areReached = reachesEnvironment(system, completed, unclaimed);
+  return unclaimed.filter(
     (path) =>
       causes.has(displayName(system, path)) ||
       (areReached && reachesEnvironment(system, completed, [path])),
   );
 }
 
-/** The one line that names the folder. */
+/** The entry for an unrun folder, which names it and says that it was not compared. */
 export function enterUnrun(
   system: System,
   { file, member }: InventoryPair,

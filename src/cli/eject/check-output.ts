@@ -61,7 +61,7 @@ function findObstacle(system: System, folder: string): string | undefined {
     : `\`${displayName(system, existing)}\` is not a folder`;
 }
 
-/** A link without a target exists, and must be left alone. */
+/** Whether anything is at a path. A link without a target counts too, since it must be left alone. */
 function exists(system: System, path: string): boolean {
   return (
     system.kindOf(path) !== undefined ||

@@ -10,7 +10,10 @@ import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { argumentSource } from './limit-patterns.js';
 
-/** Without a pattern, the hosts keep the order of the inventory. */
+/**
+ * The names of the hosts that both the pattern and the limits select. Without a pattern, the hosts keep the order of
+ * the inventory.
+ */
 export function matchPatterns(
   { format }: OpenInventory,
   resolved: ResolvedInventory,

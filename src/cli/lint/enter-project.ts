@@ -12,7 +12,10 @@ import { findHome, readAnsibleConfig } from '../../formats/ansible-config/read-c
 import type { Context } from '../arguments/context.js';
 import { useMeant } from '../inventory/use-environment.js';
 
-/** `searches` is false for a run that may read only the inventory in the usual places. */
+/**
+ * Returns the context for the project in the folder `word`. `searches` is false for a run that may read only the
+ * inventory in the usual places.
+ */
 export function enterProject(context: Context, word: string, searches: boolean): Context {
   const { system } = context;
   const folder = resolve(system.cwd, word);
@@ -27,7 +30,10 @@ export function enterProject(context: Context, word: string, searches: boolean):
   return useMeant(entered, { ...searched, system: entered.system }) ?? entered;
 }
 
-/** For a folder that is read as an inventory. It is also the project if it has an `ansible.cfg`, or has playbooks while none is in use. */
+/**
+ * Makes a folder that is read as an inventory the project too, if it has an `ansible.cfg`, or if it has playbooks while
+ * no `ansible.cfg` is in use.
+ */
 export function withSettingsOf(system: System, word: string): System {
   const project = resolve(system.cwd, word);
   if (project === system.cwd || system.kindOf(project) !== 'folder') return system;

@@ -14,7 +14,10 @@ import { isFixedByDefinition } from '../model/tag-entries.js';
 import { findAmendmentClashes, mergeAmendedVars, reportAmendmentClash } from './amend-values.js';
 import { byPeerRank } from './stack-layers.js';
 
-/** `isComplete` is false if a missing file may define more tags. */
+/**
+ * Returns the inventory with its tags amended. `isComplete` is false if a missing file may define more tags, so that an
+ * unknown tag is no error.
+ */
 export function amendTags(
   inventory: Inventory,
   files: readonly FileDefinitions[],

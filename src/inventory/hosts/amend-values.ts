@@ -10,7 +10,10 @@ import { unify } from '../resolve/unify.js';
 
 const root: Path = { key: 'vars', parent: undefined };
 
-/** Markers stay in the result, so that they also act on lower layers. */
+/**
+ * Lays the `vars` of the amendments over the original ones. Markers such as `!append` stay in the result, so that they
+ * also act on lower layers.
+ */
 export function mergeAmendedVars(
   original: MapNode | undefined,
   amendments: readonly Node[],
@@ -47,7 +50,7 @@ export function findAmendmentClashes(
   return [...clashesAt(root, setters), ...findTransportClashes(transports.map((layer) => [layer]))];
 }
 
-/** `owner` is a phrase such as "host `web1`". */
+/** Reports two amendments that disagree on a value. `owner` is a phrase such as "host `web1`". */
 export function reportAmendmentClash(
   { path, first, second }: SetterClash<unknown>,
   owner: string,

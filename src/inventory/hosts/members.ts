@@ -1,4 +1,4 @@
-/** What the lists and the patterns of tags share while they choose their hosts. */
+/** The types for choosing the hosts of a tag, which both its `hosts` and its `match` use. */
 import type { Host, Tag, TagPattern } from '../model/inventory.js';
 
 export interface ListOptions {
@@ -7,7 +7,7 @@ export interface ListOptions {
   readonly hasSources: boolean;
 }
 
-/** A tag that chooses a host: with this pattern, or otherwise in its list. */
+/** A tag that chooses a host. `pattern` is the `match` that does so, and is absent if the tag lists the host. */
 export interface Choice {
   readonly tag: Tag;
   readonly pattern?: TagPattern;

@@ -4,7 +4,10 @@ import { listTagTransports } from '../model/tag-entries.js';
 import type { Transport, TransportLayer } from '../model/transport.js';
 import { identical } from './unify.js';
 
-/** Whether both have a kind, and it is not the same. The kind is the `type`, and for a plugin also its `connection`. */
+/**
+ * Whether two transports both have a kind, and their kinds differ. The kind is the `type`, and for a plugin also its
+ * `connection`.
+ */
 export function replacesKind(lower: Transport, higher: Transport): boolean {
   if (lower.type === 'untyped' || higher.type === 'untyped') return false;
   if (lower.type !== 'plugin' || higher.type !== 'plugin') return lower.type !== higher.type;
@@ -23,7 +26,10 @@ export function listKeptTransports(tag: Tag): readonly TransportLayer[] {
     : layers;
 }
 
-/** `transport: null` is undefined. Above a tag without a `type`, only `ssh` keeps the fields. */
+/**
+ * Whether the higher transport drops all fields of the lower one. Undefined stands for `transport: null`. The fields of
+ * a transport without a `type` are kept only by `ssh`, or by another one without a `type`.
+ */
 function replacesWhole(lower: Transport | undefined, higher: Transport | undefined): boolean {
   if (lower === undefined || higher === undefined) return true;
   if (lower.type !== 'untyped') return replacesKind(lower, higher);

@@ -45,7 +45,10 @@ function listOrders(inventory: Inventory, tag: Tag): readonly (readonly MapNode[
   return [inventory.vars, ...byOrder.map((peers) => peers.flatMap(({ vars }) => vars ?? []))];
 }
 
-/** Undefined if the layers conflict, or if one appends to a value that is not a list. */
+/**
+ * The value of one variable after all layers are merged. Undefined if the layers conflict, or if one appends to a value
+ * that is not a list.
+ */
 function mergeVariable(orders: readonly (readonly MapNode[])[], key: string): Node | undefined {
   const path = { key, parent: undefined };
   const notLists: Node[] = [];

@@ -6,7 +6,10 @@ import type { Term } from '../../inventory/hosts/patterns/terms.js';
 import { readWrittenTerms } from '../../inventory/hosts/patterns/written-terms.js';
 import type { Mention } from './mentions.js';
 
-/** `tags` are the names of the tags in all files. Any other name stands for a host. */
+/**
+ * Lists the names in the patterns of a file. `tags` are the names of the tags in all files, and any other name stands
+ * for a host.
+ */
 export function findTermMentions(
   root: MapNode,
   scope: string,

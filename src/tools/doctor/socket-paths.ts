@@ -15,7 +15,7 @@ import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js'
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { CheckResult } from './finding.js';
 
-/** ssh first creates the socket under its name with a dot and 16 random characters. */
+/** The bytes that ssh adds to the name while it creates the socket: a dot and 16 random characters. */
 const temporaryEnding = 17;
 
 const folderVariable = 'ansible_control_path_dir';
@@ -48,7 +48,10 @@ interface Socket {
   readonly nameBytes: number;
 }
 
-/** Takes the hosts as a play sees them, with the values of `group_vars` and `host_vars`. */
+/**
+ * Gives one warning for all hosts whose path is too long. It takes the hosts as a play sees them, with the values of
+ * `group_vars` and `host_vars`.
+ */
 export function inspectSocketPaths(
   files: Files,
   { hosts, inventory }: ResolvedInventory,
@@ -90,7 +93,10 @@ function readDefaults(files: Files): Defaults {
   };
 }
 
-/** Undefined if the host does not use the socket of a jump. A value that only a play can tell counts as empty. */
+/**
+ * The control socket of a host. Undefined if the host does not use the socket of a jump. A value that only a play can
+ * tell counts as empty.
+ */
 function findSocket(
   host: string,
   values: ReadonlyMap<string, Node>,

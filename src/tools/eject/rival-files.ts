@@ -11,10 +11,12 @@ export interface RivalFile {
   readonly names: Iterable<string>;
 }
 
-/** Gives the absolute path of the file. */
+/** Gives the absolute path of a file that sets the variable for a group of the host. */
 export type FindRival = (host: string, variable: string) => string | undefined;
 
-/** `groupsOf` lists the groups of a host with `all`. */
+/**
+ * Returns the function that finds the rival file of a value. `groupsOf` lists the groups of a host, including `all`.
+ */
 export function rivalFinder(
   files: readonly RivalFile[],
   groupsOf: (host: string) => readonly string[],

@@ -6,7 +6,10 @@ import type { Proof } from './proof.js';
 
 type ByOwner = ReadonlyMap<string, Variables>;
 
-/** Each vault value gets its plaintext, and keeps its kind, so that no message shows it. */
+/**
+ * Returns both readings with the plaintext in each vault value. The value keeps the kind `vault`, so that no message
+ * shows it.
+ */
 export async function decryptBoth(
   { session }: Proof,
   left: ByOwner,

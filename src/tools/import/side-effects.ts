@@ -22,7 +22,7 @@ export interface SideEffects {
   readonly markers: readonly string[];
 }
 
-/** Two files with the same first comment are no nuisance yet. */
+/** The fewest files with the same first comment that count as copies. Two are no nuisance yet. */
 const minHeaderCopies = 3;
 
 export function findSideEffects(system: System, sources: Sources, plan: Plan): SideEffects {

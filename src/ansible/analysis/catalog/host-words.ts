@@ -59,7 +59,10 @@ export function withSharedHosts(words: Words): Words {
   return isShared ? [...words, ...anyOfOtherHosts] : words;
 }
 
-/** Matches `hostvars[host].name`, `hostvars[host]['name']`, `hostvars[host].get('name')` or `map('extract', hostvars, 'name')`. */
+/**
+ * Matches `hostvars[host].name`, `hostvars[host]['name']`, `hostvars[host].get('name')` and
+ * `map('extract', hostvars, 'name')`, and captures the name.
+ */
 const fixedRead =
   /\bhostvars(?:\[(?:[^[\]]|\[[^[\]]{0,99}\]){1,99}\](?:\.(\w+)\b(?!\()|(?:\[|\.get\()["'](\w+)["'](?=[\],)]))|, *\[?["'](\w+)["'](?= *[\],)]))/g;
 

@@ -79,8 +79,8 @@ export function openNearNames(
 }
 
 /**
- * The known names that share their first or last word with one of `names`. Only these can differ from it by case or by
- * one word.
+ * The known names that share their first or last word with one of `names`. Only these can differ from one of them by
+ * case or by one word.
  */
 function listCandidates(
   names: readonly string[],

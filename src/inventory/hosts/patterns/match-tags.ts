@@ -28,7 +28,10 @@ interface ReadPattern {
   readonly terms: readonly Term[] | undefined;
 }
 
-/** `members` maps the name of each host to it, and to the tags that list it. */
+/**
+ * Lists the hosts that each pattern selects. `members` maps the name of each host to that host and the tags that list
+ * it.
+ */
 export function matchTags(
   inventory: Inventory,
   members: ReadonlyMap<string, Member>,

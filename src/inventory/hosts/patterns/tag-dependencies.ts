@@ -21,7 +21,10 @@ export interface Dependency extends Name {
 
 export type DependenciesOf = (tag: string) => readonly Dependency[];
 
-/** `termsByTag` has the terms of all patterns of each tag. */
+/**
+ * Returns a function that lists the tags on which a tag depends. `termsByTag` has the terms of all patterns of each
+ * tag.
+ */
 export function indexDependencies(
   tags: Inventory['tags'],
   termsByTag: ReadonlyMap<string, readonly Term[]>,

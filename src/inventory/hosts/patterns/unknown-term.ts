@@ -14,7 +14,10 @@ export interface NameContext {
   readonly hasSources: boolean;
 }
 
-/** After `!` or `&` the name is an error even with host sources, because `!canray` would tag the canaries. */
+/**
+ * Reports the unknown name. With host sources, it may be a host that is gone. After `!` or `&` it is an error even
+ * then, because `!canray` would tag the canaries.
+ */
 export function reportUnknownTerm(tag: Tag, term: Term, context: NameContext): Diagnostic {
   const { value: name, sign, span } = term;
   const { inventory, names, hasSources } = context;

@@ -9,7 +9,9 @@ import { tagGroup } from '../../model/safe-name.js';
 import { compileWildcard, isWildcard, readMatch } from './read-match.js';
 import type { Term } from './terms.js';
 
-/** `hasAllHosts` is false if a missing file or an unread source may have more hosts. */
+/**
+ * Checks the wildcards of all tags. `hasAllHosts` is false if a missing file or an unread source may have more hosts.
+ */
 export function checkWildcards(inventory: Inventory, hasAllHosts: boolean): readonly Diagnostic[] {
   const whole = withDisabled(inventory);
   const tags = [...inventory.tags.values()];
@@ -34,7 +36,7 @@ export function checkWildcards(inventory: Inventory, hasAllHosts: boolean): read
   return tags.flatMap((tag) => listWildcards(tag).flatMap((term) => check(tag, term)));
 }
 
-/** Leaves out `*`, which selects all hosts here as in Ansible. */
+/** The wildcards in the patterns of a tag, except `*`, which selects all hosts here as in Ansible. */
 function listWildcards({ patterns = [] }: Tag): readonly Term[] {
   return patterns.flatMap((pattern) => {
     const read = readMatch(pattern);

@@ -3,7 +3,10 @@ import { textAt, type Spanned } from '../../../base/source/source.js';
 import { splitPattern } from './split-pattern.js';
 import { readTerm, type Term } from './terms.js';
 
-/** A term that is written with an escape gets the span of the whole string, and so do those after it. */
+/**
+ * Returns the terms of a string, each with its span. A term that is written with an escape gets the span of the whole
+ * string, and so do those after it.
+ */
 export function readWrittenTerms({ value, span }: Spanned<string>): readonly Term[] {
   const written = textAt(span);
   let searched = 0;

@@ -62,7 +62,11 @@ function rename(
   const { others, notices } = review.changes;
   return {
     ...review,
-    changes: { ...review.changes, others: others.map(renamePlay), notices: notices.map(renamePlay) },
+    changes: {
+      ...review.changes,
+      others: others.map(renamePlay),
+      notices: notices.map(renamePlay),
+    },
     tasks: review.tasks.map((task) => ({
       ...renamePlace(task),
       playbooks: task.playbooks.map((name) => targets.get(name)?.file ?? name),

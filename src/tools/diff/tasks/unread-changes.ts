@@ -54,7 +54,7 @@ function listUnreadFiles(
     });
 }
 
-/** Gives an entry for each playbook that cannot be read, since it may run on any host whose values change. */
+/** The entries for the playbooks that cannot be read. Such a playbook may run on any host whose values change. */
 function listUnreadPlaybookChanges(
   side: PlaySide,
   edits: Edits,

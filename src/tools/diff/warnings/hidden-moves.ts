@@ -7,8 +7,8 @@ import type { PlaySide } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';
 
 /**
- * Whether the change edits a file that cannot be read, may hide a file of variables from Git, or makes a play ask for
- * one more role or file that is not there.
+ * Whether the change edits a place that may set names unseen (such as a vault, a submodule or the requirements), may
+ * hide a file of variables from Git, or makes a play ask for one more role or file that is not there.
  */
 export function mayHideNames(sides: Both<PlaySide>, edited: readonly ChangedFile[]): boolean {
   const isEdited = edited.some(

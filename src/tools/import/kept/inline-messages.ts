@@ -22,7 +22,10 @@ export function nameRival({ file, entry }: Rival): string {
   return entry === undefined ? `\`${file.vars.source.name}\`` : `\`${formatLocation(entry)}\``;
 }
 
-/** `problem` completes a sentence that starts with the value. */
+/**
+ * The error for an inline value that a typed inventory cannot keep. `problem` completes a sentence that starts with the
+ * value.
+ */
 export function reportConflict(
   sources: Sources,
   value: InlineValue,
@@ -38,7 +41,10 @@ export function reportConflict(
   );
 }
 
-/** In a file, the value ranks by its group, so it may overtake its rival. */
+/**
+ * The advice for moving an inline value to `group_vars`. In a file, the value ranks by its group, so it may overtake
+ * its rival.
+ */
 function describeMove({ inventory }: Sources, { group }: InlineValue, { file }: Rival): string {
   const { owner } = file;
   const check = '`diff` shows whether a host changes';

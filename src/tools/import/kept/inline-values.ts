@@ -82,7 +82,10 @@ export function createJudge(inventory: AnsibleInventory, kept: KeptFiles): Judge
 
 type KeyPath = readonly string[];
 
-/** `above` are the inline values of higher precedence, and `files` the files of higher precedence, lowest first. */
+/**
+ * Decides whether any part of an inline value wins, and which file is its rival. `above` are the inline values of
+ * higher precedence, and `files` the files of higher precedence, lowest first.
+ */
 function judgeParts(
   variable: string,
   parts: readonly KeyPath[],

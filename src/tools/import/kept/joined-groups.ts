@@ -29,8 +29,8 @@ interface LossOnJoining {
 }
 
 /**
- * `result` is the new inventory. A loss through `group_by` is an error. One through `add_host` is a warning,
- * because the hosts of that task are usually new ones.
+ * Reports the values that a host loses by joining a group. `result` is the new inventory. A loss through `group_by` is
+ * an error. One through `add_host` is a warning, because the hosts of that task are usually new ones.
  */
 export function findLossesOnJoining(
   sources: Sources,

@@ -37,7 +37,10 @@ interface Contested {
   readonly fates: readonly FateInFolder[];
 }
 
-/** The value is undefined if there is an error. */
+/**
+ * Returns the sources with their kept files, and without the inline values that always lose. After an error, it returns
+ * only diagnostics.
+ */
 export async function keepFiles(
   session: AnsibleSession,
   request: SourcesRequest,
@@ -90,7 +93,7 @@ function findContested(allFates: readonly FateInFolder[]): readonly Contested[] 
   });
 }
 
-/** A password that opens no vault is a mistake, even if the import needs none. */
+/** The error for a password that opens no vault. That is a mistake even if the import needs no password. */
 function refusePassword(
   { vault }: SourcesRequest,
   { byPath }: KeptFiles,
@@ -112,7 +115,7 @@ function refuseLocked(fates: readonly Fate[]): readonly Diagnostic[] {
   );
 }
 
-/** Undefined if the value wins nowhere. */
+/** The error for an inline value that loses in one place and wins in another. Undefined if it wins nowhere. */
 function refuseConflict(
   system: System,
   sources: Sources,

@@ -25,17 +25,17 @@ export interface FolderOfPlays {
 }
 
 export interface KeptFiles {
-  /** By absolute path. */
+  /** Maps the absolute path of each kept file to that file. */
   readonly byPath: ReadonlyMap<string, VarsFile>;
   /** The folders of playbooks. One stands for all that read the same variables files. */
   readonly folders: readonly FolderOfPlays[];
-  /** The same for any folder of playbooks. */
+  /** Finds what the plays of any folder read, also of one that is not in `folders`. */
   openFolder(path: string): FolderOfPlays;
   /** True with `hash_behaviour = merge`. */
   readonly mergesMaps: boolean;
 }
 
-/** Decrypts the files for which Ansible has a password. `playbookFolders` are absolute paths. */
+/** Reads the kept files, and decrypts those for which Ansible has a password. `playbookFolders` are absolute paths. */
 export async function readKeptFiles(
   files: Files,
   session: AnsibleSession,
@@ -71,7 +71,10 @@ export function listLocked(kept: KeptFiles | undefined): readonly string[] {
   return [...(kept?.byPath ?? [])].filter(([, file]) => isLocked(file)).map(([path]) => path);
 }
 
-/** Also the files of groups and hosts that the sources lack, since a play may add those. */
+/**
+ * All variables files that the plays of a folder may read. Those of groups and hosts that the sources lack count too,
+ * since a play may add them.
+ */
 function listFiles({ varsFolders }: FolderOfPlays): readonly VarsPath[] {
   return varsFolders.all.flatMap((folder) => {
     const owners = new Set(folder.entries.map((entry) => folder.findOwner(entry)));
@@ -81,7 +84,7 @@ function listFiles({ varsFolders }: FolderOfPlays): readonly VarsPath[] {
   });
 }
 
-/** Ansible has already read or asked for the passwords, so it decrypts. */
+/** Returns a decrypter that asks Ansible, which has already read or asked for the passwords. */
 function askAnsible(session: AnsibleSession): Decrypter {
   return {
     isConfigured: true,

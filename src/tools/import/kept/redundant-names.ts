@@ -12,7 +12,10 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';
 import type { KeptFiles } from './kept-files.js';
 
-/** A typed inventory may set these by itself, such as `inventory_tags` or the socket of a jump. */
+/**
+ * The names that a typed inventory may set by itself, such as `inventory_tags` or the variable for the socket of a
+ * jump.
+ */
 const derivedName = /^(?:ansible|inventory)_/;
 
 /** The variables of the kept files for which another variable stands. */

@@ -11,7 +11,10 @@ import { nowhere } from '../../../base/source/source.js';
 import { fileWord } from '../../../base/text/shell-word.js';
 import { findImportedSources, type SourcesRequest } from '../read-sources.js';
 
-/** `target` is the absolute path of the new inventory. */
+/**
+ * Reports the sources that are not static, or else a wrong folder for `target`, which is the absolute path of the new
+ * inventory.
+ */
 export function refuseSources(
   system: System,
   session: AnsibleSession,
@@ -28,7 +31,10 @@ export function refuseSources(
     : [diagnostic('import/wrong-folder', nowhere, wrong.message, { help: wrong.help })];
 }
 
-/** The result would freeze the hosts of a script or plugin, and a plugin may also read the kept files. */
+/**
+ * Reports each source that is a script or needs a plugin. The result would freeze its hosts, and a plugin may also read
+ * the kept files.
+ */
 function refuseDynamic(system: System, paths: readonly string[]): readonly Diagnostic[] {
   const dynamic = new Set(paths.filter((path) => refuseRunning(system, [path]).length > 0));
   const flags = paths

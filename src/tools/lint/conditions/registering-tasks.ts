@@ -55,7 +55,8 @@ export function openRegistrations(
   const placeOf = ({ source, start }: Span): string =>
     `${start} ${project.files.system.realPath(source.path)}`;
   const byPlace = oncePerObject(
-    (all: readonly Registration[]) => new Map(all.map((registration) => [placeOf(registration.register), registration])),
+    (all: readonly Registration[]) =>
+      new Map(all.map((registration) => [placeOf(registration.register), registration])),
   );
   return (name, { keyword, value: { source }, owners }) => {
     const all = indexRegistrations(project).get(name);
@@ -87,7 +88,8 @@ function isLastBefore(
     outer !== undefined && outer.start <= owner.start && owner.end <= outer.end;
   // A handler runs only if it is notified, a `rescue` only after a failure, and that failure ends its block early.
   const isHandler =
-    classifyPath(project, list.path).kind === 'handlers' || containsOwner(nodeAt(list.play, 'handlers'));
+    classifyPath(project, list.path).kind === 'handlers' ||
+    containsOwner(nodeAt(list.play, 'handlers'));
   const mayBePassedOver = task.blocks.some(
     (block, index) => nodeAt(block, 'rescue') !== undefined && !containsOwner(task.parts[index]),
   );

@@ -70,7 +70,10 @@ function checkTask(project: Project, task: Task): readonly RuleFinding[] {
   const findings =
     module === 'command'
       ? checkCommand(args)
-      : [...checkPaths(module, args), ...(modulesWithValidate.has(module) ? checkValidate(args) : [])];
+      : [
+          ...checkPaths(module, args),
+          ...(modulesWithValidate.has(module) ? checkValidate(args) : []),
+        ];
   if (findings.length === 0 || writtenModule.startsWith('ansible.builtin.')) return findings;
   return mayBeAdded(project, 'module', module) ? [] : findings;
 }
