@@ -7,12 +7,12 @@ import Mocha from 'mocha';
 const { EVENT_RUN_END, EVENT_TEST_END, EVENT_TEST_FAIL, EVENT_TEST_PENDING } =
   Mocha.Runner.constants;
 
-/** A log gets this many lines of progress. A terminal has one, which is rewritten. */
-const loggedSteps = 20;
+/** The seconds between two lines of progress in a log. A terminal has one line, which is rewritten. */
+const logInterval = 20;
 
 export default class ProgressReporter extends Mocha.reporters.Base {
   #seenFiles = new Set();
-  #loggedStep = 0;
+  #loggedAt = 0;
   #fileCount;
 
   constructor(runner, options) {
@@ -32,10 +32,12 @@ export default class ProgressReporter extends Mocha.reporters.Base {
     const done = this.#seenFiles.add(file).size;
     const seconds = Math.round((Date.now() - this.stats.start) / 1000);
     const line = `  file ${done} of ${this.#fileCount}, after ${seconds} s`;
-    const step = Math.floor((done * loggedSteps) / this.#fileCount);
-    if (process.stdout.isTTY) print(line);
-    else if (step > this.#loggedStep) print(`${line}\n`);
-    this.#loggedStep = step;
+    if (process.stdout.isTTY) {
+      print(line);
+    } else if (done === this.#fileCount || seconds >= this.#loggedAt + logInterval) {
+      print(`${line}\n`);
+      this.#loggedAt = seconds;
+    }
   }
 }
 

@@ -184,7 +184,7 @@ describe('in the sources,', () => {
 
   it('the ledger of diff shares no reading of tasks with the comparison', () => {
     const allowed =
-      /^(?:base|formats|ansible\/files)\/|^ansible\/(?:playbooks\/(?:model|nodes|project-files|scopes)|analysis\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^tools\/diff\/(?:both|comparison|evidence|model|switches|plays\/changed-files)\.js$|^tools\/render\/show-content\.js$/;
+      /^(?:base|formats|ansible\/files)\/|^ansible\/(?:playbooks\/(?:model|nodes|project-files|scopes)|analysis\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^tools\/diff\/(?:boolean-options|both|comparison|evidence|model|plays\/changed-files)\.js$|^tools\/render\/show-content\.js$/;
     const targets = listTargets('tools/diff/ledger/');
     expect(targets).to.include('tools/diff/evidence.js');
     expect(targets.filter((to) => !allowed.test(to))).to.deep.equal([]);

@@ -86,9 +86,9 @@ describe('the tasks and files of an added role have its settings', () => {
   ] as const)
     it(title, async () => {
       const { tasks, files } = await reviewPlay(body);
-      const actual = [...tasks, ...files].map(({ settings }) => [
-        settings?.[0]?.role,
-        textsOf(settings?.[0]?.lines),
+      const actual = [...tasks, ...files].map(({ settings: [first] = [] }) => [
+        first?.kind === 'role' && first.role,
+        textsOf(first?.lines),
       ]);
       expect(actual).to.deep.equal([
         ['logs', expected],
