@@ -12,25 +12,35 @@ import { loadCompletion, loadHot, loadProgram, loadUsage } from './parts.js';
 import { answerFromCache } from './ansible/stored.js';
 import { escapeLines } from '../base/text/terminal.js';
 
+async function main(): Promise<void> {
+  // Node.js would print the whole message of an exception in a timer or listener, as in `--watch`.
+  process.on('uncaughtException', (error) => process.exit(reportBug(error)));
+  try {
+    process.exitCode = deliver(await run(processArguments(), process.argv[1] ?? ''));
+  } catch (error) {
+    process.exitCode = reportBug(error);
+  }
+}
+
+/** Hands the arguments to completion, to the code that answers Ansible, or to the full command line. */
 async function run(args: readonly string[], scriptPath: string): Promise<CommandResult> {
-  if (args[0] === '__complete')
-    return {
-      exitCode: 0,
-      stdout: (await loadCompletion()).complete(nodeSystem, args.slice(2), scriptPath),
-      stderr: '',
-    };
+  if (args[0] === '__complete') {
+    const completion = await loadCompletion();
+    const stdout = completion.complete(nodeSystem, args.slice(2), scriptPath);
+    return { exitCode: 0, stdout, stderr: '' };
+  }
+
   const request = await readRequest(args);
+  if (request !== undefined) {
+    const cached = answerFromCache(nodeSystem, request, scriptPath);
+    if (cached !== undefined) return cached;
+    const hot = await loadHot(request.cache);
+    return hot.answerAnsible(nodeSystem, request, scriptPath);
+  }
+
   // A run that shows or clears the cache does not write to it.
-  if (request === undefined)
-    return (await loadProgram(args.includes('cache') ? 'avoid' : undefined)).runWithProgress(
-      nodeSystem,
-      args,
-      scriptPath,
-    );
-  return (
-    answerFromCache(nodeSystem, request, scriptPath) ??
-    (await loadHot(request.cache)).answerAnsible(nodeSystem, request, scriptPath)
-  );
+  const program = await loadProgram(args.includes('cache') ? 'avoid' : undefined);
+  return program.runWithProgress(nodeSystem, args, scriptPath);
 }
 
 /** Parses a `--list` or `--host` call; undefined if the arguments need the full command line. */
@@ -42,6 +52,7 @@ async function readRequest(args: readonly string[]): Promise<HotRequest | undefi
   return commandNames.includes(request.file ?? '') ? undefined : { ...request, commandNames };
 }
 
+/** Prints the report of an internal error, and returns its exit code. */
 function reportBug(error: unknown): number {
   const detail = crashText(error, process.env);
   writeErr(
@@ -50,16 +61,6 @@ function reportBug(error: unknown): number {
     ),
   );
   return 70;
-}
-
-async function main(): Promise<void> {
-  // Node.js would print the whole message of an exception in a timer or listener, as in `--watch`.
-  process.on('uncaughtException', (error) => process.exit(reportBug(error)));
-  try {
-    process.exitCode = deliver(await run(processArguments(), process.argv[1] ?? ''));
-  } catch (error) {
-    process.exitCode = reportBug(error);
-  }
 }
 
 void main();

@@ -6,10 +6,10 @@ import { codeFolder, planCache, type CacheFlag } from '../tools/cache/cache.js';
 import { nodeDisk } from '../tools/cache/disk.js';
 import { nodeSystem } from '../base/platform/system.js';
 
-/** Set by `scripts/build/build.mjs`. */
+/** Identifies the build. `scripts/build/parts.mjs` sets it, so it does not exist in a run from source. */
 declare const inventoryScriptBuild: string | undefined;
 
-/** Node.js 20 has no compile cache. */
+/** The part of `node:module` that caches compiled code. Node.js 20 lacks it. */
 interface CompileCache {
   readonly enableCompileCache?: (folder: string) => unknown;
 }
@@ -38,6 +38,7 @@ export async function loadCompletion(): Promise<typeof import('./completion/comp
   return load('complete.cjs', undefined) as typeof import('./completion/complete.js');
 }
 
+/** Loads a file of the build, with Node's cache of compiled code if the run may use the cache. */
 function load(name: string, flag: CacheFlag): unknown {
   const { enableCompileCache } = process.getBuiltinModule('node:module') as CompileCache;
   if (enableCompileCache !== undefined) {

@@ -56,7 +56,14 @@ export type NotFound =
 /** The environment variable that names the inventory. */
 export const fileVariable = 'INVENTORY_SCRIPT_FILE';
 
-/** `skips` is asked about each file with the usual name in a default folder. */
+/**
+ * Finds the inventory in the first of these places that has one:
+ *
+ * 1. FILE on the command line;
+ * 2. the environment variable `INVENTORY_SCRIPT_FILE`;
+ * 3. a file with the usual name in one of the `defaultFolders`, unless `skips` is true for it;
+ * 4. Ansible's `inventory` setting.
+ */
 export function findInventory(
   system: System,
   request: FindRequest,
@@ -101,13 +108,14 @@ function defaultFolders(system: System, scriptPath: string): ReadonlyMap<string,
     if (!folders.has(folder)) folders.set(folder, description);
   };
   add(dirname(resolve(system.cwd, scriptPath)), 'next to the script');
-  const real = dirname(system.realPath(resolve(system.cwd, scriptPath)));
-  if (!real.split(/[/\\]/).includes('node_modules'))
-    add(real, 'next to the file that the script links to');
+  const realFolder = dirname(system.realPath(resolve(system.cwd, scriptPath)));
+  if (!realFolder.split(/[/\\]/).includes('node_modules'))
+    add(realFolder, 'next to the file that the script links to');
   add(runFolder(system), system.project === undefined ? 'the working directory' : 'the project');
   return folders;
 }
 
+/** Looks for a file with one of the two usual names in a folder. Returns undefined if it has neither. */
 function lookIn(
   system: System,
   folder: string,

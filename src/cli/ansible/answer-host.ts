@@ -29,16 +29,20 @@ export function answerHost(
     return hasErrors(diagnostics) ? refuse(diagnostics) : answerAbsentHost(system, name, loaded);
 
   const resolution = resolveHosts(loaded, { ...everything, hosts: [name] });
-  const all = [...diagnostics, ...resolution.diagnostics];
-  const unknown = refuseUnknownValues(resolution.value);
-  if (hasErrors(all) || unknown.length > 0) return refuse([...all, ...unknown]);
+  const allDiagnostics = [...diagnostics, ...resolution.diagnostics];
+  const unknownValues = refuseUnknownValues(resolution.value);
+  if (hasErrors(allDiagnostics) || unknownValues.length > 0)
+    return refuse([...allDiagnostics, ...unknownValues]);
 
   const [host] = resolution.value.hosts;
   if (host === undefined) return answerAbsentHost(system, name, loaded);
   return { exitCode: 0, stdout: emitHost(resolution.value, host, compact), stderr: '' };
 }
 
-/** Ansible expects an empty map for a host that a script does not know. The reason is for a person who typed the command. */
+/**
+ * Answers with an empty map, which Ansible expects for a host that a script does not know. The reason goes to
+ * standard error, for a person who typed the command.
+ */
 function answerAbsentHost(system: System, name: string, loaded: LoadedInventory): CommandResult {
   const reason = escapeControls(explainAbsence(system, name, loaded));
   return { exitCode: 0, stdout: '{}\n', stderr: `inventory-script: ${reason}\n` };

@@ -12,7 +12,7 @@ import type { ListRequest } from './hot-arguments.js';
 import type { AnsibleCall, ObservedInventory } from './load-for-ansible.js';
 import { refuseUnknownValues } from './unknown-values.js';
 
-/** Every play shows the warnings, so the others are only counted. */
+/** The number of warnings that are printed. Every play shows them, so any more are only counted. */
 const maxWarnings = 5;
 
 export function answerList(
@@ -44,7 +44,10 @@ export function answerList(
   return { exitCode: 0, stdout: textsOf(chunks), stderr };
 }
 
-/** Ansible is told only of the warnings about host sources, such as a Terraform state that is newer than its snapshot. */
+/**
+ * Lists the warnings that Ansible gets. These are only the ones about host sources, such as a Terraform state
+ * that is newer than its snapshot.
+ */
 function listWarnings(
   { system, path }: AnsibleCall,
   { loaded, observer }: ObservedInventory,
@@ -55,7 +58,8 @@ function listWarnings(
   const { sources } = hostSources;
   // The observer must see the states being read, so that a change of one ends the cached output.
   const context = { system: observer?.system ?? system, outside: system, inventory: path };
-  const newer = sources.some(({ state }) => state) ? findNewerStates(context, sources) : [];
+  const hasTerraformState = sources.some(({ state }) => state);
+  const newer = hasTerraformState ? findNewerStates(context, sources) : [];
   return listSourceWarnings(hostSources, workspace.documents, [...newer, ...diagnostics]);
 }
 

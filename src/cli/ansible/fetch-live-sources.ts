@@ -34,11 +34,11 @@ export async function fetchLiveSources<Read>(
         ? fail(failure(system, diagnostics))
         : ok({ value: await read(liveFolder), diagnostics: [...notes, ...diagnostics] }),
     );
-  const kept = makeLiveFolder(system, renewal.inventory);
-  if (kept.ok) return await fetchInto(kept.value, []);
+  const lastingFolder = makeLiveFolder(system, renewal.inventory);
+  if (lastingFolder.ok) return await fetchInto(lastingFolder.value, []);
 
   // Without a folder that lasts, the snapshots serve this run alone.
-  const message = `the snapshots of live sources cannot be kept: ${kept.error}`;
+  const message = `the snapshots of live sources cannot be kept: ${lastingFolder.error}`;
   const help = 'set INVENTORY_SCRIPT_CACHE_DIR to a private folder';
   const temporary = system.makeTemporaryFolder();
   if ('failure' in temporary)

@@ -1,8 +1,9 @@
 /**
- * A hand-written parser for the arguments that Ansible passes, so that the hot path does not load a
- * command-line library. It returns a request only for a `--list` or `--host` call that is clearly
- * valid. Anything else is left to the full parser, which also reports errors. This module does not
- * know the command names: `mayBeCommand` only checks whether the FILE argument looks like one.
+ * A hand-written parser for the arguments that Ansible passes. Such a call is named "hot", because Ansible
+ * waits for it before every play, so it must not load a command-line library. The parser returns a request
+ * only for a `--list` or `--host` call that is clearly valid. Anything else is left to the full parser,
+ * which also reports errors. This module does not know the command names: `mayBeCommand` only checks
+ * whether the FILE argument looks like one.
  */
 import type { CacheFlag } from '../../tools/cache/cache.js';
 import type { PluginOptions } from '../../tools/cache/layout.js';
@@ -27,7 +28,7 @@ export interface ListRequest extends Request {
   readonly tags: readonly string[];
   readonly services: readonly string[];
   readonly cache: CacheFlag;
-  /** Set if the inventory plugin asks. */
+  /** The options of the inventory plugin; undefined if the caller is not that plugin. */
   readonly plugin?: PluginOptions | undefined;
 }
 
@@ -47,7 +48,7 @@ interface HotFlags {
   readonly values: Map<string, string[]>;
 }
 
-const booleans = new Set([
+const booleanFlags = new Set([
   '--list',
   '--compact',
   '--no-cache',
@@ -64,13 +65,14 @@ const flagsWithValue = new Set([
   '--plugin-cache',
 ]);
 
+/** Returns the request that the arguments make, or undefined if they need the full parser. */
 export function parseHotArguments(args: readonly string[]): HotRequest | undefined {
   const flags = collectFlags(args);
   if (flags === undefined) return undefined;
   const files = flags.values.get('--inventory') ?? [];
   const hosts = flags.values.get('--host') ?? [];
-  const tags = namesOf(flags.values.get('--tag'));
-  const services = namesOf(flags.values.get('--service'));
+  const tags = splitNames(flags.values.get('--tag'));
+  const services = splitNames(flags.values.get('--service'));
   if (tags === undefined || services === undefined || files.length > 1) return undefined;
   const common = {
     file: files[0],
@@ -83,13 +85,21 @@ export function parseHotArguments(args: readonly string[]): HotRequest | undefin
     flags.values.get('--plugin-cache')?.join(),
   );
   if (!plugin.ok) return undefined;
-  if (flags.booleans.has('--list'))
-    return hosts.length === 0
-      ? { kind: 'list', ...common, tags, services, ...(plugin.value && { plugin: plugin.value }) }
-      : undefined;
+
+  if (flags.booleans.has('--list')) {
+    if (hosts.length > 0) return undefined;
+    return {
+      kind: 'list',
+      ...common,
+      tags,
+      services,
+      ...(plugin.value && { plugin: plugin.value }),
+    };
+  }
+
   const [host] = hosts;
-  if (host === undefined || hosts.length > 1 || tags.length + services.length > 0 || plugin.value)
-    return undefined;
+  const hasFlagsOfList = tags.length + services.length > 0 || plugin.value !== undefined;
+  if (host === undefined || hosts.length > 1 || hasFlagsOfList) return undefined;
   return { kind: 'host', host, ...common };
 }
 
@@ -100,7 +110,7 @@ export function mayBeCommand({ file }: HotRequest): boolean {
   return file !== undefined && /^[a-z][a-z-]*$/.test(file);
 }
 
-/** `--no-cache` wins over `--refresh-cache`, which wins over `--renew`. */
+/** Picks the flag that decides about the cache: `--no-cache` wins over `--refresh-cache`, which wins over `--renew`. */
 export function chooseCacheFlag(
   isSet: (name: 'no-cache' | 'refresh-cache' | 'renew') => boolean,
 ): CacheFlag {
@@ -124,11 +134,12 @@ export function readPluginFlags(
     : fail(`--plugin-cache expects a number of seconds, got ${JSON.stringify(timeout)}`);
 }
 
+/** Sorts the arguments by flag. Returns undefined for an unknown flag, or for a flag without a usable value. */
 function collectFlags(args: readonly string[]): HotFlags | undefined {
   const flags: HotFlags = { booleans: new Set(), values: new Map() };
   for (let index = 0; index < args.length; index++) {
-    const { flag, value } = split(args[index] ?? '');
-    if (booleans.has(flag) && value === undefined) {
+    const { flag, value } = splitArgument(args[index] ?? '');
+    if (booleanFlags.has(flag) && value === undefined) {
       flags.booleans.add(flag);
       continue;
     }
@@ -144,7 +155,10 @@ function collectFlags(args: readonly string[]): HotFlags | undefined {
  * Splits `--flag=value`, `-iFILE` and a bare FILE into flag and value; a separate value is the next
  * argument.
  */
-function split(argument: string): { readonly flag: string; readonly value: string | undefined } {
+function splitArgument(argument: string): {
+  readonly flag: string;
+  readonly value: string | undefined;
+} {
   if (argument === '-i') return { flag: '--inventory', value: undefined };
   if (argument.startsWith('--')) {
     const index = argument.indexOf('=');
@@ -158,7 +172,8 @@ function split(argument: string): { readonly flag: string; readonly value: strin
   return { flag: '--inventory', value: argument };
 }
 
-function namesOf(values: readonly string[] = []): readonly string[] | undefined {
+/** Lists the names in values such as `web,db`. Returns undefined if a name is empty. */
+function splitNames(values: readonly string[] = []): readonly string[] | undefined {
   const names = values.flatMap((value) => value.split(','));
   return names.includes('') ? undefined : names;
 }

@@ -15,7 +15,7 @@ import type { HotRequest } from './hot-arguments.js';
 import { loadWithLiveSources } from './load-for-ansible.js';
 import { afterPluginFailure, hasPluginFailed } from './plugin-failure.js';
 
-/** `scriptPath` is the path by which the program was started, and `disk` holds the cache. */
+/** Answers one call by Ansible. `scriptPath` is the path by which the program was started, and `disk` holds the cache. */
 export async function answerAnsible(
   system: System,
   request: HotRequest,

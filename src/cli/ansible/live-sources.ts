@@ -1,11 +1,14 @@
-/** A live source is a host source with `max_age`. `--list` fetches it again once its snapshot is older than that. */
+/**
+ * Decides when a live source must be fetched. A live source is a host source with `max_age`, and `--list`
+ * fetches it again once its snapshot is older than that.
+ */
 import { minOf } from '../../base/data/arrays.js';
 import type { System } from '../../base/platform/system.js';
 import { isFromOtherEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 import type { LoadedSource } from '../../inventory/model/host-source.js';
 import type { LoadedInventory } from '../../inventory/pipeline.js';
 
-/** A snapshot may be this many milliseconds younger than the run that reads it, since another run may have fetched it meanwhile. */
+/** The milliseconds by which a snapshot's date may lie after the start of this run, since another run may have fetched it meanwhile. */
 const clockTolerance = 60_000;
 
 export function listLive({ hostSources }: LoadedInventory): readonly LoadedSource[] {
@@ -16,11 +19,11 @@ export function listLive({ hostSources }: LoadedInventory): readonly LoadedSourc
 
 /** Whether the snapshot of a source can be used without a fetch. One that is dated in the future cannot, because its age is not known. */
 export function isFresh(system: System, source: LoadedSource, now: number): boolean {
+  // Without a snapshot, the age is NaN, which fails both comparisons.
   const age = now - Date.parse(source.time ?? '');
   const { maxAgeMilliseconds = 0 } = source.hostSource;
-  return (
-    age > -clockTolerance && Math.max(age, 0) < maxAgeMilliseconds && !isForeign(system, source)
-  );
+  const isYoung = age > -clockTolerance && Math.max(age, 0) < maxAgeMilliseconds;
+  return isYoung && !isForeign(system, source);
 }
 
 /** Whether the snapshot was fetched with other variables of the environment, such as another `AWS_PROFILE`. */

@@ -1,4 +1,7 @@
-/** Loads the inventory for `--list` and `--host`, with snapshots of its live sources that are young enough. */
+/**
+ * Loads the inventory for `--list` and `--host`. If a live source, which is a host source with `max_age`,
+ * has no snapshot that is young enough, the source is fetched and the inventory is loaded again.
+ */
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
@@ -23,19 +26,24 @@ export interface AnsibleCall<Request extends HotRequest = HotRequest> {
   readonly includeDisabled: boolean;
 }
 
+/** A loaded inventory, with the record of what was read for it. */
 export interface ObservedInventory {
   readonly loaded: Outcome<LoadedInventory>;
-  /** Has noted each file that was read, so that the cache can tell when one changes. Undefined if nothing will be cached. */
+  /** The record of each file that was read, so that the cache can tell when one changes. Undefined if nothing will be cached. */
   readonly observer: Observer | undefined;
 }
 
+/** An inventory whose live sources are up to date. */
 interface CurrentInventory {
   readonly inventory: ObservedInventory;
   /** The warnings of a fetch, as text. This run must print them, because no later run knows them. */
   readonly fetchWarnings: string;
 }
 
-/** Fails only if a live source cannot be fetched. The errors of the inventory itself are among its diagnostics. */
+/**
+ * Loads and checks the inventory, and fetches its stale live sources. It fails only if a live source cannot
+ * be fetched. The errors of the inventory itself are among its diagnostics.
+ */
 export async function loadWithLiveSources(
   call: AnsibleCall,
 ): Promise<Result<CurrentInventory, CommandResult>> {
@@ -62,13 +70,17 @@ export async function loadWithLiveSources(
 const snapshotWasReplaced =
   'inventory-script: a `refresh` in another environment has just replaced the snapshot of a live source; try again\n';
 
-/** `liveFolder` has the snapshots of live sources. Without it, they are read from their usual place. */
+/**
+ * Loads and checks the inventory once, without fetching a live source. Their snapshots are read from
+ * `liveFolder`, or else from their usual place.
+ */
 async function load(
   { system, request, path, includeDisabled }: AnsibleCall,
   liveFolder: string | undefined,
 ): Promise<ObservedInventory> {
   const mayCache = request.kind === 'list' && planCache(system, request.cache) !== undefined;
   const observer = mayCache ? observe(system) : undefined;
+  // What is read through `system` itself, such as a remote state, is not recorded for the cache.
   const snapshots = { liveFolder, outside: system };
   const loaded = await loadApplied(observer?.system ?? system, path, system, {
     snapshots,

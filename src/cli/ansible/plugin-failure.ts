@@ -1,5 +1,6 @@
 /**
- * If the inventory plugin cannot read an inventory, Ansible tries its other plugins, and so runs the file as a script.
+ * Recognizes a call that follows a failure of the inventory plugin.
+ * If the plugin cannot read an inventory, Ansible tries its other plugins, and so runs the file as a script.
  * That second attempt must neither hide the failure, nor repeat a slow fetch.
  */
 import type { System } from '../../base/platform/system.js';

@@ -23,30 +23,21 @@ export function answerFromCache(
   disk: Disk = nodeDisk,
 ): CommandResult | undefined {
   const plan = planCache(system, request.cache);
-  if (plan?.reads !== true || system.env[failureVariable] !== undefined) return undefined;
+  if (plan?.reads !== true) return undefined;
+  // After a failure of the inventory plugin, `hot.ts` decides whether there may be an answer.
+  if (system.env[failureVariable] !== undefined) return undefined;
   const located = findInventory(system, { file: request.file, scriptPath });
   if (!('path' in located)) return undefined;
+
+  const cache = { disk, plan };
   const { compact } = request;
   const { path } = located;
   const includeDisabled = request.includeDisabled ?? includesDisabled(system);
-  if (request.kind === 'list')
-    return success(
-      storedList(
-        system,
-        { disk, plan },
-        {
-          path,
-          compact,
-          tags: request.tags,
-          services: request.services,
-          includeDisabled,
-          plugin: request.plugin,
-        },
-      ),
-    );
-  return success(
-    storedHost(system, { disk, plan }, { path, compact, includeDisabled }, request.host),
-  );
+  if (request.kind === 'host')
+    return success(storedHost(system, cache, { path, compact, includeDisabled }, request.host));
+  const { tags, services, plugin } = request;
+  const options = { path, compact, tags, services, includeDisabled, plugin };
+  return success(storedList(system, cache, options));
 }
 
 function success(stored: Delivery | undefined): CommandResult | undefined {

@@ -1,4 +1,7 @@
-/** A value is unknown if another inventory should supply it, and the state of that inventory does not have it yet. */
+/**
+ * Turns unknown values into errors, for `--list` and `--host`. A value is unknown if another inventory
+ * should supply it, and the state of that inventory does not have it yet.
+ */
 import { findUnknown } from '../../ansible/output/unknown.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';

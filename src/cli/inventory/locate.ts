@@ -44,6 +44,19 @@ interface LocateRequest extends FindRequest {
   readonly environment?: Environment | undefined;
 }
 
+/**
+ * Returns the absolute path of the inventory for `--list` and `--host`. A file that is only found by its usual
+ * name may have to yield to Ansible's `inventory` setting, which `findTypedInventory` decides. A file beside
+ * the link that Ansible calls never yields, whatever it holds.
+ */
+export function locateForAnsible(system: System, request: FindRequest): Result<string, Diagnostic> {
+  const byName = findInventory(system, request);
+  const scriptFolder = dirname(resolve(system.cwd, request.scriptPath));
+  const isCertain =
+    'path' in byName && (byName.origin !== 'found' || dirname(byName.path) === scriptFolder);
+  return toResult(system, isCertain ? byName : findTypedInventory(system, request), request);
+}
+
 /** Returns the absolute path of the inventory, and says so if Ansible would use another, or more sources. */
 export function locateInventory(
   system: System,
@@ -64,6 +77,7 @@ export function noteLeftOutSources(system: System, request: FindRequest): void {
     notifyOfLeftOutSources(system, located.path, request);
 }
 
+/** Finds the inventory, unless the request already has it in its `environment`. */
 function findOnce(system: System, request: LocateRequest): Found | NotFound {
   const { file, environment } = request;
   if (file !== undefined) return findInventory(system, request);
@@ -71,16 +85,6 @@ function findOnce(system: System, request: LocateRequest): Found | NotFound {
   return environment === undefined || path === undefined
     ? findTypedInventory(system, request)
     : { path, origin: environment.origin };
-}
-
-/** For `--list` and `--host`. A link that Ansible calls stands for the inventory beside it, whatever that holds. */
-export function locateForAnsible(system: System, request: FindRequest): Result<string, Diagnostic> {
-  const byName = findInventory(system, request);
-  const isCertain =
-    'path' in byName &&
-    (byName.origin !== 'found' ||
-      dirname(byName.path) === dirname(resolve(system.cwd, request.scriptPath)));
-  return toResult(system, isCertain ? byName : findTypedInventory(system, request), request);
 }
 
 function toResult(
@@ -93,6 +97,14 @@ function toResult(
     : fail(explainNotFound(system, located, request));
 }
 
+/** Returns the path, unless this process was started to fetch a host source of that same inventory. */
+function refuseCycle(system: System, path: string): Result<string, Diagnostic> {
+  if (!readFetchChain(system).some((outer) => outer === system.realPath(path))) return ok(path);
+  const message = `a host source of \`${displayName(system, path)}\` leads back to that inventory`;
+  return fail(diagnostic('source/fetch-failed', nowhere, message));
+}
+
+/** Words why there is no inventory. For a missing FILE without a similar name, it suggests other inventories or `--host`. */
 export function explainNotFound(
   system: System,
   located: NotFound,
@@ -103,25 +115,23 @@ export function explainNotFound(
     return error;
   const { scriptPath, takesOrdinary = false, takesHosts = false, commandLine = '' } = request;
   const mayBeHost = takesHosts && !/\/|\.(?:ya?ml|ini)$/.test(located.argument);
-  const help = /(?:^| )(?:-i|--inventory)/.test(commandLine)
+  const hasInventoryFlag = /(?:^| )(?:-i|--inventory)/.test(commandLine);
+  const help = hasInventoryFlag
     ? suggestEnvironments(system, system.cwd, { scriptPath, takesOrdinary })
     : mayBeHost && suggestHost(system, located.argument, request);
   return help ? { ...error, help } : error;
 }
 
-/** `explain` shows a host of any inventory. */
+/** Suggests the same command with `--host`. If it cannot read the inventory, it suggests `explain`, which reads any. */
 function suggestHost(system: System, host: string, request: FindRequest): string {
   const { scriptPath, takesOrdinary, commandLine = '' } = request;
   const word = shellWord(host);
-  const fits = takesOrdinary === true || 'path' in findTypedInventory(system, { scriptPath });
-  const words = fits ? commandLine.replace(` ${word}`, ` --host ${word}`) : `explain ${word}`;
+  const canReadInventory =
+    takesOrdinary === true || 'path' in findTypedInventory(system, { scriptPath });
+  const words = canReadInventory
+    ? commandLine.replace(` ${word}`, ` --host ${word}`)
+    : `explain ${word}`;
   return `for a host, run \`${commandFor(undefined)(words)}\``;
-}
-
-function refuseCycle(system: System, path: string): Result<string, Diagnostic> {
-  if (!readFetchChain(system).some((outer) => outer === system.realPath(path))) return ok(path);
-  const message = `a host source of \`${displayName(system, path)}\` leads back to that inventory`;
-  return fail(diagnostic('source/fetch-failed', nowhere, message));
 }
 
 function describe(system: System, notFound: NotFound, request: FindRequest): Diagnostic {
@@ -256,7 +266,10 @@ function nothingNamed(
   });
 }
 
-/** The command is to be run in the folder of the project, so the paths among its arguments start there. */
+/**
+ * Suggests an inventory of the project above the working directory. The suggested command is to be run in the
+ * folder of that project, so the paths among its arguments are rewritten to start there.
+ */
 function suggestAbove(system: System, request: FindRequest): string | undefined {
   const { system: above, meant } = findProject(system);
   const { project } = above;
@@ -272,7 +285,7 @@ function suggestAbove(system: System, request: FindRequest): string | undefined 
   );
 }
 
-/** In the repository of a role or a collection, `init` would be bad advice. */
+/** Suggests `lint` in the repository of a role or a collection, where `init` would be bad advice. */
 function suggestLint(system: System): string | undefined {
   if (findProjectPart(system, '.') === undefined) return undefined;
   const command = commandFor(undefined)('lint');

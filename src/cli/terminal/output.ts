@@ -55,7 +55,7 @@ export function deliver(result: CommandResult): CommandResult['exitCode'] {
   );
   result.onDelivered?.(outcome === 'written');
   writeErr(escapeLines(result.stderr, true));
-  if (typeof outcome === 'string') return result.exitCode;
+  if (outcome === 'written' || outcome === 'closed') return result.exitCode;
   writeErr(`inventory-script: the output cannot be written: ${outcome.failure}\n`);
   return result.exitCodeOnWriteError ?? (result.exitCode === 0 ? 1 : result.exitCode);
 }
@@ -70,7 +70,7 @@ function* forTerminal(pieces: Iterable<OutputPiece>, keepsColours: boolean): Gen
   yield escapeForTerminal(decoder.decode(), keepsColours);
 }
 
-/** Writes all pieces to standard output, in order. */
+/** Writes all pieces to standard output, in order. Short strings are collected in a batch, and all else is written directly. */
 function writeOut(pieces: Iterable<OutputPiece>): WriteResult {
   const batch = Buffer.allocUnsafe(batchBytes);
   let used = 0;
@@ -81,11 +81,16 @@ function writeOut(pieces: Iterable<OutputPiece>): WriteResult {
   };
   for (const piece of pieces) {
     const isText = typeof piece === 'string';
-    const maxBytes = isText ? piece.length * maxBytesPerUnit : batchBytes + 1;
-    let result: WriteResult = used + maxBytes > batchBytes ? flush() : 'written';
-    if (result === 'written' && maxBytes > batchBytes)
-      result = isText ? writeAll(stdout, piece) : writeBytes(stdout, piece);
-    else if (isText && result === 'written') used += batch.write(piece, used);
+    const maxBytes = isText ? piece.length * maxBytesPerUnit : Infinity;
+    if (used + maxBytes > batchBytes) {
+      const flushed = flush();
+      if (flushed !== 'written') return flushed;
+    }
+    if (isText && maxBytes <= batchBytes) {
+      used += batch.write(piece, used);
+      continue;
+    }
+    const result = isText ? writeAll(stdout, piece) : writeBytes(stdout, piece);
     if (result !== 'written') return result;
   }
   return flush();
@@ -108,7 +113,7 @@ export function terminalWidth(stream: 'stdout' | 'stderr'): number | undefined {
   return columns > 0 ? columns : undefined;
 }
 
-/** Loads `node:tty` only if the stream may be a terminal, because it also loads Node's streams. */
+/** Whether a descriptor is a terminal. `node:tty` is loaded only for a device, because it also loads Node's streams. */
 function isTty(descriptor: number): boolean {
   return isDevice(descriptor) && process.getBuiltinModule('node:tty').isatty(descriptor);
 }
@@ -125,6 +130,7 @@ function writeAll(descriptor: number, text: string): WriteResult {
   return text === '' ? 'written' : writeBytes(descriptor, Buffer.from(text, 'utf8'));
 }
 
+/** Writes all the bytes. While a pipe is full, it tries again after pauses that grow from 1 to 32 ms. */
 function writeBytes(descriptor: number, bytes: Uint8Array): WriteResult {
   for (let offset = 0, retries = 0; offset < bytes.length;) {
     if (retries > 0) sleep(Math.min(2 ** (retries - 1), 32));

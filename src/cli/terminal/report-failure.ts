@@ -24,7 +24,7 @@ export function diagnosticsText(
 ): string {
   if (diagnostics.length === 0) return '';
   const terminal = isTerminal('stderr');
-  // A call by Ansible's arguments, such as `--list`, has no screen.
+  // Only the full command line puts the width into the `System`, so `--list` and `--host` measure it here.
   const width = screenWidth(system, 'stderr') ?? terminalWidth('stderr');
   return renderText(diagnostics, {
     colour: decideColour({ flag: colour, env: system.env, isTerminal: terminal }),

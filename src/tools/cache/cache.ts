@@ -146,6 +146,7 @@ export function recordList(
   options: ListOptions,
   run: {
     readonly setting: CacheSetting;
+    /** The calls of `System` with their results; undefined if one of them cannot be repeated. */
     readonly observations: readonly Observation[] | undefined;
     readonly chunks: Iterable<Chunk>;
     /** When the output becomes too old, whatever the settings say. */
@@ -155,22 +156,20 @@ export function recordList(
 ): Delivery | undefined {
   const { setting, observations, chunks, environments, expiresAt = Infinity } = run;
   const createdAt = system.now();
-  const lifetime = Math.floor((expiresAt - createdAt) / 1000);
-  if (
-    lifetime < 1 ||
-    observations === undefined ||
-    setting === 'never' ||
-    (setting === 'none' && !isEnabledByUser(plan, options))
-  )
-    return undefined;
+  const secondsLeft = Math.floor((expiresAt - createdAt) / 1000);
+  if (secondsLeft < 1 || observations === undefined || setting === 'never') return undefined;
+  if (setting === 'none' && !isEnabledByUser(plan, options)) return undefined;
   if (!ensureFolder(disk, plan.folder)) return undefined;
   const key = entryKey(options);
-  const ofSettings = shorterTimeout(setting === 'none' ? undefined : setting.timeout, options);
+  const configuredTimeout = shorterTimeout(
+    setting === 'none' ? undefined : setting.timeout,
+    options,
+  );
   const header: Omit<Header, 'hosts'> = {
     key,
     options,
     createdAt,
-    timeout: lifetime < (ofSettings ?? Infinity) ? lifetime : ofSettings,
+    timeout: secondsLeft < (configuredTimeout ?? Infinity) ? secondsLeft : configuredTimeout,
     enabledBy: setting === 'none' ? 'environment' : 'inventory',
     observations,
     environments,
@@ -183,9 +182,9 @@ function isEnabledByUser(plan: CachePlan, { plugin }: ListOptions): boolean {
 }
 
 /** The timeout of the inventory or that of Ansible, whichever ends first. */
-function shorterTimeout(own: number | undefined, { plugin }: ListOptions): number | null {
+function shorterTimeout(ofInventory: number | undefined, { plugin }: ListOptions): number | null {
   const ofAnsible = plugin?.cacheTimeout ?? 0;
-  return ofAnsible === 0 ? (own ?? null) : Math.min(own ?? ofAnsible, ofAnsible);
+  return ofAnsible === 0 ? (ofInventory ?? null) : Math.min(ofInventory ?? ofAnsible, ofAnsible);
 }
 
 /** Checks whether an entry is still up to date; `foreign` means that another version wrote it. */
@@ -226,6 +225,7 @@ interface CacheHit {
   readonly renew: () => void;
 }
 
+/** Opens the entry for these options, if there is one and a new run would print the same. */
 function findEntry(
   system: System,
   disk: Disk,
@@ -262,6 +262,7 @@ function mayBeUsed(
   return isUnexpired(timeout, createdAt, currentTime);
 }
 
+/** Whether the variables of the environment that live sources depend on are the same as when the entry was written. */
 function fitsEnvironment(system: System, { environments = [] }: Header): boolean {
   return environments.every((each) => each.digest === digestEnvironment(system, each));
 }
