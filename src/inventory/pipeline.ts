@@ -3,6 +3,9 @@
  * Only the first two read files. After an error, only the parts that could not be built are
  * skipped, so that one run reports all independent errors. Everything that needs hosts or
  * diagnostics goes through this module. Completion reads its names from the loaded files.
+ *
+ * `--list` calls `loadApplied` and then `resolveHosts`. `resolvePath`, `validatePath` and their variants
+ * join the same phases for other commands.
  */
 import { withoutSecrets } from '../base/diagnostics/conceal.js';
 import {
@@ -62,22 +65,21 @@ export function loadInventory(
 }
 
 /**
- * Like `loadInventory`, but with the values that upstreams have applied. Returns a promise only if
- * there are upstreams. Remote states are read through `outside`, and state files through `states`
- * if it is set.
+ * Like `loadInventory`, but with the values that upstreams have applied. An upstream is another inventory,
+ * which publishes values in its state. Returns a promise only if there are upstreams. Remote states are read
+ * through `outside`, and state files through `states` if it is set.
  */
 export function loadApplied(
   system: System,
   path: string,
   outside: System = system,
-  { states: files, drafts, ...options }: AppliedOptions = {},
+  { states: stateFiles, drafts, ...options }: AppliedOptions = {},
 ): Outcome<LoadedInventory> | Promise<Outcome<LoadedInventory>> {
   const { upstreams, resume } = startLoading(system, path, options);
-  return upstreams === undefined
-    ? check(readHostSources(system, resume(), options))
-    : upstreams
-        .readStates(outside, { files, drafts })
-        .then((states) => check(readHostSources(system, resume(states), options)));
+  if (upstreams === undefined) return check(readHostSources(system, resume(), options));
+  return upstreams
+    .readStates(outside, { files: stateFiles, drafts })
+    .then((states) => check(readHostSources(system, resume(states), options)));
 }
 
 /** Overrides how files are parsed and stored, and where states are read from. */
@@ -88,37 +90,13 @@ export interface AppliedOptions
   readonly states?: System | undefined;
 }
 
-/**
- * Reads the state of each upstream of the inventory at `path`. The list is empty if it has no
- * upstreams.
- */
-export async function readUpstreamStates(
-  system: System,
-  path: string,
-  options: Pick<LoadOptions, 'store'> = {},
-): Promise<readonly UpstreamState[]> {
-  const { upstreams } = startLoading(system, path, options);
-  const states = await upstreams?.readStates(system);
-  return [...(states ?? [])].map(([name, read]) => ({
-    name,
-    read,
-    remedy: upstreams?.applyRemedy(name) ?? '',
-  }));
-}
-
-/** The state of an upstream, with advice on how to apply it. */
-export interface UpstreamState {
-  readonly name: string;
-  readonly read: StateRead;
-  readonly remedy: string;
-}
-
 /** Everything that was read for an inventory. */
 interface Definitions {
   readonly workspace: Workspace;
   readonly declarations: Declarations | undefined;
+  /** The definitions with the hosts of host sources; undefined if there are no such sources. */
   readonly sourced: SourcedDefinitions | undefined;
-  /** Reads the environment, which would keep an output from being cached, only when it is called. */
+  /** Whether disabled hosts stay. It is a function because it may read the environment, which keeps an output from being cached. */
   readonly keepsDisabled: () => boolean;
 }
 
@@ -144,6 +122,16 @@ function readHostSources(
   };
 }
 
+/** Whether a file declares a host source, or has an entry that refers to one. */
+function usesHostSources({ hostSources, amendments, hosts }: FileDefinitions): boolean {
+  return (
+    hostSources.length > 0 ||
+    hosts.some(({ entry }) => entry !== undefined) ||
+    amendments.some(({ entry }) => entry?.each ?? entry?.amends)
+  );
+}
+
+/** Joins the definitions into one inventory, checks it and its exports, and leaves out the disabled hosts. */
 function check({
   value: definitions,
   diagnostics,
@@ -152,7 +140,8 @@ function check({
   const { upstreams } = workspace;
   const checked = assembleInventory(workspace, sourced);
   const enabled = withoutDisabled(checked.value);
-  const inventory = enabled.allHosts && definitions.keepsDisabled() ? checked.value : enabled;
+  const hasDisabled = enabled.allHosts !== undefined;
+  const inventory = hasDisabled && definitions.keepsDisabled() ? checked.value : enabled;
   const exports =
     inventory.exports.length === 0
       ? noExports
@@ -181,14 +170,6 @@ function check({
   };
 }
 
-function usesHostSources({ hostSources, amendments, hosts }: FileDefinitions): boolean {
-  return (
-    hostSources.length > 0 ||
-    hosts.some(({ entry }) => entry !== undefined) ||
-    amendments.some(({ entry }) => entry?.each ?? entry?.amends)
-  );
-}
-
 const noExports: Outcome<readonly OwnExport[]> = { value: [], diagnostics: [] };
 
 /**
@@ -213,6 +194,45 @@ export function resolveHosts(
     isStatic: workspace.upstreams?.isStatic ?? false,
   });
   return { value, diagnostics: withoutSecrets(diagnostics, workspace.secrets) };
+}
+
+/**
+ * Sorts diagnostics by the order in which files were read, then by position. Removes duplicates
+ * caused by YAML aliases.
+ */
+export function inReadingOrder(
+  { workspace }: LoadedInventory,
+  diagnostics: readonly Diagnostic[],
+): Diagnostic[] {
+  const { documents, upstreams, secrets } = workspace;
+  const paths = documents.map(({ source }) => source.path);
+  const distinct = withoutRepeats(inFileOrder(diagnostics, paths));
+  return [...withoutSecrets(upstreams?.withOrigins(distinct) ?? distinct, secrets)];
+}
+
+/**
+ * Reads the state of each upstream of the inventory at `path`. The list is empty if it has no
+ * upstreams.
+ */
+export async function readUpstreamStates(
+  system: System,
+  path: string,
+  options: Pick<LoadOptions, 'store'> = {},
+): Promise<readonly UpstreamState[]> {
+  const { upstreams } = startLoading(system, path, options);
+  const states = await upstreams?.readStates(system);
+  return [...(states ?? [])].map(([name, read]) => ({
+    name,
+    read,
+    remedy: upstreams?.applyRemedy(name) ?? '',
+  }));
+}
+
+/** The state of an upstream, with advice on how to apply it. */
+export interface UpstreamState {
+  readonly name: string;
+  readonly read: StateRead;
+  readonly remedy: string;
 }
 
 /** A loaded and resolved inventory, with all diagnostics in file order. */
@@ -264,20 +284,6 @@ function resolve(loaded: Outcome<LoadedInventory>, selection: Selection): Resolu
 }
 
 /**
- * Sorts diagnostics by the order in which files were read, then by position. Removes duplicates
- * caused by YAML aliases.
- */
-export function inReadingOrder(
-  { workspace }: LoadedInventory,
-  diagnostics: readonly Diagnostic[],
-): Diagnostic[] {
-  const { documents, upstreams, secrets } = workspace;
-  const paths = documents.map(({ source }) => source.path);
-  const distinct = withoutRepeats(inFileOrder(diagnostics, paths));
-  return [...withoutSecrets(upstreams?.withOrigins(distinct) ?? distinct, secrets)];
-}
-
-/**
  * Like `resolvePath`, but adds the warnings that only `validate` computes, and applies ignore
  * comments. A host source without a current snapshot is only a warning here.
  */
@@ -322,6 +328,7 @@ export async function validateApplied(
   return runSteps(withWarnings(resolve(loaded, selection), selection));
 }
 
+/** Adds the warnings that only `validate` computes. Some need a valid inventory with all its hosts selected. */
 function* withWarnings(resolution: Resolution, { hosts, tags }: Selection): Steps<Resolution> {
   const { loaded, resolved, valid, diagnostics } = resolution;
   const omitted =
@@ -330,10 +337,10 @@ function* withWarnings(resolution: Resolution, { hosts, tags }: Selection): Step
   const wildcards = hasPatterns(loaded.inventory)
     ? checkWildcards(loaded.inventory, hasAllHosts)
     : [];
-  const whole = valid && hosts.length + tags.length === 0 ? resolved : undefined;
+  const fullyResolved = valid && hosts.length + tags.length === 0 ? resolved : undefined;
   const warned = yield* addWarnings(
     loaded,
-    whole,
+    fullyResolved,
     [...diagnostics, ...omitted, ...wildcards],
     (all) => inReadingOrder(loaded, all),
   );

@@ -38,47 +38,65 @@ export function buildGroups({
   groups: expressionGroups,
   withDisabled,
 }: ResolvedInventory): Group[] {
-  const tags = tagGroups(inventory, expressionGroups);
-  const services = serviceGroups(inventory);
-  const tagGroupNames = new Set([...tags.values()].map((group) => group.name));
-  const constructed = [...expressionGroups.values()].filter(
-    (group) => !tagGroupNames.has(group.name),
-  );
-  const placed = new Set(constructed.flatMap((group) => [...group.hosts.keys()]));
+  // 1. Make the groups of tags and services, still empty. Those of expressions have their hosts already.
+  const groupsByTag = tagGroups(inventory, expressionGroups);
+  const groupsByService = serviceGroups(inventory);
+  const tagGroupNames = new Set([...groupsByTag.values()].map((group) => group.name));
+  const constructedGroups = [...expressionGroups.values()]
+    .filter((group) => !tagGroupNames.has(group.name))
+    .map((group): Group => ({
+      name: group.name,
+      hosts: [...group.hosts.keys()],
+      children: orderChildren(inventory, [...group.children.keys()]),
+      vars: undefined,
+    }));
+
+  // 2. Put each host into its groups. A host that is only in groups of services is `ungrouped`.
+  const hostsOfConstructed = new Set(constructedGroups.flatMap((group) => group.hosts));
   const ungrouped: Group = { name: 'ungrouped', hosts: [], children: [], vars: undefined };
-  for (const { host, services: assigned } of hosts) {
-    let grouped = false;
+  for (const { host, services } of hosts) {
+    let hasTag = false;
     for (const name of host.definition.tags.names) {
-      const group = tags.get(name);
+      const group = groupsByTag.get(name);
       if (group === undefined) continue;
-      grouped = true;
+      hasTag = true;
       if (group.hosts.at(-1) !== host.name) group.hosts.push(host.name);
     }
-    for (const assignment of assigned) services.get(keyOfGroup(assignment))?.hosts.push(host.name);
-    if (!grouped && !placed.has(host.name)) ungrouped.hosts.push(host.name);
+    for (const assignment of services)
+      groupsByService.get(keyOfGroup(assignment))?.hosts.push(host.name);
+    if (!hasTag && !hostsOfConstructed.has(host.name)) ungrouped.hosts.push(host.name);
   }
+
+  // 3. Move the hosts that a tag lists to the front of its group.
   for (const [tag, listed] of inventory.listedHosts ?? []) {
-    const group = tags.get(tag);
-    if (group !== undefined) tags.set(tag, { ...group, hosts: putFirst(listed, group.hosts) });
+    const group = groupsByTag.get(tag);
+    if (group !== undefined)
+      groupsByTag.set(tag, { ...group, hosts: putFirst(listed, group.hosts) });
   }
-  // The groups of a disabled host stay.
-  const kept = new Set(
-    withDisabled?.hosts.flatMap(({ host, services: assigned }) =>
-      isDisabled(host) ? assigned.map(keyOfGroup) : [],
+
+  return [
+    ...groupsByTag.values(),
+    ...withoutEmptyAbsent(groupsByService, withDisabled),
+    ...constructedGroups,
+    ungrouped,
+  ].sort((a, b) => byCodePoint(a.name, b.name));
+}
+
+/** The group `all`: every host, and every group without a parent. */
+export function groupOfAll(
+  { hosts, inventory }: ResolvedInventory,
+  groups: readonly Group[],
+): Group {
+  const nested = new Set(groups.flatMap((group) => group.children));
+  return {
+    name: 'all',
+    hosts: hosts.map(({ host }) => host.name),
+    children: orderChildren(
+      inventory,
+      groups.map((group) => group.name).filter((name) => !nested.has(name)),
     ),
-  );
-  const present = [...services]
-    .filter(([key, group]) => !key.startsWith('absent ') || group.hosts.length > 0 || kept.has(key))
-    .map(([, group]) => group);
-  const constructedGroups = constructed.map((group): Group => ({
-    name: group.name,
-    hosts: [...group.hosts.keys()],
-    children: orderChildren(inventory, [...group.children.keys()]),
     vars: undefined,
-  }));
-  return [...tags.values(), ...present, ...constructedGroups, ungrouped].sort((a, b) =>
-    byCodePoint(a.name, b.name),
-  );
+  };
 }
 
 /** Maps each tag to its group, which has no hosts yet. */
@@ -105,44 +123,6 @@ function tagGroups(
   return tags;
 }
 
-/** Moves the listed hosts to the front, in their order. Those that are disabled or not selected are no members. */
-function putFirst(listed: readonly string[], members: readonly string[]): string[] {
-  const others = new Set(members);
-  const first = listed.filter((name) => others.delete(name));
-  return [...first, ...others];
-}
-
-/** The group `all`: every host, and every group without a parent. */
-export function groupOfAll(
-  { hosts, inventory }: ResolvedInventory,
-  groups: readonly Group[],
-): Group {
-  const nested = new Set(groups.flatMap((group) => group.children));
-  return {
-    name: 'all',
-    hosts: hosts.map(({ host }) => host.name),
-    children: orderChildren(
-      inventory,
-      groups.map((group) => group.name).filter((name) => !nested.has(name)),
-    ),
-    vars: undefined,
-  };
-}
-
-const tagPositions = /* @__PURE__ */ oncePerObject(
-  ({ tags, ansible }: Inventory) =>
-    new Map([...tags.keys()].map((tag, position) => [tagGroup(tag, ansible), position])),
-);
-
-/** With `child_order: written`, the groups of tags come first, in the order of their definitions. */
-function orderChildren(inventory: Inventory, names: string[]): readonly string[] {
-  names.sort(byCodePoint);
-  if (inventory.ansible.childOrder === 'alphabetical') return names;
-  const positions = tagPositions(inventory);
-  const locate = (name: string): number => positions.get(name) ?? positions.size;
-  return names.sort((left, right) => locate(left) - locate(right));
-}
-
 /** Maps each tag to its child groups, one for each tag that includes it. */
 function childGroups({ tags, ansible }: Inventory): ReadonlyMap<string, ReadonlySet<string>> {
   const children = new Map<string, Set<string>>();
@@ -155,11 +135,7 @@ function childGroups({ tags, ansible }: Inventory): ReadonlyMap<string, Readonly
   return children;
 }
 
-function keyOfGroup({ service, tagService }: Assignment): string {
-  return `${tagService.state} ${service.name}`;
-}
-
-/** `<state> <service>` → its group, which carries the components. */
+/** Maps keys such as `present nginx` and `absent nginx` to their groups, which have the service's components and no hosts yet. */
 function serviceGroups(inventory: Inventory): Map<string, Group> {
   const { services, ansible } = inventory;
   const groups = new Map<string, Group>();
@@ -177,4 +153,48 @@ function serviceGroups(inventory: Inventory): Map<string, Group> {
     }
   }
   return groups;
+}
+
+/** The key of an assignment in the result of `serviceGroups`. */
+function keyOfGroup({ service, tagService }: Assignment): string {
+  return `${tagService.state} ${service.name}`;
+}
+
+/** Moves the listed hosts to the front, in their order. Those that are disabled or not selected are no members. */
+function putFirst(listed: readonly string[], members: readonly string[]): string[] {
+  const others = new Set(members);
+  const first = listed.filter((name) => others.delete(name));
+  return [...first, ...others];
+}
+
+/** Lists the groups of services. The group for the state `absent` is left out if it has no host, not even a disabled one. */
+function withoutEmptyAbsent(
+  groupsByService: ReadonlyMap<string, Group>,
+  withDisabled: ResolvedInventory | undefined,
+): Group[] {
+  const keysOfDisabled = new Set(
+    withDisabled?.hosts.flatMap(({ host, services }) =>
+      isDisabled(host) ? services.map(keyOfGroup) : [],
+    ),
+  );
+  return [...groupsByService]
+    .filter(
+      ([key, group]) =>
+        !key.startsWith('absent ') || group.hosts.length > 0 || keysOfDisabled.has(key),
+    )
+    .map(([, group]) => group);
+}
+
+const tagPositions = /* @__PURE__ */ oncePerObject(
+  ({ tags, ansible }: Inventory) =>
+    new Map([...tags.keys()].map((tag, position) => [tagGroup(tag, ansible), position])),
+);
+
+/** Sorts child groups by name. With `child_order: written`, the groups of tags come first, in the order of their definitions. */
+function orderChildren(inventory: Inventory, names: string[]): readonly string[] {
+  names.sort(byCodePoint);
+  if (inventory.ansible.childOrder === 'alphabetical') return names;
+  const positions = tagPositions(inventory);
+  const locate = (name: string): number => positions.get(name) ?? positions.size;
+  return names.sort((left, right) => locate(left) - locate(right));
 }

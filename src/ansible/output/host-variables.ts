@@ -3,6 +3,9 @@
  * override merged ones, and `inventory_tags`, `inventory_services` and `inventory_secret_sources`
  * are added. Names are in their safe form, in code point order. Each variable and each shared list
  * is serialized only once, however many hosts have it.
+ *
+ * An entry is one variable as it is printed, `"name": value`. A part is the entry of a variable that
+ * does not come from the merge: a transport variable, a composed one, or one of the three above.
  */
 import type { Inventory, Tag, TagService } from '../../inventory/model/inventory.js';
 import {
@@ -49,15 +52,16 @@ export function hostVariablesWriter(
 ): (host: ResolvedHost, before: string) => string {
   const { partsOf, entryOf } = entryMakers(resolved, style, indent + style.unit, (text) => text);
   const write = entriesWriter(style, indent);
-  let last: { readonly of: ResolvedHost; readonly text: string } | undefined;
+  /** The last host whose text may serve the next host too, as in a range. */
+  let last: { readonly host: ResolvedHost; readonly text: string } | undefined;
   return (host, before) => {
     const transport = transportVariables(host.host);
     const isShared = transport.length + host.composed.length === 0 && !host.isAlone;
-    if (isShared && last !== undefined && isAlike(last.of, host)) return before + last.text;
+    if (isShared && last !== undefined && isAlike(last.host, host)) return before + last.text;
     const entries = interleave(host.variables(), partsOf(host, transport), entryOf);
-    const text = write(entries, isShared ? '' : before);
-    if (!isShared) return text;
-    last = { of: host, text };
+    if (!isShared) return write(entries, before);
+    const text = write(entries, '');
+    last = { host, text };
     return before + text;
   };
 }
@@ -253,10 +257,10 @@ function secretSourcesJson(
 }
 
 /** Memoizes `make`, except for keys that belong to a single host. */
-function remember<K, V>(make: (key: K) => V): (key: K, sharesNothing: boolean) => V {
+function remember<K, V>(make: (key: K) => V): (key: K, isAlone: boolean) => V {
   const cache = new Map<K, V>();
-  return (key, sharesNothing) => {
-    if (sharesNothing) return make(key);
+  return (key, isAlone) => {
+    if (isAlone) return make(key);
     let value = cache.get(key);
     if (value === undefined) cache.set(key, (value = make(key)));
     return value;

@@ -16,8 +16,8 @@ import type { Workspace } from '../load/load.js';
 import { checkRemovals } from './unit-owners.js';
 
 /**
- * `withDefaults` are the files with the hosts of sources, and with default tags. `hasAllHosts` is false if a
- * missing file or an unread source may have more hosts.
+ * Returns the diagnostics of all rules. `withDefaults` are the files with the hosts of sources, and with default
+ * tags. `hasAllHosts` is false if a missing file or an unread source may have more hosts.
  */
 export function checkInventory(
   inventory: Inventory,
@@ -26,15 +26,16 @@ export function checkInventory(
   hasAllHosts: boolean,
 ): Diagnostic[] {
   const defaults = files.flatMap((file) => file.hostDefaults ?? []);
-  const hosts = withDefaults
+  // These are the entries that stand in the files, without the hosts that were made from records.
+  const writtenHosts = withDefaults
     .flatMap((file) => [...file.hosts, ...file.amendments])
     .filter(({ record }) => record === undefined);
   return [
-    ...checkHostTags(hosts, inventory.tags, complete),
+    ...checkHostTags(writtenHosts, inventory.tags, complete),
     ...checkDefaultTags(defaults, inventory.tags, complete),
-    ...checkTransports(hosts, files, inventory),
-    ...(hosts.some(({ entry, disabled }) => entry ?? disabled)
-      ? checkAmendedAndDisabled(hosts, inventory.hosts)
+    ...checkTransports(writtenHosts, files, inventory),
+    ...(writtenHosts.some(({ entry, disabled }) => entry ?? disabled)
+      ? checkAmendedAndDisabled(writtenHosts, inventory.hosts)
       : []),
     ...checkJumpHosts(inventory, hasAllHosts),
     ...checkTags(inventory, complete),

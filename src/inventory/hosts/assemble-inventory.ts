@@ -16,16 +16,22 @@ import { addHostDefaults } from './host-defaults.js';
 import type { ListOptions } from './members.js';
 import { addListingTags } from './tag-lists.js';
 
-/** The result still has the disabled hosts. `sourced` is undefined without host sources. */
+/**
+ * Returns the checked inventory, which still has the disabled hosts. `sourced` is undefined without host sources.
+ * A step that the inventory does not need is skipped, so that its code is not loaded.
+ */
 export function assembleInventory(
   workspace: Workspace,
   sourced: SourcedDefinitions | undefined,
 ): Outcome<Inventory> {
-  const written = (sourced ?? workspace).files;
-  const defaulted = written.some((file) => file.hostDefaults !== undefined)
-    ? addHostDefaults(written, workspace.inclusions)
+  // 1. Apply `host_defaults` to the hosts of each file.
+  const withoutDefaults = (sourced ?? workspace).files;
+  const defaulted = withoutDefaults.some((file) => file.hostDefaults !== undefined)
+    ? addHostDefaults(withoutDefaults, workspace.inclusions)
     : undefined;
-  const { files, defaults } = defaulted?.value ?? { files: written, defaults: new Map() };
+  const { files, defaults } = defaulted?.value ?? { files: withoutDefaults, defaults: new Map() };
+
+  // 2. Join the files into one inventory, and apply the amendments of tags and of hosts.
   const combined = combineWithAmendedTags(workspace, files);
   const amendments = sourced?.amendments ?? files.flatMap((file) => file.amendments);
   const amended =
@@ -35,31 +41,27 @@ export function assembleInventory(
           hasAllWritten: workspace.complete,
           completeSources: sourced?.completeSources ?? new Set(),
         });
+
+  // 3. Give each host the tags that list or match it.
   const hasAllHosts = workspace.complete && sourced?.hostSources.isComplete !== false;
   const listed = applyLists(
     { ...combined.value, hosts: amended?.value ?? combined.value.hosts },
     { hasAllHosts, hasSources: sourced !== undefined },
   );
   const withTags = listed.value;
-  const hasLayers =
+
+  // 4. Complete each transport with what defaults, tags and amendments say about it.
+  const hasTransportLayers =
     defaults.size > 0 ||
     amendments.some(transportLayerOf) ||
     files.some(({ tags }) => tags.some((tag) => tag.transportLayer));
-  const completed = hasLayers ? completeTransports(withTags, defaults) : undefined;
+  const completed = hasTransportLayers ? completeTransports(withTags, defaults) : undefined;
   const inventory = { ...withTags, hosts: completed?.value ?? withTags.hosts };
-  const diagnostics = checkInventory(inventory, files, workspace, hasAllHosts);
-  return {
-    value: inventory,
-    diagnostics: [combined, defaulted, amended, listed, completed, { diagnostics }].flatMap(
-      (step) => step?.diagnostics ?? [],
-    ),
-  };
-}
 
-function applyLists(inventory: Inventory, options: ListOptions): Outcome<Inventory> {
-  return [...inventory.tags.values()].some((tag) => tag.hosts ?? tag.patterns)
-    ? addListingTags(inventory, options)
-    : { value: inventory, diagnostics: [] };
+  // 5. Check the finished definitions.
+  const checked = { diagnostics: checkInventory(inventory, files, workspace, hasAllHosts) };
+  const steps = [combined, defaulted, amended, listed, completed, checked];
+  return { value: inventory, diagnostics: steps.flatMap((step) => step?.diagnostics ?? []) };
 }
 
 function combineWithAmendedTags(
@@ -70,4 +72,10 @@ function combineWithAmendedTags(
   if (!files.some(({ tags }) => tags.some((tag) => tag.amendment))) return combined;
   const { value, diagnostics } = amendTags(combined.value, files, complete);
   return { value, diagnostics: [...combined.diagnostics, ...diagnostics] };
+}
+
+function applyLists(inventory: Inventory, options: ListOptions): Outcome<Inventory> {
+  return [...inventory.tags.values()].some((tag) => tag.hosts ?? tag.patterns)
+    ? addListingTags(inventory, options)
+    : { value: inventory, diagnostics: [] };
 }

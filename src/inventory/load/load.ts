@@ -1,8 +1,8 @@
 /**
  * Loads a workspace from its entry file: reads and parses every file in the inventory, checks it
  * against the schema and builds its definitions. Follows `include` (each file once; a cycle is an
- * error) and each service's `file`. This is the only phase that reads files. An unreadable file
- * does not stop the others from being checked.
+ * error) and each service's `file`. After this phase, only host sources read files. An unreadable
+ * file does not stop the others from being checked.
  */
 import type { Secrets } from '../../base/diagnostics/conceal.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -94,6 +94,7 @@ export interface LoadOptions {
   readonly includeDisabled?: boolean | undefined;
 }
 
+/** The state of one load, which each file adds to. Most of its fields become those of the `Workspace`. */
 interface Loading {
   readonly system: System;
   readonly store: FileStore;
@@ -104,6 +105,7 @@ interface Loading {
   readonly inclusions: Inclusion[];
   readonly documents: Document[];
   readonly diagnostics: Diagnostic[];
+  /** Maps the path of each service file to its components, or to undefined if it could not be read. */
   readonly serviceFiles: Map<string, Components | undefined>;
   /** Maps the real path of each visited file to the path by which it was first reached. */
   readonly seen: Map<string, string>;
@@ -128,7 +130,8 @@ export function loadWorkspace(
 }
 
 /**
- * The first half of `loadWorkspace`. Lets callers read upstream states before they finish loading.
+ * Finds the upstreams of an inventory, which is the first half of `loadWorkspace`. The caller can then read
+ * their states, and finish loading with `resume`.
  */
 export function startLoading(
   system: System,
@@ -153,6 +156,7 @@ function declaresUpstreams(store: FileStore, path: string): boolean {
   });
 }
 
+/** Loads the entry file and all files that it leads to. */
 function loadFiles(
   store: FileStore,
   path: string,
@@ -196,26 +200,28 @@ interface PendingFile {
   readonly chain: readonly string[];
 }
 
+/** Adds the definitions of a file to `loading`, and then those of the files that it includes. */
 function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: PendingFile): void {
-  const real = loading.store.realPath(path);
-  if (chain.includes(real)) {
-    if (from) loading.diagnostics.push(describeCycle(loading.system, [...chain, real], from));
+  const realPath = loading.store.realPath(path);
+  if (chain.includes(realPath)) {
+    if (from) loading.diagnostics.push(describeCycle(loading.system, [...chain, realPath], from));
     return;
   }
-  const first = loading.seen.get(real);
-  if (from !== undefined)
-    loading.inclusions.push({
-      by: loading.seen.get(chain.at(-1) ?? '') ?? '',
-      file: first ?? path,
-      span: from,
-    });
-  if (first !== undefined) return;
+
+  // Every inclusion is recorded, but a file is loaded only the first time.
+  const earlierPath = loading.seen.get(realPath);
+  if (from !== undefined) {
+    const includer = loading.seen.get(chain.at(-1) ?? '') ?? '';
+    loading.inclusions.push({ by: includer, file: earlierPath ?? path, span: from });
+  }
+  if (earlierPath !== undefined) return;
   if (from !== undefined && chain.length >= maxIncludeDepth) {
     loading.diagnostics.push(describeLongChain(from));
     loading.complete = false;
     return;
   }
-  loading.seen.set(real, path);
+  loading.seen.set(realPath, path);
+
   const root = readMap(loading, { path, from }, kind);
   if (root === undefined) {
     loading.complete = false;
@@ -226,30 +232,9 @@ function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: Pendi
   const definitions = memo(loading.store.derived.definitions, root, () =>
     buildDefinitions(path, root),
   );
-  const index = loading.files.push(definitions) - 1;
-  loading.files[index] = {
-    ...definitions,
-    services: definitions.services.map((service) => withFile(loading, service)),
-  };
-  for (const include of definitions.includes) loadIncludes(loading, include, [...chain, real]);
-}
-
-/**
- * False if a reported error hides some definitions: a section name is misspelt, a section has the
- * wrong type, tags are written as `groups`, or the file is in Ansible's own inventory format.
- */
-function hasAllDefinitions(root: MapNode, kind: FileKind): boolean {
-  const fields = topLevelFields[kind];
-  return root.entries.every(({ key, value }) => {
-    if (!fields.includes(key))
-      return (
-        sections.get(nearest(key, fields) ?? '')?.definesNamesIn === undefined &&
-        key !== 'groups' &&
-        !isAnsibleGroup(root, key)
-      );
-    const expected = sections.get(key)?.definesNamesIn;
-    return expected === undefined || value.kind === expected || value.kind === 'null';
-  });
+  const services = definitions.services.map((service) => withFile(loading, service));
+  loading.files.push({ ...definitions, services });
+  for (const include of definitions.includes) loadIncludes(loading, include, [...chain, realPath]);
 }
 
 /** Reads, parses and checks one file. Reports an error and returns undefined if it is not a map. */
@@ -265,9 +250,11 @@ function readMap(
   );
   if (document === undefined) return undefined;
   loading.documents.push(document);
+  // A file that is a part of the inventory keeps that kind, even if a service also names it as its `file`.
   if (kind !== 'service_file' || !loading.kinds.has(path)) loading.kinds.set(path, kind);
   const { root } = document;
-  if (root === undefined || (kind === 'inventory' && isForeign(loading, root))) return undefined;
+  if (root === undefined || (kind === 'inventory' && reportForeignPlugin(loading, root)))
+    return undefined;
   const substituted = root.kind === 'map' ? substitute(loading, root, kind) : root;
   if (substituted !== root) noteLinkedPaths(loading.system, substituted);
   const faults = memo(loading.store.derived.faults[kind], substituted, () =>
@@ -285,6 +272,82 @@ function substitute({ upstreams }: Loading, root: MapNode, kind: FileKind): MapN
     itemsOf(root, 'hosts').some((item) => item.kind === 'map' && findEntry(item, 'each'));
   const marked = hasEach ? withPlaceholders(root, upstreams !== undefined) : root;
   return upstreams?.substitute(marked, kind) ?? marked;
+}
+
+/** Loads the files that one item of `include` names. A glob skips the file in which it is written. */
+function loadIncludes(loading: Loading, include: Spanned<string>, chain: readonly string[]): void {
+  const faults = checkLocal(include);
+  pushAll(loading.diagnostics, faults);
+  if (faults.length > 0) {
+    loading.complete = false;
+    return;
+  }
+  const { source } = include.span;
+  if (!isGlob(include.value)) {
+    loadFile(loading, 'included_file', {
+      path: pathFrom(source, include.value),
+      from: include.span,
+      chain,
+    });
+    return;
+  }
+  const includedPaths = loading.store.expand(include);
+  if (includedPaths.length === 0) {
+    const message = `\`${include.value}\` does not match any file`;
+    loading.diagnostics.push(
+      withLinkHelp(loading, diagnostic('load/include-no-match', include.span, message)),
+    );
+  }
+  for (const includedPath of includedPaths) {
+    if (loading.store.realPath(includedPath) !== chain.at(-1))
+      loadFile(loading, 'included_file', { path: includedPath, from: include.span, chain });
+  }
+}
+
+/** Returns the service with its components loaded from its `file`, if it has one. */
+function withFile(loading: Loading, service: Service): Service {
+  if (service.file === undefined) return service;
+  const faults = checkLocal(service.file);
+  pushAll(loading.diagnostics, faults);
+  const path = pathFrom(service.file.span.source, service.file.value);
+  const components = faults.length > 0 ? undefined : componentsIn(loading, path, service.file.span);
+  const inlineKinds = service.components.kinds;
+  return {
+    ...service,
+    components: { ...(components ?? emptyComponents(path)), kinds: inlineKinds },
+  };
+}
+
+/** Reads the components in a service file, once for all services that name it. */
+function componentsIn(loading: Loading, path: string, from: Span): Components | undefined {
+  return memo(loading.serviceFiles, path, () => {
+    const root = readMap(loading, { path, from }, 'service_file');
+    return (
+      root && memo(loading.store.derived.components, root, () => buildComponents(path, root, true))
+    );
+  });
+}
+
+function emptyComponents(path: string): Components {
+  return { path, binaries: [], configs: [], processes: [], complete: false, kinds: [] };
+}
+
+/**
+ * Whether all definitions of a file can be read. A reported error hides some if a section name is misspelt, a
+ * section has the wrong type, tags are written as `groups`, or the file is in Ansible's own inventory format.
+ */
+function hasAllDefinitions(root: MapNode, kind: FileKind): boolean {
+  const fields = topLevelFields[kind];
+  return root.entries.every(({ key, value }) => {
+    if (!fields.includes(key)) {
+      const meantSection = sections.get(nearest(key, fields) ?? '');
+      return (
+        meantSection?.definesNamesIn === undefined && key !== 'groups' && !isAnsibleGroup(root, key)
+      );
+    }
+    const expected = sections.get(key)?.definesNamesIn;
+    return expected === undefined || value.kind === expected || value.kind === 'null';
+  });
 }
 
 /**
@@ -324,76 +387,16 @@ const helpForEmpty: Readonly<Record<FileKind, string>> = {
   service_file: 'write at least one component below `binaries`, `configs` or `processes`',
 };
 
-function loadIncludes(loading: Loading, include: Spanned<string>, chain: readonly string[]): void {
-  const faults = checkLocal(include);
-  pushAll(loading.diagnostics, faults);
-  if (faults.length > 0) {
-    loading.complete = false;
-    return;
-  }
-  const { source } = include.span;
-  if (!isGlob(include.value)) {
-    loadFile(loading, 'included_file', {
-      path: pathFrom(source, include.value),
-      from: include.span,
-      chain,
-    });
-    return;
-  }
-  const includedPaths = loading.store.expand(include);
-  if (includedPaths.length === 0) {
-    const message = `\`${include.value}\` does not match any file`;
-    loading.diagnostics.push(
-      withLinkHelp(loading, diagnostic('load/include-no-match', include.span, message)),
-    );
-  }
-  for (const includedPath of includedPaths) {
-    if (loading.store.realPath(includedPath) !== chain.at(-1))
-      loadFile(loading, 'included_file', { path: includedPath, from: include.span, chain });
-  }
-}
-
-/** Returns the service with its components loaded from its `file`, if it has one. */
-function withFile(loading: Loading, service: Service): Service {
-  if (service.file === undefined) return service;
-  const faults = checkLocal(service.file);
-  pushAll(loading.diagnostics, faults);
-  const path = pathFrom(service.file.span.source, service.file.value);
-  const components = faults.length > 0 ? undefined : componentsIn(loading, path, service.file.span);
-  const inline = service.components.kinds;
-  return {
-    ...service,
-    components:
-      components === undefined
-        ? { ...emptyComponents(path), kinds: inline }
-        : { ...components, kinds: inline },
-  };
-}
-
-function componentsIn(loading: Loading, path: string, from: Span): Components | undefined {
-  const cached = loading.serviceFiles.get(path);
-  if (cached !== undefined || loading.serviceFiles.has(path)) return cached;
-  const root = readMap(loading, { path, from }, 'service_file');
-  const components =
-    root && memo(loading.store.derived.components, root, () => buildComponents(path, root, true));
-  loading.serviceFiles.set(path, components);
-  return components;
-}
-
-function emptyComponents(path: string): Components {
-  return { path, binaries: [], configs: [], processes: [], complete: false, kinds: [] };
-}
-
 /**
- * A file with a shebang needs `plugin: inventory-script`. Otherwise Ansible falls back to its own
- * YAML format if the script fails.
+ * Reports a file that has a shebang, but no `plugin: inventory-script`. If such a script fails, Ansible falls
+ * back to its own YAML format.
  */
 function checkPlugin(loading: Loading, root: MapNode): void {
   if (findEntry(root, 'plugin') !== undefined || !root.source.text.startsWith('#!')) return;
   loading.diagnostics.push(
     diagnostic(
       'schema/plugin',
-      lineOf(root.source),
+      firstLineOf(root.source),
       'a file with a shebang needs `plugin: inventory-script`',
       {
         help: 'add `plugin: inventory-script` below the shebang, so that Ansible does not read this file as its own YAML format',
@@ -402,11 +405,13 @@ function checkPlugin(loading: Loading, root: MapNode): void {
   );
 }
 
-/**
- * Reports a file that belongs to another inventory plugin, and returns true so that other checks
- * are skipped.
- */
-function isForeign(loading: Loading, root: Node): boolean {
+function firstLineOf(source: Source): Span {
+  const end = source.text.indexOf('\n');
+  return { source, start: 0, end: end < 0 ? source.text.length : end };
+}
+
+/** Reports a file that belongs to another inventory plugin. Returns true if it does, so that other checks are skipped. */
+function reportForeignPlugin(loading: Loading, root: Node): boolean {
   const plugin = foreignPlugin(root);
   if (plugin === undefined) return false;
   loading.diagnostics.push(
@@ -423,11 +428,13 @@ function isForeign(loading: Loading, root: Node): boolean {
   return true;
 }
 
+/** The value of `plugin`, if it names another plugin than ours. */
 function foreignPlugin(root: Node | undefined): StringNode | undefined {
   const plugin = root?.kind === 'map' ? findEntry(root, 'plugin')?.value : undefined;
   return plugin?.kind === 'string' && plugin.value !== 'inventory-script' ? plugin : undefined;
 }
 
+/** Reports an inventory in which no file has `hosts`, unless a file that could not be read may have it. */
 function checkHostsPresent(loading: Loading): void {
   const entry = loading.files[0];
   const source = loading.documents[0]?.source;
@@ -443,9 +450,4 @@ function checkHostsPresent(loading: Loading): void {
       },
     ),
   );
-}
-
-function lineOf(source: Source): Span {
-  const end = source.text.indexOf('\n');
-  return { source, start: 0, end: end < 0 ? source.text.length : end };
 }

@@ -37,6 +37,7 @@ export function readSource(
     : { value: undefined, diagnostics: [describeFault(source, decoded.error)] };
 }
 
+/** Returns the source, with a diagnostic if a byte-order mark or CRLF keeps its shebang from working. */
 function checkShebang(value: Source, hasBom: boolean): Outcome<Source> {
   const firstLine = value.text.slice(0, value.text.indexOf('\n') + 1);
   if (!firstLine.startsWith('#!') || (!hasBom && !firstLine.endsWith('\r\n')))

@@ -65,22 +65,26 @@ export function resolveInventory(
 ): Outcome<ResolvedInventory> {
   const { selection } = options;
   const omitsDisabled = inventory.allHosts !== undefined;
-  const whole = withDisabled(inventory);
-  const outcome = resolveSelected(whole, options, omitsDisabled);
-  const unknown = options.complete ? checkSelection(selection, inventory) : [];
-  const diagnostics = [...unknown, ...outcome.diagnostics];
+  const allDefined = withDisabled(inventory);
+  const outcome = resolveSelected(allDefined, options, omitsDisabled);
+  const unknownNames = options.complete ? checkSelection(selection, inventory) : [];
+  const diagnostics = [...unknownNames, ...outcome.diagnostics];
   const resolved = omitsDisabled ? leaveOutDisabled(outcome.value) : outcome.value;
-  const isPart = selection.hosts.length + selection.tags.length + selection.services.length > 0;
-  if (inventory.ansible.variables === 'hosts' || !(isPart || omitsDisabled))
+
+  // With `variables: groups`, the groups that carry shared values depend on all hosts, even on those that are left out.
+  const hasSelection =
+    selection.hosts.length + selection.tags.length + selection.services.length > 0;
+  if (inventory.ansible.variables === 'hosts' || !(hasSelection || omitsDisabled))
     return { value: resolved, diagnostics };
   const resolveAll = once(() =>
-    isPart
-      ? resolveSelected(whole, { ...options, selection: everything }, false).value
+    hasSelection
+      ? resolveSelected(allDefined, { ...options, selection: everything }, false).value
       : outcome.value,
   );
   return { value: { ...resolved, resolveAll }, diagnostics };
 }
 
+/** Resolves the selected hosts, including the disabled ones. `omitsDisabled` is true if the caller then drops those. */
 function resolveSelected(
   original: Inventory,
   options: ResolveOptions,
@@ -88,6 +92,10 @@ function resolveSelected(
 ): Outcome<ResolvedInventory> {
   const { selection, usesMarkers } = options;
   const diagnostics: Diagnostic[] = [];
+  const collect = <T>(outcome: Outcome<T>): T => {
+    pushAll(diagnostics, outcome.diagnostics);
+    return outcome.value;
+  };
   const effective = new Set<Node>();
   const duplicates = new Map<Node, Set<Node>>();
   const merger = createMerger(original, usesMarkers, {
@@ -96,74 +104,66 @@ function resolveSelected(
       void memo(duplicates, survivor, () => new Set<Node>()).add(dropped),
     badAppend: badAppendReporter(diagnostics),
   });
-  const collect = <T>(outcome: Outcome<T>): T => {
-    pushAll(diagnostics, outcome.diagnostics);
-    return outcome.value;
-  };
-  const inventory = needsConnecting(original, merger.names)
-    ? collect(connectHosts(original, { selection, names: merger.names, omitsDisabled }))
+  const { names } = merger;
+
+  // 1. Complete the transports, as with the arguments for jump hosts.
+  const inventory = needsConnecting(original, names)
+    ? collect(connectHosts(original, { selection, names, omitsDisabled }))
     : original;
+
+  // 2. Give each selected host its tags, services and variables. The variables are merged on demand,
+  // but only a merge shows what markers such as `!append` do, so with markers they are merged here.
   const members = selectHosts(inventory, selection);
-  const hosts = resolveHosts(members, selection, merger);
-  if (usesMarkers) for (const host of hosts) host.variables();
-  // A marker that was dropped as a duplicate of an effective marker counts as effective too. The
-  // loop also visits the markers that it adds.
-  for (const node of effective)
-    for (const dropped of duplicates.get(node) ?? []) effective.add(dropped);
+  const mergedHosts = resolveMembers(members, selection, merger);
+  if (usesMarkers) for (const host of mergedHosts) host.variables();
+  addDuplicateMarkers(effective, duplicates);
+
+  // 3. Check that the tags and services of each host agree.
   const describeHosts = hostDescriber(inventory.hosts);
   pushAll(diagnostics, findVarsConflicts(inventory));
   pushAll(diagnostics, findConflicts(inventory, members, describeHosts));
   if ([...inventory.tags.values()].some((tag) => tag.transportLayer))
     pushAll(diagnostics, findTransportConflicts(members, describeHosts));
   pushAll(diagnostics, checkAssignments(members, inventory, describeHosts));
+
+  // 4. Evaluate `compose`, `groups` and `keyed_groups`.
   const construction = constructIfNeeded({
     inventory,
-    names: merger.names,
-    hosts,
+    names,
+    hosts: mergedHosts,
     describeHosts,
     mayFollow: !options.sound || hasErrors(diagnostics),
     isStatic: options.isStatic,
   });
-  for (const diagnostic of construction.diagnostics) diagnostics.push(diagnostic);
-  const constructed = withConstructed(hosts, construction);
-  const complete = inventory.ansible.compose.some(({ name }) => isConnectionVariable(name))
-    ? collect(overrideComposedAliases(inventory, constructed, selection))
-    : constructed;
+  pushAll(diagnostics, construction.diagnostics);
+  const constructedHosts = withConstructed(mergedHosts, construction);
+  const hosts = inventory.ansible.compose.some(({ name }) => isConnectionVariable(name))
+    ? collect(overrideComposedAliases(inventory, constructedHosts, selection))
+    : constructedHosts;
+
+  // 5. Check the final values against the declared variables.
   if (options.declared.length > 0)
-    for (const diagnostic of checkDeclaredVariables(complete, { ...options, describeHosts }))
-      diagnostics.push(diagnostic);
+    pushAll(diagnostics, checkDeclaredVariables(hosts, { ...options, describeHosts }));
   const { groups } = construction;
-  const resolved = { inventory, hosts: complete, names: merger.names, groups, effective };
-  return { value: resolved, diagnostics };
+  return { value: { inventory, hosts, names, groups, effective }, diagnostics };
 }
 
 /** Whether any host may have a jump host, `httpapi`, or a transport that meets one of the variables `names`. */
 function needsConnecting({ hosts }: Inventory, names: readonly string[]): boolean {
-  const written = names.filter((name) => name.startsWith('ansible_'));
-  const settings = written.filter(isConnectionVariable);
-  return (
-    settings.some((name) => name.endsWith('_args')) ||
-    hosts.some(
-      ({ definition }) =>
-        definition.transport !== undefined &&
-        ((definition.transport.type === 'plugin' ? written : settings).length > 0 ||
-          (definition.transport.type === 'plugin' &&
-            isHttpapi(textOf(definition.transport.connection))) ||
-          ownJump(definition) !== undefined),
-    )
-  );
+  const ansibleNames = names.filter((name) => name.startsWith('ansible_'));
+  const connectionNames = ansibleNames.filter(isConnectionVariable);
+  if (connectionNames.some((name) => name.endsWith('_args'))) return true;
+  return hosts.some(({ definition }) => {
+    const { transport } = definition;
+    if (transport === undefined) return false;
+    const isPlugin = transport.type === 'plugin';
+    if ((isPlugin ? ansibleNames : connectionNames).length > 0) return true;
+    if (isPlugin && isHttpapi(textOf(transport.connection))) return true;
+    return ownJump(definition) !== undefined;
+  });
 }
 
-const emptyConstruction: Construction = { composed: new Map(), groups: new Map(), diagnostics: [] };
-
-/** Evaluates the expressions. The engine is loaded only if there are any. */
-function constructIfNeeded(options: ConstructOptions): Construction {
-  const { compose, groups, keyedGroups } = options.inventory.ansible;
-  return compose.length + groups.length + keyedGroups.length === 0
-    ? emptyConstruction
-    : construct(options);
-}
-
+/** The selected hosts that have one tag set. */
 interface SelectedHosts extends Members {
   readonly names: string[];
   readonly hosts: Host[];
@@ -202,7 +202,7 @@ function selectHosts(
 }
 
 /** Resolves the hosts in file order. Shared data is computed once per tag set. */
-function resolveHosts(
+function resolveMembers(
   members: ReadonlyMap<TagSet, SelectedHosts>,
   selection: Selection,
   merger: VariableMerger,
@@ -214,14 +214,14 @@ function resolveHosts(
       selectedServices.size === 0
         ? assigned
         : assigned.filter((assignment) => selectedServices.has(assignment.service.name));
-    const sharesNothing = hosts.length === 1;
-    const variablesOf = variablesOfSet(set, sharesNothing, merger);
+    const isAlone = hosts.length === 1;
+    const variablesOf = variablesOfSet(set, isAlone, merger);
     for (const [index, host] of hosts.entries()) {
       resolved[positions[index] ?? 0] = {
         host,
         tags: set.tags,
         services,
-        isAlone: sharesNothing,
+        isAlone,
         variables: variablesOf(host),
         composed: noVariables,
         constructedGroups: noGroups,
@@ -238,11 +238,11 @@ function resolveHosts(
  */
 function variablesOfSet(
   set: TagSet,
-  sharesNothing: boolean,
+  isAlone: boolean,
   merger: VariableMerger,
 ): (host: Host) => () => readonly Variable[] {
-  const tagVariables = cacheIf(!sharesNothing, () => merger.ofTags(set.tags));
-  const shared = cacheIf(!sharesNothing, () => merger.settled(tagVariables()));
+  const tagVariables = cacheIf(!isAlone, () => merger.ofTags(set.tags));
+  const shared = cacheIf(!isAlone, () => merger.settled(tagVariables()));
   // Defined here and not for each host, so that a host retains only one closure.
   const mergeWith = (definition: HostDefinition) => (): readonly Variable[] =>
     merger.settled(merger.withOwn(tagVariables(), definition.vars));
@@ -252,15 +252,45 @@ function variablesOfSet(
   return ({ name, definition }) => {
     if (definition.vars === undefined) return shared;
     if (definition.name.name === name) return mergeWith(definition);
+    // The hosts of a range, such as `web[1:3]`, have one definition, so they share its result.
     variablesByDefinition ??= new Map();
     return memo(variablesByDefinition, definition, cachedMergeWith);
   };
+}
+
+/**
+ * Caches the result of `make` only if it is shared, so that nothing is retained for a single host.
+ */
+function cacheIf<T>(isShared: boolean, make: () => T): () => T {
+  if (!isShared) return make;
+  let value: T | undefined;
+  return () => (value ??= make());
 }
 
 const noVariables: readonly ComposedVariable[] = [];
 
 function noGroups(): readonly Membership[] {
   return [];
+}
+
+/** Adds to the `effective` markers each one that was dropped as a duplicate of one of them. */
+function addDuplicateMarkers(
+  effective: Set<Node>,
+  duplicates: ReadonlyMap<Node, ReadonlySet<Node>>,
+): void {
+  // The loop also visits the markers that it adds.
+  for (const node of effective)
+    for (const dropped of duplicates.get(node) ?? []) effective.add(dropped);
+}
+
+const emptyConstruction: Construction = { composed: new Map(), groups: new Map(), diagnostics: [] };
+
+/** Evaluates the expressions. The engine is loaded only if there are any. */
+function constructIfNeeded(options: ConstructOptions): Construction {
+  const { compose, groups, keyedGroups } = options.inventory.ansible;
+  return compose.length + groups.length + keyedGroups.length === 0
+    ? emptyConstruction
+    : construct(options);
 }
 
 /** Adds composed variables and constructed groups to the hosts. */
@@ -281,15 +311,7 @@ function withConstructed(
   });
 }
 
-/**
- * Caches the result of `make` only if it is shared, so that nothing is retained for a single host.
- */
-function cacheIf<T>(isShared: boolean, make: () => T): () => T {
-  if (!isShared) return make;
-  let value: T | undefined;
-  return () => (value ??= make());
-}
-
+/** Returns a listener that reports each `!append` on a value that is no list, once for all hosts. */
 function badAppendReporter(
   diagnostics: Diagnostic[],
 ): (lower: Node, higher: Node, path: Path) => void {

@@ -3,16 +3,17 @@ import type { Host, Inventory, Tag } from '../model/inventory.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ConstructedGroups, Membership } from './constructed-groups.js';
 import type { HostFiles } from './host-files.js';
+import type { Layer } from './layer.js';
+import type { OrdinaryGroup } from './ordinary-group.js';
 import type { Assignment } from './services.js';
 import type { Variable } from './variables.js';
 
+/** A function that returns the merged variables of a host. */
 export interface ListVariables {
   (): readonly Variable[];
-  /** If set, it gives one of them without merging the others. */
+  /** Returns the value of one variable without merging the others. */
   readonly find?: (name: string) => Node | undefined;
 }
-import type { Layer } from './layer.js';
-import type { OrdinaryGroup } from './ordinary-group.js';
 
 /** A variable that `compose` created. */
 export interface ComposedVariable {

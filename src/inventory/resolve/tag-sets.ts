@@ -16,11 +16,13 @@ export interface TagSet {
  * tags were already reported and are omitted.
  */
 export function tagSetsOf({ tags }: Inventory): (definition: HostDefinition) => TagSet {
+  // A tag's rank is its index in `ranked`, so a tag set is a sorted list of ranks.
   const ranked = [...tags.values()].sort(
     (a, b) => a.order - b.order || byCodePoint(a.name, b.name),
   );
   const ranks = new Map(ranked.map((tag, rank) => [tag.name, rank]));
   const reach = new Map<number, readonly number[]>();
+  /** The ranks of a tag and of all that it includes; undefined if it includes none. */
   const reachOf = (rank: number): readonly number[] | undefined => {
     if (ranked[rank]?.includes.length === 0) return undefined;
     let reached = reach.get(rank);
@@ -28,7 +30,7 @@ export function tagSetsOf({ tags }: Inventory): (definition: HostDefinition) => 
     return reached;
   };
   const setsByMembers = new Map<string, TagSet>();
-  /** Consecutive definitions often share one list of names. */
+  /** The previous answer, which is kept because consecutive definitions often share one list of names. */
   let last: { readonly names: readonly string[]; readonly set: TagSet } | undefined;
   return ({ tags: { names } }) => {
     if (last?.names === names) return last.set;
@@ -62,16 +64,17 @@ function memberRanks(
     if (rank === undefined) continue;
     const reached = reachOf(rank);
     if (reached === undefined) insert(members, rank);
-    else if (reached.length > maxUnindexedTags) return sortedRanks(names, ranks, reachOf);
+    else if (reached.length > maxInsertedTags) return sortedRanks(names, ranks, reachOf);
     else for (const member of reached) insert(members, member);
-    if (members.length > maxUnindexedTags) return sortedRanks(names, ranks, reachOf);
+    if (members.length > maxInsertedTags) return sortedRanks(names, ranks, reachOf);
   }
   return members;
 }
 
-/** With more tags than this, sorting once is faster than inserting each tag in order. */
-const maxUnindexedTags = 64;
+/** The number of tags up to which inserting each in order is faster than sorting once. */
+const maxInsertedTags = 64;
 
+/** Like `memberRanks`, but faster for many tags. */
 function sortedRanks(
   names: readonly string[],
   ranks: ReadonlyMap<string, number>,
@@ -127,7 +130,7 @@ function closure(
   return [...members];
 }
 
-/** Longer chains are shortened in the middle, since printing all of them would be quadratic. */
+/** The length above which a chain is shortened in the middle, since printing all of them would be quadratic. */
 const maxChain = 20;
 
 /**
