@@ -85,6 +85,16 @@ function addPossibleFact(project: string): void {
 }
 
 /**
+ * Releases took `lint FOLDER` to include the playbooks of the folders beside it, which has an upgrade note. A misspelled
+ * name in the folder's own playbooks must still give the fields that such a finding gave there.
+ */
+function addMisspelledName(project: string): void {
+  if (!existsSync(join(project, 'calls-misspelled'))) return;
+  const play = '- {hosts: app1, tasks: [{debug: {msg: "{{ app_pot }}"}}]}\n';
+  for (const folder of ['calls', 'plays']) writeFileSync(join(project, folder, 'slip.yml'), play);
+}
+
+/**
  * Releases deleted a file without a record if it had the service's content, which lost files of the
  * host. The upgrade note asks for `state: absent` on such a config.
  */
@@ -123,6 +133,7 @@ for (const [name, digest] of Object.entries(digests)) {
     it('every export, field, code, flag, variable and exit code still exists', async () => {
       const project = copyRelease(name);
       addPossibleFact(project);
+      addMisspelledName(project);
       // The newest release repeats the commands of the others, so only it starts the executable.
       const runLine =
         name === newest ? undefined : (line: string) => runInProcess(line.split(' '), project);
