@@ -70,7 +70,7 @@ export function listCallChanges(
     (one) =>
       one.hiddenBy === undefined && (one.host !== otherHost || !onRealHosts.has(placeOf(one))),
   );
-  for (const [host, ofHost] of groupedBy(shown, (one) => one.host)) {
+  for (const [host, ofHost] of groupedBy(shown, (difference) => difference.host)) {
     // Ansible never visits a removed host again, so nothing may change there, whatever could not be read of its old tasks.
     const isRemoved = catalogs.old.hasHost(host) && !catalogs.new.hasHost(host);
     const { kept, readers } = foldReaders(

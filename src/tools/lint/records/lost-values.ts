@@ -1,4 +1,7 @@
-/** The codes of values that are lost, followed by those of values that are right by chance. The most serious comes first. */
+/**
+ * The codes of values that are lost, followed by those of values that are right by chance. The most serious comes first.
+ * Each entry names the rules that find a code, and how `lint` and the gate treat it. `record.ts` explains the fields.
+ */
 import { findBrokenConditions } from '../conditions/broken-conditions.js';
 import { findMissingVarsFiles } from '../plays/missing-vars-files.js';
 import { findOverriddenByPlay } from '../plays/overridden-by-play.js';

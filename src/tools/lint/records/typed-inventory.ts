@@ -1,4 +1,7 @@
-/** The codes that only a typed inventory gets. They have no rank, so their findings stay in the order of the files. */
+/**
+ * The codes that only a typed inventory gets. They have no rank, so their findings stay in the order of the files.
+ * Each entry names the rules that find a code, and how `lint` and the gate treat it. `record.ts` explains the fields.
+ */
 import { findUnusedExports } from '../consumers.js';
 import { findDoubtfulValues } from '../doubtful-values.js';
 import { findEmptyGroups } from '../empty-groups.js';

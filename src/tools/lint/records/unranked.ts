@@ -1,4 +1,7 @@
-/** The other codes without a rank: advice, the warnings that only the gate finds, and what `lint` says about its own run. */
+/**
+ * The other codes without a rank: advice, the warnings that only the gate finds, and what `lint` says about its own run.
+ * Each entry names the rules that find a code, and how `lint` and the gate treat it. `record.ts` explains the fields.
+ */
 import { findBrokenConditions } from '../conditions/broken-conditions.js';
 import { findDoubtfulValues } from '../doubtful-values.js';
 import { findLostKeywords } from '../plays/lost-keywords.js';

@@ -1,4 +1,7 @@
-/** The codes of mistakes by which a task fails, or gets a wrong value. The most serious comes first. */
+/**
+ * The codes of mistakes by which a task fails, or gets a wrong value. The most serious comes first.
+ * Each entry names the rules that find a code, and how `lint` and the gate treat it. `record.ts` explains the fields.
+ */
 import { findMisreadResults } from '../conditions/misread-results.js';
 import { findDecimalModes } from '../plays/decimal-modes.js';
 import { findHostlessReads } from '../plays/hostless-reads.js';
