@@ -75,7 +75,10 @@ function check(conditions: Conditions, lookUp: Context['lookUp']): readonly Rule
       (one) =>
         isBroken(one) && !(keyword === 'that' && (one.type === 'none' || one.onlyIf === 'empty')),
     );
-    return report(node, keyword, broken) ?? checkTemplatedCondition(node, lookUp) ?? [];
+    const mayWork = possibles.some(
+      ({ type, mayLose }) => mayLose !== true && (type === 'boolean' || type === 'unknown'),
+    );
+    return report(node, keyword, broken, mayWork) ?? checkTemplatedCondition(node, lookUp) ?? [];
   });
 }
 
@@ -130,8 +133,16 @@ const typeNames: Partial<Record<Possible['type'], string>> = {
   other: 'a number, string or list',
 };
 
-/** No message quotes the condition or a value, because either may hold a secret. */
-function report(node: Node, keyword: string, broken: readonly Possible[]): RuleFinding | undefined {
+/**
+ * No message quotes the condition or a value, because either may hold a secret. `mayWork` is true if the condition can
+ * also give a boolean, as `enabled and name | length` does while `enabled` is false.
+ */
+function report(
+  node: Node,
+  keyword: string,
+  broken: readonly Possible[],
+  mayWork: boolean,
+): RuleFinding | undefined {
   const counting = broken.filter(({ mayLose }) => mayLose !== true);
   const certain = counting.filter(({ isDoubtful }) => isDoubtful !== true);
   const cause = certain.find(({ mistake }) => mistake) ?? certain[0] ?? counting[0];
@@ -157,7 +168,8 @@ function report(node: Node, keyword: string, broken: readonly Possible[]): RuleF
   const what = `${typeNames[type] ?? ''}${origin === undefined ? '' : ` from ${origin}`}`;
   const when =
     onlyIf && (onlyIf === 'empty' ? ' if that is empty or 0' : ' unless that is empty or 0');
-  const message = `this condition ${type === 'none' ? 'can give' : 'gives'} ${what}${when ?? ''}, but ansible-core 2.19 and later require a boolean`;
+  const verb = type === 'none' || (mayWork && when === undefined) ? 'can give' : 'gives';
+  const message = `this condition ${verb} ${what}${when ?? ''}, but ansible-core 2.19 and later require a boolean`;
   const finding = diagnostic('lint/broken-condition', node, message, {
     help: advise(node, broken),
   });

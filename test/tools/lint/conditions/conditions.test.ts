@@ -181,6 +181,20 @@ const rows: readonly LintRow[] = [
     [`${tasks}:1 warning lint/broken-condition: gives a list`],
   ],
   [
+    'a number behind a flag, which works while the flag is false',
+    {
+      ...app,
+      [defaults]: 'on_web: false\nextra: [a]\n',
+      [tasks]: task('on_web and extra | length'),
+    },
+    [broken('this condition can give a number')],
+  ],
+  [
+    'a number in every case',
+    { ...app, [tasks]: task('extra | length') },
+    [broken('this condition gives a number')],
+  ],
+  [
     'a value that a task converts first',
     {
       ...app,
