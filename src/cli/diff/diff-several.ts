@@ -32,6 +32,7 @@ import {
   settlePrivateSources,
   withMissingSources,
 } from './complete-pair.js';
+import { listFilesOfOtherHosts } from './files-of-other-hosts.js';
 import { warnOfLostInventory } from './lost-inventory.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
 import { enterUnrun, listLoneEdits, mayBeUnrun } from './unrun-folders.js';
@@ -192,7 +193,13 @@ async function compareEntry(
           result: warnOfLostInventory(pair, result.comparison, settings),
         } as const)
       : ({ status: 'unaffected' } as const);
-    return ok({ inventory: { ...entry, outcome }, claimant, counted: sides, advisory: [] });
+    const filesOfOtherHosts = result ? listFilesOfOtherHosts(machine.system, pair, result) : [];
+    return ok({
+      inventory: { ...entry, filesOfOtherHosts, outcome },
+      claimant,
+      counted: sides,
+      advisory: [],
+    });
   }
   const obstacle = await explainRefusal(pair, sides, settings, context.maySkip);
   return ok(await enterUnread(machine, pair, settings, { entry, sides, ...obstacle }));

@@ -157,6 +157,8 @@ export interface InventoryEntry<Result> {
   readonly file: string;
   /** The changed files that the inventory depends on, with their roles. */
   readonly causes: readonly { readonly file: string; readonly role: string }[];
+  /** Those of `causes` that lie in `host_vars` of a host which neither side has. */
+  readonly filesOfOtherHosts?: readonly string[];
   /** True if a changed file reaches it only through its plays, or through a variable that names the file. */
   readonly isReached: boolean;
   /** True if JSON has the fields of its review at the top level too. */

@@ -103,10 +103,11 @@ export function describeInventories(several: SeveralReviews): readonly Section[]
   );
 }
 
-function describeCauses({ file, causes }: Inventory): string {
-  const names = causes.map((cause) =>
-    cause.file === file ? 'the file itself' : `${cause.file} (${cause.role})`,
-  );
+function describeCauses({ file, causes, filesOfOtherHosts }: Inventory): string {
+  const irrelevant = new Set(filesOfOtherHosts);
+  const names = causes
+    .filter((cause) => !irrelevant.has(cause.file))
+    .map((cause) => (cause.file === file ? 'the file itself' : `${cause.file} (${cause.role})`));
   return names.length === 0 ? '' : `affected by ${nameSome(names)}`;
 }
 

@@ -1,0 +1,26 @@
+/** Inventories may share a folder `host_vars`. An edit of `host_vars/db1.yml` then concerns only those that have `db1`. */
+import { parse, resolve, sep } from 'node:path';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import type { System } from '../../base/platform/system.js';
+import type { ComparedSides } from '../../tools/diff/review-change.js';
+import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
+import { judge } from '../../tools/diff/verdict.js';
+
+/** The display names of the changed files in `host_vars` whose host neither side has. Empty if the hosts are not known. */
+export function listFilesOfOtherHosts(
+  system: System,
+  { causes = [] }: InventoryPair,
+  { comparison, hosts }: NonNullable<ComparedSides['compared']>,
+): readonly string[] {
+  if (!judge(comparison).areHostsKnown) return [];
+  const removed = comparison.changes.flatMap(({ subject, name }) =>
+    subject === 'host' ? name : [],
+  );
+  // Ansible reads the files of `localhost` also if no inventory lists it.
+  const names = new Set([...hosts, ...removed, 'localhost']);
+  return causes.flatMap(({ file }) => {
+    const { kind, inner } = classifyPath({ files: { system } }, resolve(system.cwd, file));
+    const [entry = ''] = inner.split(sep);
+    return kind === 'host_vars' && !names.has(entry) && !names.has(parse(entry).name) ? file : [];
+  });
+}
