@@ -61,6 +61,11 @@ const rows: readonly (readonly [title: string, edits: Files, refusals: string[],
     [`main.yml:1 ${further}: ${removed}`],
   ],
   [
+    'the same slip twice more',
+    { [main]: `- include: b.yml\n- include: c.yml\n${project[main]}` },
+    ['main.yml:1 the playbook at 2 more places'],
+  ],
+  [
     'a slip is mended, and made in another task',
     { [main]: '- import_tasks: a.yml\n- include: b.yml\n- command: go\n' },
     [`main.yml:2 ${further}: ${removed}`],

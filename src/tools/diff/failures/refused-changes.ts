@@ -65,6 +65,8 @@ interface Finding {
   readonly refusal: JudgedRefusal;
   /** True if Ansible refuses the other side too, at another place. */
   readonly isFurther: boolean;
+  /** How many refusals of this file only this side has. */
+  readonly count: number;
 }
 
 export function listRefusedChanges(
@@ -91,7 +93,7 @@ export function listRefusedChanges(
       const isFurther = refused.some(({ isCertain }) => isCertain);
       return Array.from(groupedBy(added, ({ file }) => file).values(), (inFile) => {
         const { refusal } = inFile.find((located) => located.refusal.isCertain) ?? inFile[0];
-        return { side, loading, refusal, isFurther };
+        return { side, loading, refusal, isFurther, count: inFile.length };
       });
     });
   });
@@ -284,10 +286,11 @@ function describe(
   sides: Both<PlaySide>,
   group: readonly [Finding, ...Finding[]],
 ): readonly CallChange[] {
-  const [{ side, loading, refusal }] = group;
+  const [{ side, loading, refusal, count }] = group;
   const { module } = loading;
   const subject = { playbook: 'the playbook', include_role: 'the role' }[module] ?? 'the file';
-  const forWhat = group.every(({ isFurther }) => isFurther) ? ' at one more place' : '';
+  const further = count === 1 ? ' at one more place' : ` at ${count} more places, such as this one`;
+  const forWhat = group.every(({ isFurther }) => isFurther) ? further : '';
   const reached = group.flatMap((finding) => finding.loading.listHosts());
   const byConditions = [
     ...groupedBy(reached, ({ conditions }) => showAll(conditions).join('\n')).values(),
