@@ -1,6 +1,7 @@
 /** Words a call that only one side makes, so that it may be published. */
 import { isPrivate } from '../../../ansible/analysis/catalog/make-call.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
+import { otherHost } from '../../../ansible/analysis/plays/steps.js';
 import { findLoop } from '../../../ansible/playbooks/tasks.js';
 import { conditionLine, remarkLine, type ChangeLine } from '../change-line.js';
 import { publishCall } from '../publish/publish-arguments.js';
@@ -26,11 +27,14 @@ export function describeLone(
       lines: [],
       reason: (calls.new ? '' : 'before the change, ') + call.gap.message,
     };
-  if (call.isIdle && !call.refusal && !calls.new && !isOfRole)
+  if (call.isIdle && !call.refusal && !calls.new && !isOfRole) {
+    // Too little is known of a host that does not exist yet to say that the new expression works.
+    if (difference.host === otherHost && call.fault?.kind === 'expression') return undefined;
     return {
       status: 'changed',
       lines: [remarkLine('it no longer fails; its condition was false anyway')],
     };
+  }
   if (difference.hasOtherEntry)
     return {
       ...mayChange,
