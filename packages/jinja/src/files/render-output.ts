@@ -55,6 +55,6 @@ function expandVariable(frame: Frame, node: Node): readonly Segment[] | undefine
   return output.map((part) => {
     if (part.kind !== 'text') return part;
     const inputs = [{ kind: 'string', name: written, text: part.text } as const];
-    return { ...part, kind: 'value', value: part.text, written, inputs };
+    return { ...part, kind: 'value', value: part.text, written, inputs, isPart: true };
   });
 }

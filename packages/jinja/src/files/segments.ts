@@ -67,6 +67,8 @@ export type Segment =
       readonly value: Value;
       readonly written: string;
       readonly inputs: Inputs;
+      /** True if it is only the text between two outputs of the variable `written`. */
+      readonly isPart?: boolean;
     }
   | Hole
   /** An `if` of which any branch may be taken, or a `for` whose first branch runs any number of times. */

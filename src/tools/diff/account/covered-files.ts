@@ -12,7 +12,7 @@ import { listLoadedPaths, listReads } from '../../../ansible/analysis/catalog/fl
 import { resolve } from 'node:path';
 import { isWork } from '../../../ansible/analysis/plays/steps.js';
 import { listInputs } from '../../../inventory/expr/template-files.js';
-import type { CatalogDiff } from '../tasks/differences.js';
+import type { CatalogDiff, Difference } from '../tasks/differences.js';
 
 export function withoutCovered(
   listed: readonly UncomparedFile[],
@@ -58,6 +58,8 @@ interface Uses {
   readonly openRoles: Set<string | undefined>;
   /** The playbooks with a part that was not read. */
   readonly broken: Set<string>;
+  /** The roles with a file of tasks that only one side can parse. Undefined stands for the files outside roles. */
+  readonly unparsedRoles: ReadonlySet<string | undefined>;
 }
 
 function isCovered(
@@ -73,6 +75,8 @@ function isCovered(
     )
   )
     return false;
+  // The tasks that deliver it may be those which only one side could read.
+  if (kind === 'content' && uses.unparsedRoles.has(role)) return false;
   if (
     hidden !== undefined ||
     kind === 'playbook' ||
@@ -87,13 +91,14 @@ function isCovered(
   );
 }
 
-function listUses({ reached, playbooks, catalogs }: CatalogDiff): Uses {
+function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): Uses {
   const uses: Uses = {
     written: new Set(),
     inPart: new Set(),
     traced: new Set(),
     openRoles: new Set(),
     broken: new Set(),
+    unparsedRoles: new Set(differences.flatMap(listUnparsedRoles)),
   };
   for (const key of ['old', 'new'] as const) {
     const {
@@ -132,6 +137,11 @@ function listUses({ reached, playbooks, catalogs }: CatalogDiff): Uses {
     }
   }
   return uses;
+}
+
+function listUnparsedRoles({ calls }: Difference): readonly (string | undefined)[] {
+  const unparsed = [calls.old, calls.new].filter((call) => call?.gap?.kind === 'invalid');
+  return unparsed.length === 1 ? unparsed.map((call) => call?.step.use?.role.path) : [];
 }
 
 function addCalls(

@@ -247,12 +247,14 @@ export function isUndefinedName(segment: Segment): boolean {
 
 function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]): string {
   if (segment.kind === 'hole' || segment.kind === 'open') return showCode(text, secrets.length > 0);
-  return segment.kind === 'value' && hidden.includes(segment)
-    ? `{{ ${showCode(segment.written, secrets.length > 0 || readsSecret(segment))} }}`
-    : redactRanges(
-        text,
-        secrets.map(({ start, end }) => ({ start, end })),
-      );
+  if (segment.kind === 'value' && hidden.includes(segment)) {
+    const code = showCode(segment.written, secrets.length > 0 || readsSecret(segment));
+    return segment.isPart === true ? `{{ part of ${code} }}` : `{{ ${code} }}`;
+  }
+  return redactRanges(
+    text,
+    secrets.map(({ start, end }) => ({ start, end })),
+  );
 }
 
 function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): ValueTest {

@@ -8,6 +8,7 @@ import { formatLocation } from '../../../base/source/position.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../both.js';
+import type { ChangeLine } from '../change-line.js';
 import type { FileChange } from '../file-changes.js';
 import { listChangedInputs } from '../files/changed-inputs.js';
 import { publishCondition } from '../publish/publish-conditions.js';
@@ -25,6 +26,7 @@ import { listNewConditions } from './edited-conditions.js';
 import { describeEditedValues, type EditedValue } from './edited-values.js';
 import type { PlayVariables } from './play-variables.js';
 import { describeSettings, type AddedRoles } from './role-settings.js';
+import { describeEdit } from './skipped-edits.js';
 
 export interface Details {
   readonly ofCall: (
@@ -83,7 +85,8 @@ export function openDetails(
       const looksSame = findUncertainty(detailed, 'as worded') && detailed.lines.length === 0;
       const names = looksSame ? listChangedNames(difference, origins) : [];
       if (detailed.status !== 'may change' || names.length === 0) return detailed;
-      return { ...detailed, why: { kind: 'changed inputs', names } };
+      const lines = describeEditedLoop(compared, difference, general);
+      return { ...detailed, lines, why: { kind: 'changed inputs', names } };
     },
     ofFile(host, write) {
       const difference = findWriter(host, write);
@@ -152,16 +155,29 @@ function listChangedNames(
       kind === 'task' ? /^\w+$/.test(name) : kind !== 'host' && kind !== 'near file',
     );
   const names = named.map(({ kind, name }) => (kind === 'group' ? `the group ${name}` : name));
-  return [...new Set([...listEditedFeeders({ old, new: current }), ...names])];
+  const feeders = listEditedFeeders({ old, new: current }).map((key) => `its ${key}`);
+  return [...new Set([...feeders, ...names])];
 }
 
-/** The edited keywords that give values to the arguments of a task, such as "its loop". */
+/** The edited keywords that give values to the arguments of a task, such as `loop`. */
 function listEditedFeeders(calls: Both<Call>): readonly string[] {
   return entriesOf(calls.new.step.task?.node).flatMap(({ key, value }) => {
     if (!/^(?:vars$|loop|with_)/.test(key)) return [];
     const before = nodeAt(calls.old.step.node, key);
-    return before && keyOfValue(before) === keyOfValue(value) ? [] : `its ${key}`;
+    return before && keyOfValue(before) === keyOfValue(value) ? [] : key;
   });
+}
+
+/** The edit of a loop whose items only a run knows. An edit of `vars` is left out, since no call says which are secrets. */
+function describeEditedLoop(
+  compared: CatalogDiff,
+  { calls: { old, new: current } }: Difference,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  if (!old || !current) return [];
+  const edited = listEditedFeeders({ old, new: current });
+  if (edited.length === 0 || edited.includes('vars')) return [];
+  return describeEdit(compared, { old: old.step, new: current.step }, publicity);
 }
 
 const changedInputsOf = oncePerObject((old: Call) =>

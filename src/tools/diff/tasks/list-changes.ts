@@ -185,11 +185,8 @@ function createDescriber(
         ),
     );
     if (description === undefined) return [];
-    const lines = [
-      ...description.lines,
-      ...describePlayVariables(playVariables, difference, ofLone),
-    ];
     const detailed = details?.ofCall(difference, description, isInFiles(difference)) ?? description;
+    const lines = [...detailed.lines, ...describePlayVariables(playVariables, difference, ofLone)];
     return { difference, call, description: { ...detailed, lines } };
   };
 }

@@ -37,23 +37,36 @@ export function describeEdits(
     (step, key) => (writtenName(step) ? `${fileOf(step, key)} ${writtenName(step)}` : key),
     (step, key) => `${fileOf(step, key)} ${step.task ? callOf(step.task).module : ''}`,
   ]);
-  const listExposed = (steps: Both<readonly Step[]>): readonly SideKey[] =>
-    listExposedSides(
-      mapBoth(steps, (list, key) => list.map((step) => traceTask(compared, step, key))),
-    );
   // A task that is removed may have the plain text of a secret that any other edited one reads.
   const hasLone = pairs.some((pair) => !pair.old || !pair.new);
   const ofLone = hasLone
-    ? listExposed(mapBoth(findEdited(compared), (steps) => [...steps.keys()]))
+    ? listExposedSides(
+        mapBoth(findEdited(compared), (steps, key) =>
+          [...steps.keys()].map((step) => traceTask(compared, step, key)),
+        ),
+      )
     : [];
   const edits = new Map<Node, readonly ChangeLine[]>();
   for (const pair of pairs) {
-    const exposed =
-      pair.old && pair.new ? listExposed({ old: [pair.old], new: [pair.new] }) : ofLone;
-    const step = pair.new ?? pair.old;
-    if (step) edits.set(step.node, publishEdit(pair, publicity, exposed));
+    const { old, new: current } = pair;
+    const step = current ?? old;
+    const edit =
+      old && current
+        ? describeEdit(compared, { old, new: current }, publicity)
+        : publishEdit(pair, publicity, ofLone);
+    if (step) edits.set(step.node, edit);
   }
   return edits;
+}
+
+/** The edit of one task that both sides have, as it is written. */
+export function describeEdit(
+  compared: CatalogDiff,
+  steps: Both<Step>,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const inputs = mapBoth(steps, (step, key) => [traceTask(compared, step, key)]);
+  return publishEdit(steps, publicity, listExposedSides(inputs));
 }
 
 /** The variables that edited tasks without calls set. An edit shows their values, unless they are used as secrets. */
