@@ -118,6 +118,12 @@ export type Argument =
   | { readonly kind: 'list'; readonly items: readonly Argument[] }
   | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, Argument> };
 
+/**
+ * Of the short lists in a search, only one in so many keeps its answer, which is enough to cut a long chain of them short.
+ * To keep all would hang a large review, because V8 takes minutes to add to a `WeakMap` with over two million keys.
+ */
+const shortListsPerAnswer = 61;
+
 export const holdsSecret = /* @__PURE__ */ createInputTest(({ kind }) => kind === 'secret');
 
 /** Returns a function that says whether complete inputs have one that passes the test. All items of a loop share long lists, which are searched once. */
@@ -137,8 +143,10 @@ export function createInputTest(test: (input: Input) => boolean): (inputs: Input
         }
         if (!('kind' in part) && !parents.has(part)) parents.set(part, list);
       }
+    let index = 0;
     for (const list of parents.keys())
-      if (list.length > 8 || parents.size > 64) answers.set(list, false);
+      if (list.length > 8 || ++index % shortListsPerAnswer === 0) answers.set(list, false);
+    if (parents.size > shortListsPerAnswer) answers.set(inputs, false);
     return false;
   };
 }
