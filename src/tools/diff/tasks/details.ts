@@ -2,6 +2,7 @@
 import { listOpenInputs } from '../../../ansible/analysis/catalog/compared-calls.js';
 import type { Call } from '../../../ansible/analysis/catalog/model.js';
 import type { FileWrite } from '../../../ansible/analysis/host-files/model.js';
+import type { Step } from '../../../ansible/analysis/plays/steps.js';
 import { keyOfValue } from '../../../ansible/playbooks/nodes.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { formatLocation } from '../../../base/source/position.js';
@@ -59,6 +60,10 @@ export function openDetails(
     listNewConditions(difference, publicity).map((code) =>
       publishCondition(code, 'new', publicity),
     );
+  // All hosts of a task share its edit.
+  const loopEditOf = oncePerObject((old: Step) =>
+    oncePerObject((current: Step) => describeEditedLoop(compared, { old, new: current }, general)),
+  );
   const findWriter = indexWriters(differences);
   const numbers = new Map<string, number>();
   const numberOf = oncePerObject((node: Node) =>
@@ -85,7 +90,8 @@ export function openDetails(
       const looksSame = findUncertainty(detailed, 'as worded') && detailed.lines.length === 0;
       const names = looksSame ? listChangedNames(difference, origins) : [];
       if (detailed.status !== 'may change' || names.length === 0) return detailed;
-      const lines = describeEditedLoop(compared, difference, general);
+      const { old, new: current } = difference.calls;
+      const lines = old && current ? loopEditOf(old.step)(current.step) : [];
       return { ...detailed, lines, why: { kind: 'changed inputs', names } };
     },
     ofFile(host, write) {
@@ -155,15 +161,17 @@ function listChangedNames(
       kind === 'task' ? /^\w+$/.test(name) : kind !== 'host' && kind !== 'near file',
     );
   const names = named.map(({ kind, name }) => (kind === 'group' ? `the group ${name}` : name));
-  const feeders = listEditedFeeders({ old, new: current }).map((key) => `its ${key}`);
+  const feeders = listEditedFeeders({ old: old.step, new: current.step }).map(
+    (key) => `its ${key}`,
+  );
   return [...new Set([...feeders, ...names])];
 }
 
 /** The edited keywords that give values to the arguments of a task, such as `loop`. */
-function listEditedFeeders(calls: Both<Call>): readonly string[] {
-  return entriesOf(calls.new.step.task?.node).flatMap(({ key, value }) => {
+function listEditedFeeders(steps: Both<Step>): readonly string[] {
+  return entriesOf(steps.new.task?.node).flatMap(({ key, value }) => {
     if (!/^(?:vars$|loop|with_)/.test(key)) return [];
-    const before = nodeAt(calls.old.step.node, key);
+    const before = nodeAt(steps.old.node, key);
     return before && keyOfValue(before) === keyOfValue(value) ? [] : key;
   });
 }
@@ -171,13 +179,12 @@ function listEditedFeeders(calls: Both<Call>): readonly string[] {
 /** The edit of a loop whose items only a run knows. An edit of `vars` is left out, since no call says which are secrets. */
 function describeEditedLoop(
   compared: CatalogDiff,
-  { calls: { old, new: current } }: Difference,
+  steps: Both<Step>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  if (!old || !current) return [];
-  const edited = listEditedFeeders({ old, new: current });
+  const edited = listEditedFeeders(steps);
   if (edited.length === 0 || edited.includes('vars')) return [];
-  return describeEdit(compared, { old: old.step, new: current.step }, publicity);
+  return describeEdit(compared, steps, publicity);
 }
 
 const changedInputsOf = oncePerObject((old: Call) =>

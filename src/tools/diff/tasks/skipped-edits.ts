@@ -40,10 +40,9 @@ export function describeEdits(
   // A task that is removed may have the plain text of a secret that any other edited one reads.
   const hasLone = pairs.some((pair) => !pair.old || !pair.new);
   const ofLone = hasLone
-    ? listExposedSides(
-        mapBoth(findEdited(compared), (steps, key) =>
-          [...steps.keys()].map((step) => traceTask(compared, step, key)),
-        ),
+    ? listExposed(
+        compared,
+        mapBoth(findEdited(compared), (steps) => [...steps.keys()]),
       )
     : [];
   const edits = new Map<Node, readonly ChangeLine[]>();
@@ -65,8 +64,18 @@ export function describeEdit(
   steps: Both<Step>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  const inputs = mapBoth(steps, (step, key) => [traceTask(compared, step, key)]);
-  return publishEdit(steps, publicity, listExposedSides(inputs));
+  return publishEdit(
+    steps,
+    publicity,
+    listExposed(compared, { old: [steps.old], new: [steps.new] }),
+  );
+}
+
+/** The sides whose tasks lack a secret that those of the other side read. */
+function listExposed(compared: CatalogDiff, steps: Both<readonly Step[]>): readonly SideKey[] {
+  return listExposedSides(
+    mapBoth(steps, (list, key) => list.map((step) => traceTask(compared, step, key))),
+  );
 }
 
 /** The variables that edited tasks without calls set. An edit shows their values, unless they are used as secrets. */
