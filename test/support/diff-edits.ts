@@ -16,10 +16,6 @@ export const diffFolders: DiffEdit = diffFoldersBelow('');
 /** The same with both copies below a folder such as `/builds`. */
 export function diffFoldersBelow(parent: string): DiffEdit {
   const [old, current] = [`${parent}/old`, `${parent}/new`];
-  const copy = (folder: string, own: Files) =>
-    Object.entries(own).flatMap(([path, entry]) =>
-      entry === undefined ? [] : [[posix.join(folder, path), entry] as const],
-    );
   return async (files, edit, flags) => {
     const entries = [...copy(old, files), ...copy(current, { ...files, ...edit })];
     const system = memorySystem(Object.fromEntries(entries), { cwd: current });
@@ -33,6 +29,21 @@ export function diffFoldersBelow(parent: string): DiffEdit {
       .replaceAll(/\n {6}(\S+:\d+:\d+) →\n {6}\1$/gm, '  $1');
     return { ...run, stdout: stdout.replaceAll(/ (\S+:\d+:\d+) → \1$/gm, ' $1') };
   };
+}
+
+function copy(folder: string, files: Files) {
+  return Object.entries(files).flatMap(([path, entry]) =>
+    entry === undefined ? [] : [[posix.join(folder, path), entry] as const],
+  );
+}
+
+/** A machine in memory with two sides, in `/old` and `/new`, and this version of ansible-core. */
+export function systemWithSides(old: Files, current: Files, version = '2.22.0') {
+  const files = {
+    ...Object.fromEntries([...copy('/old', old), ...copy('/new', current)]),
+    '/python/ansible/release.py': `__version__ = '${version}'\n`,
+  };
+  return memorySystem(files, { cwd: '/new', env: { PYTHONPATH: '/python' } });
 }
 
 /** Takes the folder above a project out of the absolute paths in an output. */

@@ -1,7 +1,7 @@
 /** `diff --tasks` compares the refusals of Ansible one by one. */
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
-import { memorySystem } from '../../support/memory-system.js';
+import { systemWithSides } from '../../support/diff-edits.js';
 
 const main = 'roles/shop/tasks/main.yml';
 const more = 'roles/shop/tasks/a.yml';
@@ -17,14 +17,7 @@ type Files = Readonly<Record<string, string>>;
 
 /** The place and the reason of each refusal in the report. */
 async function listRefusals(edits: Files, old: Files = {}): Promise<readonly string[]> {
-  const side = (folder: string, files: Files): Files =>
-    Object.fromEntries(Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text]));
-  const files = {
-    ...side('/old', { ...project, ...old }),
-    ...side('/new', { ...project, ...old, ...edits }),
-    '/python/ansible/release.py': "__version__ = '2.22.0'\n",
-  };
-  const system = memorySystem(files, { cwd: '/new', env: { PYTHONPATH: '/python' } });
+  const system = systemWithSides({ ...project, ...old }, { ...project, ...old, ...edits });
   const { stdout, stderr } = await runCommandLine(system, ['diff', '/old', '/new', '--tasks']);
   expect(stderr).to.equal('');
   const refusals = [...stdout.matchAll(/(\w+\.yml:\d+).*\n +Ansible refuses (.*)/g)];

@@ -1,23 +1,18 @@
 /** A condition that gives no boolean, in `diff --tasks` and `tasks`, with the versions that refuse it and those that do not. */
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
-import { memorySystem } from '../../support/memory-system.js';
+import { systemWithSides } from '../../support/diff-edits.js';
 
 const variables = '{full: [a], empty: [], word: "true", flag: true}';
 
 /** `«old→new»` in the tasks gives both sides. */
 function run(line: string, tasks: string, version = '2.19.0', settings = '') {
-  const side = (folder: string, part: string) => ({
-    [`${folder}/inventory.yaml`]: `hosts: [{name: web1, vars: ${variables}}]\n`,
-    [`${folder}/ansible.cfg`]: `[defaults]\n${settings}\n`,
-    [`${folder}/site.yml`]: `- hosts: all\n  tasks: [${tasks.replaceAll(/«([^→]*)→([^»]*)»/g, part)}]\n`,
+  const side = (part: string) => ({
+    'inventory.yaml': `hosts: [{name: web1, vars: ${variables}}]\n`,
+    'ansible.cfg': `[defaults]\n${settings}\n`,
+    'site.yml': `- hosts: all\n  tasks: [${tasks.replaceAll(/«([^→]*)→([^»]*)»/g, part)}]\n`,
   });
-  const files = {
-    ...side('/old', '$1'),
-    ...side('/new', '$2'),
-    '/python/ansible/release.py': `__version__ = '${version}'\n`,
-  };
-  const system = memorySystem(files, { cwd: '/new', env: { PYTHONPATH: '/python' } });
+  const system = systemWithSides(side('$1'), side('$2'), version);
   return runCommandLine(system, line.split(' '));
 }
 
