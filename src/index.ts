@@ -4,16 +4,11 @@
  * problems are returned as diagnostics. They are synchronous, except that `loadApplied` and
  * `resolveApplied` return a promise if upstream states must be read. See `docs/library.md`.
  */
-import { formatLocation } from './base/source/position.js';
-import type { Span } from './base/source/source.js';
-
 export { emitHost, emitList } from './ansible/output/list.js';
 export type { Declarations } from './inventory/check/types.js';
 export { describeCode, urlOfCode } from './base/diagnostics/catalogue.js';
 export type { CodeDescription, Example } from './base/diagnostics/code-description.js';
-export type { Code, Severity } from './base/diagnostics/codes.js';
-export type { FormerCode } from './base/diagnostics/former-codes.js';
-export { libraryCodes as codes } from './base/diagnostics/library-codes.js';
+export { codes, type Code, type Severity } from './base/diagnostics/codes.js';
 export {
   hasErrors,
   inFileOrder,
@@ -60,6 +55,3 @@ export type { Source, Span } from './base/source/source.js';
 export type { DeclaredVariable, DeclaredVariables } from './inventory/types/declared-variables.js';
 export { typeToSchema, type JsonSchema } from './inventory/types/schema.js';
 export { typeText, type Type } from './inventory/types/type.js';
-
-/** @deprecated Use `formatLocation`. */
-export const placeOf: (span: Span) => string = formatLocation;

@@ -10,8 +10,8 @@ const orders: readonly (readonly [written: string, commandFirst: string])[] = [
   ['fleet graph --vars', 'graph --vars --inventory fleet'],
   ['--color fleet show --host web1', 'show --color --host web1 --inventory fleet'],
   ['validate show', 'validate show'],
-  ['render --list', '--list --inventory render'],
-  ['render validate', 'validate --inventory render'],
+  ['collection --list', '--list --inventory collection'],
+  ['tasks cache', 'tasks cache'],
   ['render web1 hosts', 'render web1 hosts'],
   ['--list fleet', '--list fleet'],
 ];

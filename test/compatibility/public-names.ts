@@ -3,25 +3,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse, parseAllDocuments } from 'yaml';
-import { memo } from '../../src/base/data/memo.js';
 import type * as Library from '../../src/index.js';
 import { run } from '../../scripts/tools/ansible-core.mjs';
 
-/** By checkout. The help is the same in every project. */
-const helpNames = new Map<string, Promise<string[]>>();
-
-type RunLine = (line: string) => ReturnType<typeof run>;
-
-/** `project` is a release's folder, with its inventories, states and the `commands.txt` for `runLine`. */
-export async function listPublicNames(
-  checkout: string,
-  project: string,
-  runLine: RunLine = (line) => runCheckout(checkout, project, line),
-): Promise<string[]> {
+/** `project` is a release's folder, with its inventories, states and the `commands.txt` to run. */
+export async function listPublicNames(checkout: string, project: string): Promise<string[]> {
   const names = [
-    ...(await listLibraryNames(checkout, project)),
-    ...(await memo(helpNames, checkout, () => listHelpNames(checkout, project))),
-    ...(await listOutputNames(project, runLine)),
+    ...(await listLibraryNames(checkout)),
+    ...(await listHelpNames(checkout, project)),
+    ...(await listOutputNames(checkout, project)),
     ...listIntegrationNames(checkout),
   ];
   return [...new Set(names)].sort();
@@ -32,45 +22,19 @@ export function runCheckout(checkout: string, cwd: string, line: string): Return
   return run(join(checkout, 'bin/inventory-script'), line.split(' '), { cwd, env });
 }
 
-async function listLibraryNames(checkout: string, project: string): Promise<string[]> {
+async function listLibraryNames(checkout: string): Promise<string[]> {
   const read = (path: string): string => readFileSync(join(checkout, path), 'utf8');
   const manifest = JSON.parse(read('package.json')) as { main: string; types: string };
   const library = (await import(
     pathToFileURL(join(checkout, manifest.main)).href
   )) as typeof Library;
-  const resolution = await library.resolveApplied(
-    library.nodeSystem,
-    join(project, 'fleet/inventory.yaml'),
-  );
-  const { loaded, resolved } = resolution;
-  const [host] = resolved.hosts;
-  const objects = {
-    Assignment: host?.services[0],
-    codes: library.codes,
-    'codes[CODE]': library.codes['load/not-found'],
-    Diagnostic: library.validatePath(library.nodeSystem, join(project, 'broken.yaml'))
-      .diagnostics[0],
-    Host: host?.host,
-    HostDefinition: host?.host.definition,
-    Inventory: loaded.inventory,
-    LoadedInventory: loaded,
-    nodeSystem: library.nodeSystem,
-    Resolution: resolution,
-    ResolvedHost: host,
-    ResolvedInventory: resolved,
-    Service: host?.services[0]?.service,
-    Tag: host?.tags[0],
-    Workspace: loaded.workspace,
-  };
   const lists = read(manifest.types).matchAll(/(?<=^export (?:type )?\{)[^}]*/gm);
   return [
     ...Object.keys(library).map((name) => `export ${name}`),
     ...[...lists]
       .flatMap(([list]) => list.match(/\w+(?=\s*(?:,|$))/g) ?? [])
       .map((name) => `declared ${name}`),
-    ...Object.entries(objects).flatMap(([owner, object]) =>
-      Object.keys(object ?? {}).map((key) => `field ${owner}.${key}`),
-    ),
+    ...Object.keys(library.codes).map((code) => `code ${code}`),
   ];
 }
 
@@ -118,10 +82,10 @@ function listIntegrationNames(checkout: string): string[] {
   ];
 }
 
-async function listOutputNames(project: string, runLine: RunLine): Promise<string[]> {
+async function listOutputNames(checkout: string, project: string): Promise<string[]> {
   const names = [];
   for (const line of readFileSync(join(project, 'commands.txt'), 'utf8').trim().split('\n')) {
-    const { code, stdout } = await runLine(line);
+    const { code, stdout } = await runCheckout(checkout, project, line);
     const fields = stdout === '' ? [] : listFields(JSON.parse(stdout), '');
     names.push(...[`exits with ${code}`, ...fields].map((name) => `\`${line}\` ${name}`));
   }

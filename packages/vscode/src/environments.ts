@@ -14,7 +14,7 @@ export function showEnvironment(server: Server): Disposable {
   let requestCount = 0;
   const update = async (): Promise<void> => {
     const request = ++requestCount;
-    // An older program does not know the request.
+    // The request fails while the server does not run.
     const names = await server.environments().catch(() => []);
     if (request !== requestCount) return;
     item.text = `$(server-environment) ${findChosen(names) ?? allLabel}`;

@@ -66,7 +66,7 @@ export function mayUseInventory(
   );
 }
 
-/** Released programs run the playbooks of such a folder with the typed inventories beside it. */
+/** The playbooks of such a folder also run with the typed inventories beside it. */
 function isTypedOnly({ system }: Files, folder: string): boolean {
   return (
     findFormat(system, [folder]) === 'typed' &&

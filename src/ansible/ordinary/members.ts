@@ -87,7 +87,7 @@ function defineMembers(
     const withSpans = (): readonly Name[] => listed;
     const definition = {
       name: locate('host', name),
-      tags: { names: listed.map((group) => group.name), withSpans, places: withSpans },
+      tags: { names: listed.map((group) => group.name), withSpans },
       transport: undefined,
       vars: undefined,
       optOut: undefined,

@@ -105,7 +105,7 @@ function createSelector(
   merged: NonNullable<ResolvedInventory['merged']>,
 ): (selection: Selection) => Outcome<ResolvedInventory> {
   const typedNames = new Set(typed.listHosts());
-  const noTags = { names: [], withSpans: () => [], places: () => [] };
+  const noTags = { names: [], withSpans: () => [] };
   const added = (merged.whole.listed ?? merged.whole).hosts
     .filter(({ host }) => !typedNames.has(host.name))
     .map(({ host, ...rest }): ResolvedHost => {

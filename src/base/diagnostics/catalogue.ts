@@ -7,10 +7,9 @@ import packageJson from '../../../package.json' with { type: 'json' };
 import { catalogue } from './catalogue.generated.js';
 import type { CodeDescription, Example } from './code-description.js';
 import type { Code } from './codes.js';
-import { findCode, formerCodes, type FormerCode } from './former-codes.js';
 
-export function describeCode(code: Code | FormerCode): CodeDescription {
-  return catalogue[findCode(code)];
+export function describeCode(code: Code): CodeDescription {
+  return catalogue[code];
 }
 
 /** Returns the first sentence of the code's cause. */
@@ -30,11 +29,10 @@ export function findPublishedUrl(
 }
 
 /** The URL of the code's entry in the reference. If that is not published, a `data:` URL that holds the entry. */
-export function urlOfCode(code: Code | FormerCode): string {
-  const current = findCode(code);
+export function urlOfCode(code: Code): string {
   return (
-    findPublishedUrl(current) ??
-    `data:text/plain;charset=utf-8,${encodeURIComponent(`# ${current}\n\n${markdownOfCode(current)}`)}`
+    findPublishedUrl(code) ??
+    `data:text/plain;charset=utf-8,${encodeURIComponent(`# ${code}\n\n${markdownOfCode(code)}`)}`
   );
 }
 
@@ -46,10 +44,8 @@ export function anchorOfCode(code: string): string {
 /** The entry as Markdown, without a heading. */
 export function markdownOfCode(code: Code): string {
   const { cause, situation, example, fix, corrected } = catalogue[code];
-  const formerNames = Object.entries(formerCodes).filter(([, current]) => current === code);
   const parts = [
     cause,
-    ...formerNames.map(([name]) => `Its former name \`${name}\` is accepted too.`),
     ...(situation === undefined ? [] : [`**Example:** ${situation}`]),
     ...(example === undefined ? [] : markdownOfExample(example)),
     `**Fix:** ${fix}`,

@@ -25,8 +25,6 @@ export interface Diagnostic {
   readonly secrets?: readonly (readonly Span[])[];
   /** Alternative edits that fix it, the most likely first; absent if there are none. */
   readonly suggestions?: readonly Suggestion[];
-  /** How an earlier release reported the same mistake (`moved-findings.ts`). */
-  readonly formerly?: readonly FormerFinding[];
   readonly forGate?: GateWords;
 }
 
@@ -39,12 +37,6 @@ export interface GateWords {
   readonly cause: string;
   /** The name of the variable, argument or file that it is about, if that is not the text at its place. */
   readonly subject?: string;
-}
-
-export interface FormerFinding {
-  readonly code: Code;
-  readonly path: string;
-  readonly line: number;
 }
 
 /** A result that is usable even if there are diagnostics. */

@@ -139,10 +139,7 @@ export interface CommandUsage<F extends Flags = Flags, O extends Operands = Oper
   readonly isQuick?: true;
   /** True for commands that can take minutes, and so show progress even without a terminal. */
   readonly logsProgress?: true;
-  /**
-   * True if the name is read as FILE before `--list`, `--host` or a command. A command that is added
-   * after a release needs it, so that a folder with its name keeps working there.
-   */
+  /** True if the name is read as FILE before `--list`, `--host` or a command. Not for a command that takes a name. */
   readonly yieldsToFile?: true;
 }
 

@@ -33,7 +33,6 @@ export const ejectCommand = defineCommand({
     'inventory-script eject --output plain',
   ],
   prints: printsByFormat({ json: 'json' }),
-  yieldsToFile: true,
   logsProgress: true,
   run(context, options) {
     const { output, format, 'keep-files': keepsFiles } = options;

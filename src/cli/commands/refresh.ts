@@ -7,7 +7,6 @@ import { runRefresh } from '../refresh/run-refresh.js';
 export const refreshCommand = defineCommand({
   name: 'refresh',
   summary: 'fetch the hosts of the host sources into their snapshots, and show what changes',
-  yieldsToFile: true,
   operands: {
     SOURCE: {
       description: 'a host source; by default all of them',

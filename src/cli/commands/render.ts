@@ -16,7 +16,6 @@ export const renderCommand = defineCommand({
   name: 'render',
   summary:
     'list the files that the plays write on a host, or print one, with holes for what only a run knows',
-  yieldsToFile: true,
   operands: {
     HOST: { description: 'a host', offers: 'hosts', names: 'a host' },
     PATH: {

@@ -10,7 +10,6 @@ import { runTasks } from '../tasks/run-tasks.js';
 export const tasksCommand = defineCommand({
   name: 'tasks',
   summary: 'list the tasks that will run on a host, with their arguments, and why others will not',
-  yieldsToFile: true,
   operands: { HOST: { description: 'a host', offers: 'hosts', names: 'a host' } },
   flags: {
     tags: {

@@ -6,13 +6,12 @@ import {
   urlOfCode,
 } from '../../base/diagnostics/catalogue.js';
 import type { Example } from '../../base/diagnostics/code-description.js';
-import { codes, type Code } from '../../base/diagnostics/codes.js';
+import { codes, findCode, type Code } from '../../base/diagnostics/codes.js';
 import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
 import { suggestion } from '../../base/text/suggest.js';
 import { phrasesOf, wrap } from '../../base/text/wrap.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
-import { findCode } from '../../base/diagnostics/former-codes.js';
 
 const maxWidth = 100;
 

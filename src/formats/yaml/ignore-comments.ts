@@ -3,15 +3,13 @@
  * they suppress. A comment applies to its own line or, if it is alone on a line, to the next line
  * that is not a comment. Matching text inside a string does not count. Errors cannot be suppressed.
  */
-import { codes } from '../../base/diagnostics/codes.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import type { Diagnostic, FormerFinding } from '../../base/diagnostics/diagnostic.js';
+import { codes, findCode } from '../../base/diagnostics/codes.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isAnyLintCode } from '../../base/diagnostics/lint-codes.js';
 import { lineRange, positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Document } from './node.js';
 import { tokenFinder } from '../../base/yaml-tokens/sections.js';
-import { findCode } from '../../base/diagnostics/former-codes.js';
 
 export interface IgnoreComment {
   /** From the `#` to the end of the directive, including its reason. */
@@ -80,10 +78,7 @@ export function mayBeSilenced(name: string): boolean {
   return /^(?:import|eject)\//.test(code) ? isAnyLintCode(code) : codes[code].severity !== 'error';
 }
 
-/**
- * Filters out suppressed items. Adds the span of each code that suppressed something to `used`. A finding is
- * also suppressed if all those are that an earlier release reported for it with one code.
- */
+/** Filters out suppressed items. Adds the span of each code that suppressed something to `used`. */
 export function withoutSilenced<T>(
   items: readonly T[],
   diagnosticOf: (item: T) => Diagnostic,
@@ -95,26 +90,16 @@ export function withoutSilenced<T>(
   for (const { span, named, line } of comments) {
     const key = `${line} ${span.source.path}`;
     const codesOnLine = byLine.get(key) ?? new Map<string, Span>();
-    for (const ignoredCode of named) {
-      const code = findCode(ignoredCode.name);
-      if (code !== undefined && !codesOnLine.has(code)) codesOnLine.set(code, ignoredCode);
-    }
+    for (const ignored of named)
+      if (!codesOnLine.has(ignored.name)) codesOnLine.set(ignored.name, ignored);
     byLine.set(key, codesOnLine);
   }
-  const findNames = (findings: readonly FormerFinding[]): readonly Span[] => {
-    const names = findings.flatMap(
-      ({ code, path, line }) => byLine.get(`${line} ${path}`)?.get(code) ?? [],
-    );
-    return names.length === findings.length ? names : [];
-  };
   return items.filter((item) => {
-    const { code, span, severity, formerly = [] } = diagnosticOf(item);
+    const { code, span, severity } = diagnosticOf(item);
     if (severity === 'error' || !mayBeSilenced(code)) return true;
-    const own = { code, path: span.source.path, line: positionAt(span.source, span.start).line };
-    const names = [...groupedBy([own, ...formerly], (each) => each.code).values()].flatMap(
-      findNames,
-    );
-    for (const name of names) used?.add(name);
-    return names.length === 0;
+    const { line } = positionAt(span.source, span.start);
+    const name = byLine.get(`${line} ${span.source.path}`)?.get(code);
+    if (name !== undefined) used?.add(name);
+    return name === undefined;
   });
 }

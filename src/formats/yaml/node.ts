@@ -151,8 +151,6 @@ export interface ListNode extends NodeBase {
   readonly items: readonly Node[];
   /** `!append`: adds to the lower list. */
   readonly marker?: MarkerFor<'list'> | undefined;
-  /** @deprecated Never set: read `items`. */
-  readonly words?: readonly string[] | undefined;
 }
 
 /**

@@ -2,7 +2,7 @@
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isPlaceholder, type HostRecord } from '../model/host-source.js';
 import type { Name, NameList } from '../model/inventory.js';
-import { nameList, textOf } from '../model/read.js';
+import { textOf } from '../model/read.js';
 import { isTagName } from '../model/safe-name.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node, type StringNode } from '../../formats/yaml/node.js';
@@ -48,9 +48,10 @@ function listTags(items: readonly TagItem[], record: HostRecord): NameList {
   const spans = new Map<string, Span>();
   for (const { span, select } of items)
     for (const name of select(record)) if (!spans.has(name)) spans.set(name, span);
-  return nameList([...spans.keys()], () =>
-    [...spans].map(([name, span]) => ({ name, ...spanOf(span) })),
-  );
+  return {
+    names: [...spans.keys()],
+    withSpans: () => [...spans].map(([name, span]) => ({ name, ...spanOf(span) })),
+  };
 }
 
 function compileItem(context: EntryContext, node: StringNode, selectable: Name[]): TagItem {

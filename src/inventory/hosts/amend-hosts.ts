@@ -10,7 +10,6 @@ import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';
 import { transportLayerOf } from '../model/host-owner.js';
 import type { Host, HostDefinition, NameList } from '../model/inventory.js';
-import { nameList } from '../model/read.js';
 import { clashesAt } from '../resolve/conflicts.js';
 import { findAmendmentClashes, mergeAmendedVars, reportAmendmentClash } from './amend-values.js';
 import { matchAmendments, type KnownHosts } from './match-amendments.js';
@@ -61,13 +60,16 @@ function mergeDisabled(
 function joinTags(lists: readonly NameList[]): NameList {
   const [first] = lists;
   if (first && lists.every((list) => list === first || list.names.length === 0)) return first;
-  return nameList([...new Set(lists.flatMap(({ names }) => names))], () => {
-    const mentions = groupedBy(
-      lists.flatMap((list) => list.withSpans()),
-      ({ name }) => name,
-    );
-    return [...mentions.values()].map(([mention]) => mention);
-  });
+  return {
+    names: [...new Set(lists.flatMap(({ names }) => names))],
+    withSpans() {
+      const mentions = groupedBy(
+        lists.flatMap((list) => list.withSpans()),
+        ({ name }) => name,
+      );
+      return [...mentions.values()].map(([mention]) => mention);
+    },
+  };
 }
 
 function findConflicts(host: string, amendments: readonly HostDefinition[]): Diagnostic[] {

@@ -14,7 +14,6 @@ import type {
   Inclusion,
   NameList,
 } from '../model/inventory.js';
-import { nameList } from '../model/read.js';
 import { findField } from '../model/transport.js';
 
 export interface DefaultedFiles {
@@ -130,9 +129,12 @@ function addTags(hostTags: NameList, defaults: readonly HostDefaults[]): NameLis
   const newNames = new Set<string>();
   for (const { tags } of added)
     for (const name of tags.names) if (!names.has(name)) newNames.add(name);
-  return nameList([...hostTags.names, ...newNames], () => {
-    const missing = new Set(newNames);
-    const defaultTags = added.flatMap(({ tags }) => tags.withSpans());
-    return [...hostTags.withSpans(), ...defaultTags.filter(({ name }) => missing.delete(name))];
-  });
+  return {
+    names: [...hostTags.names, ...newNames],
+    withSpans() {
+      const missing = new Set(newNames);
+      const defaultTags = added.flatMap(({ tags }) => tags.withSpans());
+      return [...hostTags.withSpans(), ...defaultTags.filter(({ name }) => missing.delete(name))];
+    },
+  };
 }

@@ -212,10 +212,6 @@ class TagsOfMember implements NameList {
     ];
   }
 
-  places(): readonly Name[] {
-    return this.withSpans();
-  }
-
   private listAdded(): readonly Choice[] {
     const { host, choices } = this.member;
     if (host.definition.tags.names.length === 0) return choices;

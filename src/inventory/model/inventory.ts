@@ -18,8 +18,6 @@ export interface NameList {
   readonly names: readonly string[];
   /** Returns `names` with their spans, in the same order. */
   withSpans(): readonly Name[];
-  /** @deprecated Use `withSpans`. */
-  places(): readonly Name[];
 }
 
 /** One entry of `hosts`. It defines several hosts if its name contains a range. */

@@ -69,18 +69,9 @@ class ListedNames implements NameList {
   withSpans(): readonly Name[] {
     return this.list.items.flatMap((item) => nameOf(item) ?? []);
   }
-
-  places(): readonly Name[] {
-    return this.withSpans();
-  }
 }
 
-/** Names that are not written as one list. */
-export function nameList(names: readonly string[], withSpans: () => readonly Name[]): NameList {
-  return { names, withSpans, places: withSpans };
-}
-
-export const noNames: NameList = nameList([], () => []);
+export const noNames: NameList = { names: [], withSpans: () => [] };
 
 export function itemsOf(map: MapNode, key: string): readonly Node[] {
   const value = findEntry(map, key)?.value;
@@ -111,8 +102,8 @@ export function nonEmptyTextAt(map: MapNode | undefined, key: string): Spanned<s
 
 /** The names of all lists in their order, with any repetitions. */
 export function joinNameLists(lists: readonly NameList[]): NameList {
-  return nameList(
-    lists.flatMap(({ names }) => names),
-    () => lists.flatMap((list) => list.withSpans()),
-  );
+  return {
+    names: lists.flatMap(({ names }) => names),
+    withSpans: () => lists.flatMap((list) => list.withSpans()),
+  };
 }

@@ -7,8 +7,6 @@ import type { Span } from '../../base/source/source.js';
 import type { Declarations } from '../check/types.js';
 import type { Workspace } from '../load/load.js';
 import type { ResolvedInventory } from './resolve.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { formerlyAs } from '../../base/diagnostics/moved-findings.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Steps } from '../../base/data/steps.js';
 import {
@@ -82,13 +80,7 @@ function addOddBlanks(
   const scalars = new Set(blanks.map(({ scalar }) => positionKey(scalar)));
   const isReplaced = ({ code, span }: Diagnostic): boolean =>
     code === 'check/variable-name' && scalars.has(positionKey(span));
-  const replaced = groupedBy(diagnostics.filter(isReplaced), ({ span }) => positionKey(span));
-  return [
-    ...diagnostics.filter((each) => !isReplaced(each)),
-    ...blanks.map((blank) =>
-      formerlyAs(warnOfOddBlank(blank), replaced.get(positionKey(blank.scalar)) ?? []),
-    ),
-  ];
+  return [...diagnostics.filter((each) => !isReplaced(each)), ...blanks.map(warnOfOddBlank)];
 }
 
 function positionKey({ source, start }: Span): string {

@@ -65,14 +65,11 @@ export function derivedControlPath({ implied }: Host): Node | undefined {
   return implied?.find(({ name }) => name === controlPathVariable)?.value;
 }
 
-const currentForm = /^%\(directory\)s\/\{\{ \(\['[^{}]+ \| hash\)\[:12\] \}\}-%%p/;
-
-/** Inventories that earlier releases have ejected still have paths of this form. */
-const earlierForm = /^%\(directory\)s\/(?:\w+|\{\{ \(\('\w+' ~ inventory_file\)[^{}]+\}\})-?%%/;
+const derivedForm = /^%\(directory\)s\/\{\{ \(\['[^{}]+ \| hash\)\[:12\] \}\}-%%p/;
 
 /** Whether a text that Ansible has read is such a path. */
 export function looksLikeDerivedPath(text: string): boolean {
-  return currentForm.test(text) || earlierForm.test(text);
+  return derivedForm.test(text);
 }
 
 /** Like `looksLikeDerivedPath`, for the value of a variable. */

@@ -3,7 +3,6 @@
  */
 import type { Code } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Related } from '../../base/diagnostics/diagnostic.js';
-import { formerlyAs } from '../../base/diagnostics/moved-findings.js';
 import type { ConditionResult, EvalResult, ExpressionError } from '../expr/expressions.js';
 import { spanWithin } from '../../base/source/span-within.js';
 import type { Span, Spanned } from '../../base/source/source.js';
@@ -103,7 +102,7 @@ export function faultCollector(
       add(notEvaluated(subject, text, error), host);
     },
     diagnostics: (describeHosts, hostCount) => [
-      ...[...causes.values()].map((cause) => describeCause(cause, describeHosts, hostCount)),
+      ...[...causes.values()].map((cause) => describeCause(cause, describeHosts)),
       ...[...skipped.values()].filter((record) => record.count === hostCount).map(describeSkip),
     ],
   };
@@ -123,19 +122,12 @@ function addCause(causes: Map<string, FaultCause>, fault: ExpressionFault, host:
   else if (cause.hosts.at(-1) !== host) cause.hosts.push(host);
 }
 
-function describeCause(
-  { fault, hosts }: FaultCause,
-  describeHosts: DescribeHosts,
-  hostCount: number,
-): Diagnostic {
+function describeCause({ fault, hosts }: FaultCause, describeHosts: DescribeHosts): Diagnostic {
   const { code, span, before, after = '', related = [], help } = fault;
-  const finding = diagnostic(code, span, `${before}${describeHosts(hosts)}${after}`, {
+  return diagnostic(code, span, `${before}${describeHosts(hosts)}${after}`, {
     related,
     help,
   });
-  return hosts.length === hostCount
-    ? formerlyAs(finding, [{ code: 'resolve/expression-skipped', span }])
-    : finding;
 }
 
 function notEvaluated(

@@ -65,8 +65,6 @@ export interface Layer {
     /** Set for a file that is read by the later of two vars plugins. */
     readonly isOfLaterPlugin?: true;
   };
-  /** @deprecated Use `rank`. */
-  readonly standing?: Layer['rank'];
 }
 
 export interface RankedGroup {

@@ -225,7 +225,6 @@ function resolveMembers(
         variables: variablesOf(host),
         composed: noVariables,
         constructedGroups: noGroups,
-        madeGroups: noGroups,
       };
     }
   }
@@ -301,12 +300,10 @@ function withConstructed(
   if (composed.size + groups.size === 0) return hosts;
   return hosts.map((resolvedHost) => {
     const { name } = resolvedHost.host;
-    const constructedGroups: ResolvedHost['constructedGroups'] = () => membershipsOf(groups, name);
     return {
       ...resolvedHost,
       composed: composed.get(name) ?? [],
-      constructedGroups,
-      madeGroups: constructedGroups,
+      constructedGroups: () => membershipsOf(groups, name),
     };
   });
 }

@@ -48,8 +48,6 @@ export interface ResolvedHost {
     /** All its layers, lowest first. */
     listLayers(): readonly Layer[];
   };
-  /** @deprecated Use `constructedGroups`. */
-  madeGroups(): readonly Membership[];
 }
 
 export interface ResolvedInventory {

@@ -17,8 +17,6 @@ import { includeChains, type TagSet } from './tag-sets.js';
 export interface Assignment {
   readonly service: Service;
   readonly tagService: TagService;
-  /** @deprecated Use `tagService`. */
-  readonly given: TagService;
   readonly tag: Tag;
 }
 
@@ -48,7 +46,7 @@ export function assignServices(
     for (const tagService of tag.services) {
       const service = services.get(tagService.name);
       if (service !== undefined && !byService.has(service))
-        byService.set(service, { service, tagService, given: tagService, tag });
+        byService.set(service, { service, tagService, tag });
     }
   }
   const assigned = [...byService.values()];

@@ -108,12 +108,7 @@ function variableDifferences(
   for (const [name, expected] of before) {
     const actual = after.get(name);
     if (actual === undefined) add(name, `\`${name}\` is only set in the sources`, 'sources');
-    // A project that an earlier release has ejected has the socket in that release's form.
-    else if (
-      !identical(expected, actual) &&
-      !(isOwnSocket(name, expected) && isOwnSocket(name, actual))
-    )
-      add(name, valueDifference(name, expected, actual));
+    else if (!identical(expected, actual)) add(name, valueDifference(name, expected, actual));
   }
   for (const name of after.keys())
     if (!before.has(name) && !ownVariable.test(name) && !isOwnSocket(name, after.get(name)))

@@ -13,7 +13,7 @@ import { fixOfAdopted } from './adopted.js';
 import type { Finding } from './finding.js';
 import { elsewhereFinder, lintedOf, type LintedOptions } from './linted.js';
 import { runRules } from './run-rules.js';
-import { findLevel, withLintLevel, readSettings, type LintSettings } from './settings.js';
+import { withLintLevel, readSettings, type LintSettings } from './settings.js';
 import { withDisabledHosts } from './with-disabled.js';
 
 /** Returns all findings of an inventory. */
@@ -100,7 +100,7 @@ function isAdopted(diagnostic: Diagnostic, settings: LintSettings): boolean {
   return (
     diagnostic.severity === 'error' ||
     isLintCode(diagnostic.code) ||
-    findLevel(diagnostic, settings) !== undefined
+    settings.levelOf(diagnostic.code) !== undefined
   );
 }
 

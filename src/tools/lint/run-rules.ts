@@ -3,14 +3,12 @@
  * settings give them their levels, and then those with one cause are folded.
  * If one mistake breaks two rules, only the finding that names the cause is reported. The other stays if it is
  * an error, if its level is higher, or if the first is turned off. A comment that silences the first hides the
- * other only if that is a hint. A finding also obeys the comments and levels of a former code (`moved-findings.ts`).
- * One in an installed role gets other advice (`installed-advice.ts`).
+ * other only if that is a hint. A finding in an installed role gets other advice (`installed-advice.ts`).
  */
 import type { Steps } from '../../base/data/steps.js';
 import { secretsOf } from '../../base/diagnostics/conceal.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { foldFindings } from '../../base/diagnostics/folding.js';
-import { linkMovedFindings } from '../../base/diagnostics/moved-findings.js';
 import type { Span } from '../../base/source/source.js';
 import { applyLevels } from './apply-levels.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
@@ -74,16 +72,14 @@ export function* collectFindings(
     ...resolution?.silencing,
     sources: resolution?.loaded.workspace.documents.map(({ source }) => source) ?? [],
   });
-  const validated = resolution?.silencing?.unfiltered.map(plain) ?? [];
-  const link = linkMovedFindings([...validated, ...ofTyped, ...ofProject]);
   const asInstalled = (finding: RuleFinding): RuleFinding | undefined =>
     files && adviseOnInstalled(files.use.project, finding);
   const reported = [
     // For these, the editor offers to add the comment.
-    ...silencer.filter(ofTyped.map(link)).map((finding) => asInstalled(finding) ?? finding),
+    ...silencer.filter(ofTyped).map((finding) => asInstalled(finding) ?? finding),
     // A comment for one of Ansible's warnings also silences the findings that stand for it.
     ...silencer
-      .filter(reviseAnsibleWarnings(silencer.filter(ofProject.map(link)), inputs))
+      .filter(reviseAnsibleWarnings(silencer.filter(ofProject), inputs))
       .map(
         (finding) =>
           asInstalled(finding) ??

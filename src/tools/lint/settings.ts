@@ -3,14 +3,13 @@
  * the entry file's syntax tree, so that other commands do not pay for it. `ansible.cfg` sets levels
  * for both kinds of inventory.
  */
-import { codes, type Code, type Severity } from '../../base/diagnostics/codes.js';
+import { codes, findCode, type Code, type Severity } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isLintCode, isAnyLintCode } from '../../base/diagnostics/lint-codes.js';
 import type { Help } from '../../base/diagnostics/suggestion.js';
 import type { Workspace } from '../../inventory/load/load.js';
 import { suggestName, unknownNameHelp } from '../../formats/yaml/advice.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
-import { findCode } from '../../base/diagnostics/former-codes.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { System } from '../../base/platform/system.js';
 import { type Span, startOf } from '../../base/source/source.js';
@@ -73,20 +72,12 @@ function locateKey(system: System, path: string, key: string): Span {
   return start < 0 ? startOf(source) : { source, start, end: start + key.length };
 }
 
-/** The level of a finding's own code, or else that of a code which it had in an earlier release. */
-export function findLevel(
-  { code, formerly = [] }: Diagnostic,
-  { levelOf }: LintSettings,
-): LintLevel | undefined {
-  return levelOf(code) ?? formerly.map((former) => levelOf(former.code)).find(Boolean);
-}
-
 /** The diagnostic with the severity set in the inventory; undefined if it is off. */
 export function withLintLevel(
   original: Diagnostic,
   settings: LintSettings,
 ): Diagnostic | undefined {
-  const level = original.severity === 'error' ? undefined : findLevel(original, settings);
+  const level = original.severity === 'error' ? undefined : settings.levelOf(original.code);
   if (level === 'off') return undefined;
   return level === undefined ? original : { ...original, severity: level };
 }

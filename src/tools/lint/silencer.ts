@@ -3,7 +3,6 @@
  * silenced by a comment anywhere in it. So is a syntax error, whose place may be inside a value.
  */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { findCode } from '../../base/diagnostics/former-codes.js';
 import { overlapTest } from '../../base/source/ranges.js';
 import { type Span, type Source, isNowhere } from '../../base/source/source.js';
 import {
@@ -50,28 +49,18 @@ export function createSilencer(
   const named = new Map<string, Span[]>();
   for (const ignored of inFiles.flatMap((comment) => comment.named))
     for (const path of pathAndParents(realPath(ignored.source)))
-      memo(named, `${findCode(ignored.name) ?? ''} ${path}`, () => []).push(ignored);
+      memo(named, `${ignored.name} ${path}`, () => []).push(ignored);
   const used = new Set<Span>(typed.used);
-  const isSilencedWhole = ({ code, span, severity, formerly = [] }: Diagnostic): boolean => {
+  const isSilencedWhole = ({ code, span, severity }: Diagnostic): boolean => {
     if (!isAboutFile(code, span) || isNowhere(span) || severity === 'error') return false;
-    const inSameFile = formerly.filter(({ path }) => path === span.source.path);
-    const matches = [{ code }, ...inSameFile].flatMap(
-      (each) => named.get(`${each.code} ${realPath(span.source)}`) ?? [],
-    );
+    const matches = named.get(`${code} ${realPath(span.source)}`) ?? [];
     for (const match of matches) used.add(match);
     return matches.length > 0;
   };
-  const relocate = (finding: Diagnostic): Diagnostic => {
-    const { span, formerly = [] } = finding;
-    return {
-      ...finding,
-      formerly: formerly.map((former) => ({
-        ...former,
-        path: sources.get(findTarget(former.path))?.path ?? former.path,
-      })),
-      span: { ...span, source: sources.get(realPath(span.source)) ?? span.source },
-    };
-  };
+  const relocate = ({ span, ...finding }: Diagnostic): Diagnostic => ({
+    ...finding,
+    span: { ...span, source: sources.get(realPath(span.source)) ?? span.source },
+  });
   const filter: Silencer['filter'] = (findings) =>
     withoutSilenced(findings, ({ diagnostic }) => relocate(diagnostic), comments, used).filter(
       ({ diagnostic }) => !isSilencedWhole(diagnostic),

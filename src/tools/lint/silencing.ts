@@ -1,11 +1,10 @@
 /** Finds ignore comments that have no effect or contain an unknown code. */
-import { codes } from '../../base/diagnostics/codes.js';
+import { codes, findCode } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { mayBeSilenced, type IgnoreComment } from '../../formats/yaml/ignore-comments.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import { plain, type Finding } from './finding.js';
 import { suggestedCode, configSection } from './settings.js';
-import { findCode } from '../../base/diagnostics/former-codes.js';
 
 /** Adds to the help of a warning how to silence it. A JSON file and an encrypted one take no comment. */
 export function withSilencingHelp(finding: Diagnostic, takesComment = true): Diagnostic {

@@ -1,8 +1,7 @@
 /** Decides which ignore comments a run must not call unused, because another run may need them. */
 import { join } from 'node:path';
 import { once } from '../../base/data/memo.js';
-import type { Code } from '../../base/diagnostics/codes.js';
-import { findCode } from '../../base/diagnostics/former-codes.js';
+import { findCode, type Code } from '../../base/diagnostics/codes.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { listTaskSources } from './conditions/written-conditions.js';

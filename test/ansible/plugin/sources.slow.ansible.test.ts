@@ -160,13 +160,6 @@ const rows: Readonly<Record<string, Row>> = {
     prints:
       /^\[WARNING\]: cannot run `\/missing\/program` \(No such file or directory\); install what is missing, or set INVENTORY_SCRIPT_EXECUTABLE to the path of the program$/,
   },
-  'recognizes a program that does not know the plugin': {
-    files: withProgram(
-      '#!/bin/sh\necho "inventory-script: unknown flags --renew, --plugin-format (see inventory-script --help)" >&2; exit 2\n',
-    ),
-    hosts: '',
-    prints: misfit,
-  },
   'recognizes a program with another format': {
     files: withProgram(`#!/bin/sh\nexec '${tool}' "$1" --list --plugin-format=0\n`),
     hosts: '',

@@ -3,7 +3,6 @@ import { expect } from 'chai';
 import type { Tag } from '../../../src/inventory/model/inventory.js';
 import { tagSetsOf } from '../../../src/inventory/resolve/tag-sets.js';
 import { resolutionOf } from '../../support/diff-sides.js';
-import { nameList } from '../../../src/inventory/model/read.js';
 
 describe('tag sets', () => {
   it('stay distinct with more than 65,536 tags', () => {
@@ -18,7 +17,7 @@ describe('tag sets', () => {
     const equalAsText = [[49, 50, 51, 52, 53, 54], [123_456]];
     for (const orders of [...equalIn16Bits, ...equalAsText]) {
       const names = orders.map((order) => `t${order}`);
-      const set = tagSetOf({ ...definition, tags: nameList(names, () => []) });
+      const set = tagSetOf({ ...definition, tags: { names, withSpans: () => [] } });
       expect(set.tags.map(({ name }) => name)).to.deep.equal(names);
     }
   });

@@ -69,12 +69,6 @@ describe('doctor, about the socket of a host behind a jump,', () => {
       { ANSIBLE_SSH_CONTROL_PATH_DIR: longFolder },
       'ANSIBLE_SSH_CONTROL_PATH_DIR',
     ],
-    [
-      'measures a path that an earlier release has ejected',
-      inHostVars('ansible_control_path: "%(directory)s/1mided3%%C"'),
-      { HOME: homeOf(36) },
-      inConfig,
-    ],
   ];
   for (const [title, files, env, cure] of rows)
     it(title, async () => {

@@ -25,6 +25,7 @@ import {
 } from './vars-file-rows.js';
 import { writtenRows } from './written-rows.js';
 
+const byAlphabet = 'import/alphabetical-order';
 const [oldest] = await importServers(1);
 
 const inline = `${web}[web:vars]\nport=2\n`;
@@ -222,7 +223,7 @@ const silencing: readonly LintRow[] = [
   ],
   [
     'one of two folded values',
-    { ...twoGroups, 'group_vars/web.yml': `port: 1 # ${ignore('import/alphabet')}user: b\n` },
+    { ...twoGroups, 'group_vars/web.yml': `port: 1 # ${ignore(byAlphabet)}user: b\n` },
     ['group_vars/web.yml:2 warning import/alphabetical-order: `user` of group'],
   ],
   [

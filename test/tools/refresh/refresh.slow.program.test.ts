@@ -360,13 +360,4 @@ echo "$ANSIBLE_VAULT_PASSWORD_FILE $ANSIBLE_COLLECTIONS_PATH <$ANSIBLE_INVENTORY
         expect(statSync(join(project.cwd, `${command}.out`)).mode & 0o077, command).to.equal(0);
       }
     });
-
-  it('keeps a folder called refresh working as an operand', async () => {
-    const project = sourceProject({
-      'refresh/inventory.yaml': 'hosts: [{name: a, vars: {x: 1}}]\n',
-    });
-    expect((await project.run('refresh', '--list')).stdout).to.include('"a"');
-    expect((await project.run('refresh', '--host', 'a')).stdout).to.include('"x": 1');
-    expect((await project.run('refresh', 'hosts')).stdout).to.equal('a\n');
-  });
 });

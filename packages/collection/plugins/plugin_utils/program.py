@@ -15,8 +15,8 @@ from ansible.utils.display import Display
 from .listing import FORMAT, Listing, decode_listing
 from .shebang import PROGRAM
 
-# How the program refuses the flag, or this value of it.
-FORMAT_REFUSED = re.compile(r"inventory-script: (?:unknown flags? [^;(]*)?--plugin-format\b")
+# How the program refuses this format.
+FORMAT_REFUSED = re.compile(r"inventory-script: --plugin-format\b")
 ASSIGNMENT = re.compile(r"^(\w+=).*", re.DOTALL)
 EXIT_MISUSE = 2
 EXIT_NOT_FOUND = 127

@@ -4,10 +4,8 @@ import { findVarsParent } from '../../../ansible/files/path-kind.js';
 import type { Project } from '../../../ansible/playbooks/model.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
-import { startOf, type Source, type Span } from '../../../base/source/source.js';
+import type { Source, Span } from '../../../base/source/source.js';
 import type { LintedFiles } from '../inputs.js';
-import { listGaps } from './play-gaps.js';
 import { listUnloadableFiles } from './unloadable-files.js';
 import type { YamlFault } from '../../../ansible/playbooks/refusals/yaml-faults.js';
 
@@ -15,16 +13,13 @@ export function findBrokenFiles({ use, listUnread }: LintedFiles): readonly Fold
   const { project } = use;
   const faults = listUnloadableFiles(use);
   if (faults.size === 0) return [];
-  const collectPaths = (places: readonly { readonly span: Span }[]): ReadonlySet<string> =>
-    new Set(places.map(({ span }) => project.files.system.realPath(span.source.path)));
   // A variables file of a known host has the warning `ansible/unread-vars-file`.
-  const ofHosts = collectPaths(listUnread());
-  const unchecked = collectPaths(listGaps(project).filter(({ kind }) => kind === 'invalid'));
-  return [...faults].flatMap(([path, fault]) => {
-    if (ofHosts.has(path)) return [];
-    const former = { code: 'lint/not-checked', span: startOf(fault.span.source) } as const;
-    return { diagnostic: formerlyAs(report(project, fault), unchecked.has(path) ? [former] : []) };
-  });
+  const ofHosts = new Set(
+    listUnread().map(({ span }) => project.files.system.realPath(span.source.path)),
+  );
+  return [...faults].flatMap(([path, fault]) =>
+    ofHosts.has(path) ? [] : { diagnostic: report(project, fault) },
+  );
 }
 
 function report(project: Project, { span, cause, help }: YamlFault): Diagnostic {

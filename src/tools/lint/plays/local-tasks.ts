@@ -10,7 +10,6 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
 import { spanOf } from '../../../base/source/source.js';
 import { someNames } from '../../../base/text/some-names.js';
 import type { Entry } from '../../../formats/yaml/node.js';
@@ -77,7 +76,7 @@ function report(
         : delegate,
   });
   return {
-    diagnostic: formerlyAs(finding, [{ code: 'lint/lost-keyword', span }]),
+    diagnostic: finding,
     fold: { key: `${identifyEntry(type)} ${hosts}`, name: 'connection', describe: () => message },
   };
 }

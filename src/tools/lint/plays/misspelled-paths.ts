@@ -17,7 +17,6 @@ import { isInSupplyLists, mayBeSupplied } from '../../../ansible/playbooks/role-
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { once, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
 import { textAt, type Span } from '../../../base/source/source.js';
 import { asWord, suggestName } from '../../../formats/yaml/advice.js';
 import type { RuleFinding } from '../finding.js';
@@ -42,12 +41,7 @@ function findMisspelledRoles(project: Project): readonly RuleFinding[] {
     contentsOf(project, play).gaps.flatMap((gap) => {
       const meant = unchecked.delete(gap) ? findMeantRole(project, play, gap) : undefined;
       if (meant === undefined) return [];
-      const { name, span } = gap;
-      const finding = formerlyAs(report('role', name, span, meant), [
-        { code: 'lint/not-checked', span },
-        { code: 'lint/uncommitted-role', span },
-      ]);
-      return { diagnostic: finding, meant };
+      return { diagnostic: report('role', gap.name, gap.span, meant), meant };
     }),
   );
 }
@@ -79,9 +73,7 @@ function findMisspelledFiles(
 ): readonly RuleFinding[] {
   const { use } = files;
   const { project } = use;
-  const copied = new Set(
-    listNamedByTasks(project).filter(({ subfolder }) => subfolder === 'files'),
-  );
+  const copied = listNamedByTasks(project).filter(({ subfolder }) => subfolder === 'files');
   const isNamedAfterHost = createHostTest(files, hosts);
   return [...copied, ...listLookedUpFiles(files, hosts)].flatMap((named) => {
     if (!isMissing(use, named)) return [];
@@ -90,10 +82,7 @@ function findMisspelledFiles(
     if (near === undefined || mayBeElsewhere(project, near) || isNamedAfterHost(near)) return [];
     if (listPreparedNames(use).has(basename(name))) return [];
     const finding = report(subfolder === 'files' ? 'file' : 'template', name, span, near.name);
-    const former = copied.has(named)
-      ? [{ code: 'lint/missing-file', span: finding.span } as const]
-      : [];
-    return { diagnostic: formerlyAs(finding, former), meant: near.name };
+    return { diagnostic: finding, meant: near.name };
   });
 }
 

@@ -19,7 +19,6 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
 import { spanOf, type Source, type Span } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
@@ -132,10 +131,7 @@ function report(entry: Entry, map: string, isMapSet: boolean, isInInventory: boo
       : `set the whole map, as in \`${nested}\` with its other keys, or write \`${flat}\` and read that in the map`,
   });
   return {
-    // Since ansible-core 2.19, Ansible warns of such a name when it reads an inventory.
-    diagnostic: isInInventory
-      ? formerlyAs(finding, [{ code: 'import/ansible-warning', span }])
-      : finding,
+    diagnostic: finding,
     fold: {
       key: `${map} ${source.path}`,
       name,

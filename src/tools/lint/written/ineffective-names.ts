@@ -11,7 +11,6 @@ import { listRoles } from '../../../ansible/playbooks/all-files.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../../base/diagnostics/folding.js';
-import { formerlyAs } from '../../../base/diagnostics/moved-findings.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { spanOf, textAt } from '../../../base/source/source.js';
 import { reservedByAnsible } from '../../../inventory/check/ansible-names.js';
@@ -33,14 +32,8 @@ export function findIneffectiveNames(
   );
   return [...groupedBy(variables, ({ name }) => name)].flatMap(([name, places]) => {
     const findings = (isOwnName(name) ? checkOwnName : checkSetting)(name, places, files);
-    // Since ansible-core 2.19, Ansible warns of these names when it reads an inventory.
-    const isWarnedOf =
-      hosts?.inventory.format === 'ansible' &&
-      (reservedByAnsible.has(name) || name === 'environment' || name === 'vars');
     return findings.map((finding) => ({
-      diagnostic: isWarnedOf
-        ? formerlyAs(finding, [{ code: 'import/ansible-warning', span: finding.span }])
-        : finding,
+      diagnostic: finding,
       // That finding names the variable which was meant.
       explainedBy:
         finding.code === 'lint/missing-prefix' && finding.severity === 'warning'

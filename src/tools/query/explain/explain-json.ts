@@ -1,4 +1,4 @@
-/** The JSON of `explain`, as `docs/json.md` describes it. Programs rely on it, so a field is never renamed or removed. */
+/** The JSON of `explain`, as `docs/json.md` describes it. */
 import type { GapJson } from '../../../ansible/playbooks/gap-messages.js';
 
 /** JSON text that is embedded unchanged in other JSON, so that numbers keep every digit. */

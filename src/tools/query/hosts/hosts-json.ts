@@ -12,7 +12,7 @@ import { displayVariables } from '../show/display-variables.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 
-/** One item of `hosts`. Programs rely on it, so a field is never renamed or removed. */
+/** One item of `hosts`. */
 export interface HostJson {
   readonly name: string;
   /** Only with `--disabled` or `--include-disabled`. */

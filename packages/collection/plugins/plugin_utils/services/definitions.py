@@ -9,7 +9,7 @@ from typing import Any
 
 from .components import File, Package, Process, Service, Tasks, Trigger
 from .failure import ServiceError
-from .fields import DEFINITION, OLDER_ROLE_STOP, find_unknown_fields
+from .fields import DEFINITION, EJECTED_MARKER, find_unknown_fields
 from .parameters import read_parameters
 from .settings import Settings
 
@@ -38,7 +38,7 @@ def find_definition(assignment: Fields, variables: Fields) -> Fields:
             f"{assignment['name']}: the inventory does not pass the definitions of services to "
             "Ansible; remove `service_groups: false` from it"
         )
-    processes = {k: v for k, v in definition["processes"].items() if k != OLDER_ROLE_STOP}
+    processes = {k: v for k, v in definition["processes"].items() if k != EJECTED_MARKER}
     return {**definition, "processes": processes}
 
 

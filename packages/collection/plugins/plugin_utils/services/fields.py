@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-# Stops the first release of the role, which ignores fields that it does not know.
-OLDER_ROLE_STOP = "_requires"
+# Not a process. Inventories that were ejected from an earlier version have this entry.
+EJECTED_MARKER = "_requires"
 
 Shape = dict[str, Any]
 """The fields of a map, each with the shape of its value. `*` stands for any name."""
