@@ -1,4 +1,5 @@
-/** Splits the content of a file into lines, and finds those that differ between two. The work is linear. */
+/** Splits the content of a file into lines, and finds those that differ between two. */
+import { diffArrays } from 'diff';
 import { inBrackets, type Segment } from '../../ansible/analysis/host-files/model.js';
 import type { SecretRange } from '../../base/secrecy/redact-text.js';
 import { createSecretFinder, cutRanges } from '../render/show-content.js';
@@ -69,33 +70,26 @@ export interface ChangedLine {
   readonly hunk: number;
 }
 
-/**
- * A line counts as changed only if one side has it more often, so that a line which has merely moved is
- * never shown. `hasMoved` says that there are such lines.
- */
+/** Beyond this many added and removed lines, the search would take seconds, so all lines count as changed. */
+const maxEditLength = 2000;
+
 export function compareLines(
   old: readonly FileLine[],
   current: readonly FileLine[],
-): { readonly changed: readonly ChangedLine[]; readonly hasMoved: boolean } {
-  const surplus = new Map<string, number>();
-  const count = (text: string, added: number): void =>
-    void surplus.set(text, (surplus.get(text) ?? 0) + added);
-  for (const { text } of old) count(text, 1);
-  for (const { text } of current) count(text, -1);
+): readonly ChangedLine[] {
+  const [before, after] = [old.map(({ text }) => text), current.map(({ text }) => text)];
+  const parts = diffArrays(before, after, { maxEditLength }) ?? [
+    { added: false, removed: true, count: old.length },
+    { added: true, removed: false, count: current.length },
+  ];
   const changed: ChangedLine[] = [];
-  let [left, right, hunk, hasMoved] = [0, 0, 0, false];
-  while (left < old.length || right < current.length) {
-    const [before, after] = [old[left]?.text, current[right]?.text];
-    if (before !== undefined && before !== after && (surplus.get(before) ?? 0) > 0) {
-      count(before, -1);
-      changed.push({ key: 'old', index: left++, hunk });
-    } else if (after !== undefined && before !== after && (surplus.get(after) ?? 0) < 0) {
-      count(after, 1);
-      changed.push({ key: 'new', index: right++, hunk });
-    } else {
-      hasMoved ||= before !== after;
-      [left, right, hunk] = [left + 1, right + 1, hunk + 1];
-    }
+  const next = { old: 0, new: 0 };
+  let hunk = 0;
+  for (const { added, removed, count } of parts) {
+    if (added || removed) {
+      const key = added ? 'new' : 'old';
+      for (let line = 0; line < count; line++) changed.push({ key, index: next[key]++, hunk });
+    } else [next.old, next.new, hunk] = [next.old + count, next.new + count, hunk + 1];
   }
-  return { changed, hasMoved };
+  return changed;
 }

@@ -57,7 +57,6 @@ export interface Published {
   readonly lines: readonly ChangeLine[];
   /** The inputs that have changed behind what stays as it is written. */
   readonly hiddenChanges: readonly string[];
-  readonly hasMoved: boolean;
 }
 
 /** Of a longer change, the rest is counted. */
@@ -84,7 +83,7 @@ export function publishLines(
   maxWhole = maxWidth,
 ): Published {
   const sides = mapBoth(contents, (segments) => openSide(segments, publicity.isCommand));
-  const { changed: all, hasMoved } = compareLines(sides.old.lines, sides.new.lines);
+  const all = compareLines(sides.old.lines, sides.new.lines);
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
   const [hiddenChanges, joined] = [new Set<string>(), new Set<string>()];
   const values = new Set<Segment>();
@@ -121,7 +120,7 @@ export function publishLines(
   }
   if (shownCount < changed.length)
     lines.push({ sign: ' ', text: `… and ${changed.length - shownCount} more` });
-  return { lines, hiddenChanges: [...hiddenChanges], hasMoved };
+  return { lines, hiddenChanges: [...hiddenChanges] };
 }
 
 /** Whether the text of a value may be shown on a line. */
