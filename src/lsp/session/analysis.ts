@@ -16,7 +16,7 @@ import { resolvePath, validateSteps, type Resolution } from '../../inventory/pip
 import type { Declarations } from '../../inventory/check/types.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';
-import { sketchParts } from '../../formats/yaml/read/parse-parts.js';
+import { sketchOf } from '../../formats/yaml/read/sketch.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { memo } from '../../base/data/memo.js';
@@ -130,7 +130,7 @@ function withSketches(store: FileStore): FileStore {
     const file = store.open(path);
     if (file.value === undefined || file.value.root?.kind === 'map') return file;
     const { source } = file.value;
-    const root = sketchParts(source);
+    const root = sketchOf(source);
     noteLinkedPaths(store.system, root);
     return { value: { source, root, usesMarkers: /![a-z]/.test(source.text) }, diagnostics: [] };
   };
@@ -167,7 +167,7 @@ export function indexInventory(
   { system, path, dependencies, parse }: AnalysisInput,
   workspace: Workspace = loadWorkspace(system, path, { parse }).value,
 ): InventoryIndex {
-  const drafts = workspace.members(sketchParts);
+  const drafts = workspace.members(sketchOf);
   const loaded = new Map(workspace.files.map((file) => [file.path, file]));
   const definitions = drafts
     .filter((draft) => draft.kind !== 'service_file')

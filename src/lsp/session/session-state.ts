@@ -2,7 +2,7 @@
  * The session state: open documents, the analyses of the inventories they need, and a cache of
  * parsed files. `assign-inventories.ts` decides which inventories are needed.
  */
-import { parseSteps, type ParseText } from '../../formats/yaml/read/parse.js';
+import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import type { System } from '../../base/platform/system.js';
 import type { Source } from '../../base/source/source.js';
@@ -74,7 +74,7 @@ function* parseChanged({ documents }: SessionState, source: Source): Steps<Retur
   ) {
     return cached;
   }
-  const parsed = yield* parseSteps(source);
+  const parsed = parseDocument(source);
   documents.set(source.path, parsed);
   return parsed;
 }
@@ -106,7 +106,7 @@ export function* analyseStale(sessionState: SessionState): Steps {
 /** Analyses all inventories again, and discards the results. */
 export function* warmUp(sessionState: SessionState): Steps {
   for (const { analysis } of sessionState.roots.values()) {
-    for (const { source } of analysis.drafts) yield* parseSteps(source);
+    for (const { source } of analysis.drafts) parseDocument(source);
     yield* analyse(analysisInputOf(sessionState, analysis.path), analysis);
   }
 }

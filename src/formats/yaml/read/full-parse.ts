@@ -3,7 +3,6 @@
  * js-yaml rejects, so it retries with flow collections unfolded, and then with `yaml`, which alone
  * reads a few layouts, such as an anchor that is indented further than its map. If all
  * attempts fail, it reports one `syntax/invalid`.
- * Loads late: only YAML that the quick reader cannot handle needs it.
  */
 import type { Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { Source } from '../../../base/source/source.js';

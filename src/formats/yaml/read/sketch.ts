@@ -7,7 +7,8 @@
 import type { Source } from '../../../base/source/source.js';
 import { withMarker } from '../markers.js';
 import type { Entry, MapNode, Node } from '../node.js';
-import { resolvePlain } from './quick-line.js';
+import { parseFloatingPoint, parseInteger } from './numbers.js';
+import { boolValue, plainType } from './plain-scalars.js';
 import { endOfLine } from '../../../base/yaml-tokens/characters.js';
 import { unquoted } from '../../../base/yaml-tokens/scalars.js';
 import { isLeaf, isProperty, type Token, type TokenKind } from '../../../base/yaml-tokens/token.js';
@@ -189,4 +190,29 @@ function withTag(node: Node, tag: Token | undefined): Node {
   if (name === '!unset') return { source, start, end, kind: 'unset' };
   if (name === '!unsafe' && node.kind === 'string') return { ...node, kind: 'unsafe' };
   return withMarker(node, name.slice(1)) ?? node;
+}
+
+/** Builds a plain scalar's node; undefined if it is a date, a merge key or an invalid number. */
+function resolvePlain(source: Source, start: number, text: string): Node | undefined {
+  const end = start + text.length;
+  switch (plainType(text)) {
+    case 'string':
+      return { source, start, end, kind: 'string', value: text };
+    case 'null':
+      return { source, start, end, kind: 'null' };
+    case 'bool':
+      return { source, start, end, kind: 'bool', value: boolValue(text) === true };
+    case 'int': {
+      const value = parseInteger(text);
+      return typeof value === 'string' ? undefined : { source, start, end, kind: 'int', value };
+    }
+    case 'float': {
+      const value = parseFloatingPoint(text);
+      return typeof value === 'string' ? undefined : { source, start, end, kind: 'float', value };
+    }
+    case 'timestamp':
+    case 'merge':
+    case 'value':
+      return undefined;
+  }
 }
