@@ -4,7 +4,7 @@ import type { Help } from '../../../base/diagnostics/suggestion.js';
 import type { ParseError } from '../read/events.js';
 import type { FlowLayout } from '../read/flow-layout.js';
 import { endOfLine, skipBlanks, startOfLine } from '../../../base/yaml-tokens/characters.js';
-import type { YamlRefusal } from '../read/yaml-events.js';
+import type { YamlRefusal } from './yaml-refusal.js';
 
 /** A parse error with its context. */
 export interface ErrorContext {

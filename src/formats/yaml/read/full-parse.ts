@@ -1,18 +1,15 @@
 /**
- * The full parser, which handles any YAML. It tries js-yaml first. Ansible accepts some input that
- * js-yaml rejects, so it retries with flow collections unfolded, and then with `yaml`, which alone
- * reads a few layouts, such as an anchor that is indented further than its map. If all
- * attempts fail, it reports one `syntax/invalid`.
+ * Parses YAML with js-yaml. Ansible accepts some input that js-yaml rejects, so it retries with
+ * flow collections unfolded. If that fails too, it reports one `syntax/invalid`.
  */
 import type { Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { Source } from '../../../base/source/source.js';
 import { isParseError, readEvents, tooDeep, type Event, type ParseError } from './events.js';
 import { explainRefusal } from '../errors/explain.js';
 import { unfoldFlow } from './flow-layout.js';
-import { loadYaml } from '../lazy-yaml.js';
 import { failedDocument, type Document } from '../node.js';
 import { buildDocument } from './tree.js';
-import { isYamlRefusal, readYamlEvents } from './yaml-events.js';
+import { findYamlRefusal } from '../errors/yaml-refusal.js';
 import { errorContextOf } from '../errors/error-context.js';
 
 /** Longer input is not passed to `yaml`, which would take seconds and a lot of memory. */
@@ -37,9 +34,7 @@ export function readText(
   const unfolded = layout.text === text ? events : readEvents(layout.text);
   if (!isParseError(unfolded))
     return buildDocument(source, text, unfolded, { ...options, unfolded: true });
-  const yamlRefusal = shouldTryYaml(text, unfolded) ? readYamlEvents(text, loadYaml()) : undefined;
-  if (yamlRefusal !== undefined && !isYamlRefusal(yamlRefusal))
-    return buildDocument(source, text, yamlRefusal, options);
+  const yamlRefusal = shouldTryYaml(text, unfolded) ? findYamlRefusal(text) : undefined;
   return failedDocument(source, [
     explainRefusal(source, errorContextOf(text, unfolded, layout, yamlRefusal)),
   ]);
