@@ -19,9 +19,9 @@ import {
 } from './arguments/file-first.js';
 import { helpText } from './arguments/help.js';
 import { checkCommand, Misuse, misuse } from './arguments/misuse.js';
-import { quickParse } from './arguments/quick-parse.js';
 import { readFiles, readOptions, type ParsedArguments } from './arguments/read-options.js';
 import { shortHelpText } from './arguments/short-help.js';
+import { yargsParse } from './arguments/yargs-parse.js';
 import { withOutputFormat } from './arguments/output-format.js';
 import { commands as allCommands } from './commands.js';
 import type { TypedLine } from './inventory/suggest-command.js';
@@ -85,10 +85,7 @@ export async function runProgram(
         'cannot read an inventory from standard input; specify a file (included paths are relative to it)',
       );
     if (selectedCommand.name === '') checkCommand(system, words, commands);
-    const parsed = withOutputFormat(
-      selectedCommand,
-      quickParse(selectedCommand, words) ?? (await fullParse(commands, words)),
-    );
+    const parsed = withOutputFormat(selectedCommand, await yargsParse(selectedCommand, words));
     if (parsed.version === true) return { exitCode: 0, stdout: versionText(), stderr: '' };
     const context = {
       system: parsed.verbose === true ? asVerbose(system) : system,
@@ -202,15 +199,6 @@ async function addExtraVars(system: System, options: object): Promise<System> {
   const fault = findExtraVarsFault(own);
   if (fault !== undefined) throw new Misuse(fault);
   return own;
-}
-
-/** Imports yargs dynamically, so that it is loaded only when needed. */
-async function fullParse(
-  commands: readonly CommandUsage[],
-  words: readonly string[],
-): Promise<ParsedArguments> {
-  const { yargsParse } = await import('./arguments/yargs-parse.js');
-  return await yargsParse(commands, words);
 }
 
 /**

@@ -1,7 +1,4 @@
-/**
- * Parses a command line with yargs. The only module that imports `yargs`.
- * Loads late: only unusual or incorrect command lines need it.
- */
+/** Parses a command line with yargs. The only module that imports `yargs`. */
 import yargs, { type Argv, type Options } from 'yargs';
 import type { CommandUsage, Flag } from './define-command.js';
 import { flagsOf } from './known-flags.js';
@@ -13,10 +10,10 @@ const dash = '\0dash';
 
 /** The flags and operands in `words`, which start with the command. Rejects with a `Misuse`. */
 export async function yargsParse(
-  commands: readonly CommandUsage[],
+  command: CommandUsage,
   words: readonly string[],
 ): Promise<ParsedArguments> {
-  const parsed = await describeProgram(commands).parseAsync(
+  const parsed = await describeProgram(command).parseAsync(
     words.map((word) => (word === '-' ? dash : word)),
   );
   const restore = (value: unknown): unknown => {
@@ -29,7 +26,7 @@ export async function yargsParse(
   };
 }
 
-function describeProgram(commands: readonly CommandUsage[]): Argv {
+function describeProgram(command: CommandUsage): Argv {
   const program = yargs([])
     .scriptName('inventory-script')
     .locale('en')
@@ -51,9 +48,9 @@ function describeProgram(commands: readonly CommandUsage[]): Argv {
         message?.replaceAll(dash, '-').replaceAll(JSON.stringify(dash), '"-"') ?? '',
       );
     });
-  for (const command of commands)
-    program.command(lineOf(command), command.summary, (parser) => describeCommand(parser, command));
-  return program;
+  return program.command(lineOf(command), command.summary, (parser) =>
+    describeCommand(parser, command),
+  );
 }
 
 /** `explain [HOST] [PATH]`, `cache <ACTION>`: a command as yargs reads it. */
