@@ -1,7 +1,7 @@
 /** Names the encoding of a file as the cause, where Ansible misreads it or reports something else. */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
-import { decodeText, describeNotText } from '../../base/source/decode.js';
+import { decodeLeniently, decodeText } from '../../base/source/decode.js';
 import type { Span } from '../../base/source/source.js';
 
 /** Reports a file that is not UTF-8, and an INI file with a byte-order mark. `span` is its start. */
@@ -16,7 +16,7 @@ export function findEncodingFault(
   if (decoded.ok && !(isIni && decoded.value.hasMark)) return undefined;
   const cause = decoded.ok
     ? 'it starts with a byte-order mark, which Ansible takes as part of the first line'
-    : `it is ${describeNotText(decoded.error)}`;
+    : `it is ${decoded.error.reason}`;
   return diagnostic(
     'import/ansible-failed',
     span,
@@ -37,7 +37,7 @@ export function findMisreadIni(system: System, span: Span): Diagnostic | undefin
   const read = system.readFile(span.source.path);
   const decoded = 'bytes' in read ? decodeText(read.bytes) : undefined;
   if (decoded?.ok !== false) return findEncodingFault(system, span, true);
-  const text = decoded.error.invalid?.text ?? '';
+  const text = 'bytes' in read ? decodeLeniently(read.bytes) : '';
   const line = /^(?![ \t]*;)(?:[^#\n\ufffd]|(?<=\S)#)*\ufffd/m.exec(text);
   if (line === null) return undefined;
   const end = line.index + line[0].length;

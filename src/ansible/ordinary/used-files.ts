@@ -53,7 +53,7 @@ export async function readUsedFiles(
   const inventoryFiles: Source[] = [];
   for (const [path, plugin] of inventories) {
     // Ansible tolerates other encodings in the comments of an INI file.
-    const source = readSource(system, path, undefined, { windows1252: plugin === 'ini' }).value;
+    const source = readSource(system, path).value;
     if (source === undefined) continue;
     inventoryFiles.push(source);
     const isEncrypted = isVaultText(source.text);

@@ -3,7 +3,7 @@
  * has no other way to skip the file. Does nothing if ansible-lint is not configured.
  */
 import { dirname, join } from 'node:path';
-import { byteOrderMark, decodeText, describeNotText } from '../../base/source/decode.js';
+import { byteOrderMark, decodeText } from '../../base/source/decode.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { replaceFile } from '../../base/platform/replace-file.js';
 import { addToYamlList } from '../../formats/yaml/format/yaml-list.js';
@@ -37,7 +37,7 @@ export async function excludeFromLint(
   const read = system.readFile(settings);
   if ('failure' in read) return { settings, added, failure: read.detail };
   const decoded = decodeText(read.bytes);
-  if (!decoded.ok) return { settings, added, failure: `it is ${describeNotText(decoded.error)}` };
+  if (!decoded.ok) return { settings, added, failure: `it is ${decoded.error.reason}` };
   const change = addToYamlList(decoded.value.text, 'exclude_paths', added, (items) =>
     items.some((item) => isExcluded(added, item)),
   );

@@ -14,7 +14,7 @@ import { replaceFile } from '../../base/platform/replace-file.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import { enablesPlugin } from '../../ansible/environments/plugin-use.js';
-import { decodeText, describeNotText } from '../../base/source/decode.js';
+import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { runInstall } from '../commands/collection.js';
@@ -66,7 +66,7 @@ async function extendConfig(system: System, path: string, name: string): Promise
   const read = system.readFile(path);
   if ('failure' in read) return fail(read.detail);
   const decoded = decodeText(read.bytes);
-  if (!decoded.ok) return fail(`it is ${describeNotText(decoded.error)}`);
+  if (!decoded.ok) return fail(`it is ${decoded.error.reason}`);
   const config = readSettingsFile(system, path);
   if (config.file?.rejection !== undefined) return fail(config.file.rejection);
   let { text } = decoded.value;

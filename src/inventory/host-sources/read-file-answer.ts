@@ -10,7 +10,6 @@ import { readSource } from '../load/read-source.js';
 import type { HostRecord, HostSource } from '../model/host-source.js';
 import { textAt } from '../model/read.js';
 import type { System } from '../../base/platform/system.js';
-import type { OtherEncodings } from '../../base/source/decode.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { spanOf, type Source, type Spanned } from '../../base/source/source.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
@@ -20,10 +19,6 @@ import { chooseRecords } from './list-records.js';
 import { listReadKeys } from './pick-fields.js';
 import { readCsv } from './read-csv.js';
 import { readJsonRecords } from './read-json-records.js';
-
-export function acceptedEncodings({ type }: HostSource): OtherEncodings {
-  return { utf16: true, windows1252: type === 'csv' };
-}
 
 /** Reads the `file` of a source. Errors point to the declaration, and show nothing of the file. */
 export function readSourceFile(
@@ -38,7 +33,7 @@ export function readSourceFile(
         help: 'save the sheet as CSV, and name that file',
       }),
     );
-  const read = readSource(system, path, path, acceptedEncodings(hostSource));
+  const read = readSource(system, path, path);
   const [fault] = read.diagnostics;
   if (read.value !== undefined) return ok(read.value);
   if (fault === undefined) throw new Error('a file was neither read nor reported');

@@ -1,22 +1,16 @@
 /** Reads a file into a `Source`, or returns one diagnostic that explains why it cannot be read. */
-import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
-import {
-  decodeText,
-  describeNotText,
-  type NotText,
-  type OtherEncodings,
-} from '../../base/source/decode.js';
+import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf, type Source } from '../../base/source/source.js';
 
-/** Reads `path` as UTF-8, or one of the `encodings`, and strips any byte-order mark. `target` is its real path. */
+/** Reads `path` as UTF-8 and strips any byte-order mark. `target` is its real path. */
 export function readSource(
   system: System,
   path: string,
   target: string = system.realPath(path),
-  encodings: OtherEncodings = {},
 ): Outcome<Source | undefined> {
   const name = displayName(system, path);
   const link = target === path ? undefined : { target, paths: new Map<string, string>() };
@@ -31,10 +25,11 @@ export function readSource(
       diagnostics: [diagnostic(code, fileStart, `cannot read \`${name}\`: ${read.error.detail}`)],
     };
   }
-  const decoded = decodeText(read.value, encodings);
-  return decoded.ok
-    ? checkShebang(source(decoded.value.text), decoded.value.hasMark)
-    : { value: undefined, diagnostics: [describeFault(source, decoded.error)] };
+  const decoded = decodeText(read.value);
+  if (decoded.ok) return checkShebang(source(decoded.value.text), decoded.value.hasMark);
+  const { reason, help = 'save the file as UTF-8' } = decoded.error;
+  const fault = diagnostic('load/not-text', fileStart, `the file is ${reason}`, { help });
+  return { value: undefined, diagnostics: [fault] };
 }
 
 /** Returns the source, with a diagnostic if a byte-order mark or CRLF keeps its shebang from working. */
@@ -54,20 +49,4 @@ function checkShebang(value: Source, hasBom: boolean): Outcome<Source> {
     },
   );
   return { value, diagnostics: [shebangFault] };
-}
-
-/** Reports invalid UTF-8 at the offending byte, which is otherwise hard to find. */
-function describeFault(source: (text: string) => Source, fault: NotText): Diagnostic {
-  const message = `the file is ${describeNotText(fault)}`;
-  if (fault.invalid === undefined)
-    return diagnostic('load/not-text', startOf(source('')), message, { help: fault.help });
-  const { text, offset, latin1 } = fault.invalid;
-  return diagnostic(
-    'load/not-text',
-    { source: source(text), start: offset, end: offset + 1 },
-    message,
-    {
-      help: `save the file as UTF-8${latin1 === undefined ? '' : ` (in Latin-1 the byte is \`${latin1}\`)`}`,
-    },
-  );
 }

@@ -110,7 +110,7 @@ async function readValue(system: System, question: string): Promise<Result<strin
   const { secrets } = system.machine();
   const read = secrets.isInteractive() ? await ask(system, question) : readStandardInput(system);
   if (!read.ok) return read;
-  const decoded = decodeText(read.value, { utf16: true });
+  const decoded = decodeText(read.value);
   return decoded.ok
     ? ok(decoded.value.text.replace(/^(.*)\r?\n$/, '$1'))
     : fail(`it is ${decoded.error.reason}`);

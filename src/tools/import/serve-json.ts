@@ -14,7 +14,7 @@ import { someNames } from '../../base/text/some-names.js';
  */
 export function serveJson(system: System, file: string, script: string): Outcome<true | undefined> {
   const path = resolve(system.cwd, file);
-  const { value: source, diagnostics } = readSource(system, path, undefined, { utf16: true });
+  const { value: source, diagnostics } = readSource(system, path);
   if (source === undefined) return { value: undefined, diagnostics };
   const span = startOf(source);
   const output = readScriptOutput(source);

@@ -3,14 +3,13 @@ import { dirname } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import {
-  acceptedEncodings,
   readSourceFile,
 } from '../../inventory/host-sources/read-file-answer.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
 import { itemsOf, nonEmptyTextAt, textAt, textOf } from '../../inventory/model/read.js';
 import type { ExceededLimit, RunLimits } from '../../base/platform/limit-process.js';
 import { maxFileBytes, type System } from '../../base/platform/system.js';
-import { decodeText, describeNotText } from '../../base/source/decode.js';
+import { decodeText } from '../../base/source/decode.js';
 import type { Source } from '../../base/source/source.js';
 import { shorten } from '../../base/text/shorten.js';
 
@@ -43,8 +42,8 @@ export async function readInput(
     const end = run.exitCode === 128 ? 'was stopped' : `ended with exit code ${run.exitCode}`;
     return failed(reason === '' ? end : `${end}: ${reason}`);
   }
-  const decoded = decodeText(run.output ?? Buffer.from(run.stdout), acceptedEncodings(hostSource));
-  if (!decoded.ok) return failed(`printed output that is ${describeNotText(decoded.error)}`);
+  const decoded = decodeText(run.output ?? Buffer.from(run.stdout));
+  if (!decoded.ok) return failed(`printed output that is ${decoded.error.reason}`);
   return ok({ path: '', name: `the output of ${program}`, text: decoded.value.text });
 }
 
