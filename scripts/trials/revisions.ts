@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Mode } from './run-trials.js';
+import type { Mode } from './modes.js';
 
 /** The folder of the temporary clone, and the environment of the programs that run in it. */
 export interface Workplace {

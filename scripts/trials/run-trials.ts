@@ -3,17 +3,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { outcomesOfMode, type Mode } from './modes.js';
 import { checkOutSides, cloneShared, type Workplace } from './revisions.js';
-
-const outcomesOfMode = {
-  fixes: ['caught', 'stopped without the name', 'missed'],
-  ordinary: ['stopped', 'passed'],
-  quiet: ['warned', 'quiet'],
-} as const;
 
 const outcomesWithoutVerdict = ['exit code 2', 'crashed', 'not run'] as const;
 
-export type Mode = keyof typeof outcomesOfMode;
 type Outcome = (typeof outcomesOfMode)[Mode][number] | (typeof outcomesWithoutVerdict)[number];
 
 export interface Trial {
@@ -47,10 +41,6 @@ const codesAboutNames = new Set([
   'lint/undefined-variable',
   'lint/unmatched-name',
 ]);
-
-export function isMode(word: string | undefined): word is Mode {
-  return word !== undefined && Object.hasOwn(outcomesOfMode, word);
-}
 
 /** Returns whether any rows were selected, and the gate gave a verdict on each. */
 export function runTrials(trial: Trial, print: (line: string) => void): boolean {

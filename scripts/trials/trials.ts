@@ -11,7 +11,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { isMode, runTrials } from './run-trials.js';
+import { isMode } from './modes.js';
+import { runTrials } from './run-trials.js';
 
 const [mode, checkout, clones, ...words] = process.argv.slice(2);
 // npm starts a script in the folder of the package.

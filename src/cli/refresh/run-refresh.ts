@@ -11,12 +11,8 @@ import { toComparison } from '../../tools/diff/comparison.js';
 import { publish } from '../../tools/diff/publish/publish.js';
 import { resolvePath } from '../../inventory/pipeline.js';
 import { isolateFetch } from '../../tools/refresh/isolate-fetch.js';
-import {
-  chooseSources,
-  refreshSources,
-  type Refreshed,
-  type RefreshedSource,
-} from '../../tools/refresh/refresh.js';
+import { refreshSources, type Refreshed } from '../../tools/refresh/refresh.js';
+import { chooseSources, type RefreshedSource } from '../../tools/refresh/update-snapshots.js';
 import { joinSuggestions, suggestSource } from '../../tools/refresh/suggest-source.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { displayName } from '../../base/source/display-name.js';

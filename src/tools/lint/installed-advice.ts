@@ -13,7 +13,7 @@ import { isAnyLintCode } from '../../base/diagnostics/lint-codes.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isNowhere, type Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { readYaml } from '../diff/versions/find-copy.js';
+import { readYaml } from '../../ansible/playbooks/read-yaml.js';
 import type { RuleFinding } from './finding.js';
 import { isThirdParty } from './plays/third-party.js';
 import { recordOf } from './records/all-records.js';

@@ -14,7 +14,7 @@ import type { System } from '../../base/platform/system.js';
 import { nowhere } from '../../base/source/source.js';
 import { fileLock, lockFileTime } from '../../inventory/state/file-lock.js';
 import { releaseLock, takeLock } from '../../inventory/state/lock.js';
-import { refreshSources } from './refresh.js';
+import { updateSnapshots } from './update-snapshots.js';
 import {
   digestEnvironment,
   isFromOtherEnvironment,
@@ -85,11 +85,10 @@ async function fetchUnlessShared(system: System, renewal: Renewal): Promise<read
     const message = `the fetch that this run waited for has failed: ${shared}`;
     return [diagnostic('source/fetch-failed', first.hostSource, message)];
   }
-  const { diagnostics } = await refreshSources(system, inventory, {
+  const { diagnostics } = await updateSnapshots(system, inventory, {
     names: wanted.map(({ hostSource }) => hostSource.name),
     isDryRun: false,
     acceptsLoss: false,
-    skipsDiff: true,
     liveFolder,
   });
   system.machine().remove(failurePath);

@@ -1,4 +1,5 @@
 /** Finds the *bumps* of a change: the roles and collections for which a file of requirements now asks for another version. */
+import { readYaml } from '../../../ansible/playbooks/read-yaml.js';
 import type { Requirement } from '../../../ansible/playbooks/requirement-entries.js';
 import { readRequired } from '../../../ansible/playbooks/requirements.js';
 import { oncePerObject } from '../../../base/data/memo.js';
@@ -9,13 +10,7 @@ import type { UncomparedFile } from '../model.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ReadCopy, VersionChange } from '../version-changes.js';
-import {
-  isCollectionName,
-  listAllCollections,
-  listCopies,
-  readYaml,
-  type Copy,
-} from './find-copy.js';
+import { isCollectionName, listAllCollections, listCopies, type Copy } from './find-copy.js';
 import { findUsers } from './find-users.js';
 import { fitsVersion } from './fits-version.js';
 import { pairRequirements, type PairedRequirements } from './pair-requirements.js';

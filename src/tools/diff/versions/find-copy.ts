@@ -4,6 +4,7 @@ import { findCollection, listCollections } from '../../../ansible/playbooks/coll
 import { textOf } from '../../../ansible/playbooks/fields.js';
 import { findRole } from '../../../ansible/playbooks/locations.js';
 import type { PlaybookFolder, Project } from '../../../ansible/playbooks/model.js';
+import { readYaml } from '../../../ansible/playbooks/read-yaml.js';
 import {
   nameOfRepository,
   readVersion,
@@ -75,11 +76,4 @@ function readManifest(project: Project, folder: string): Node | undefined {
     nodeAt(readYaml(project, join(folder, 'MANIFEST.json')), 'collection_info') ??
     readYaml(project, join(folder, 'galaxy.yml'))
   );
-}
-
-/** Undefined if the file is missing or broken, which leaves no gap in the project. */
-export function readYaml({ files }: Project, path: string): Node | undefined {
-  const source = files.readIf(path, () => true);
-  const parsed = source && files.all.parse(source);
-  return parsed?.ok === true ? parsed.value : undefined;
 }
