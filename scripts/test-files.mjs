@@ -45,10 +45,10 @@ export const releaseParts = [
     summary: 'binaries, wheels, packages, VS Code, NetBox, SOPS and the limits on size',
   },
   { name: 'system', files: /\.system\./, summary: 'the guides, and tests with other tools' },
-  { name: 'diff-law', files: /^test\/tools\/diff\/law\./, summary: 'the law of `diff --tasks`' },
+  { name: 'diff-law', files: /^test\/diff\/law\./, summary: 'the law of `diff --tasks`' },
   {
     name: 'task-laws',
-    files: /^test\/tools\/\w+\/law\./,
+    files: /^test\/query\/\w+\/law\./,
     summary: 'the laws of `tasks` and `render`',
   },
   {
@@ -58,7 +58,7 @@ export const releaseParts = [
   },
   {
     name: 'slow-ansible',
-    files: /^test\/ansible\/.*\.slow\./,
+    files: /^test\/(?:ansible|analysis)\/.*\.slow\./,
     summary: 'the other slow tests of what Ansible receives and runs',
   },
   { name: 'slow-rest', files: /\.slow\./, summary: 'the remaining slow tests' },

@@ -145,7 +145,7 @@ function isInParts(path) {
 async function runOnOtherNodes(isRelease) {
   const repeated = isRelease
     ? listFiles('slow', 'program', 'quick').filter(needsNoTools)
-    : ['test/tools/cache/process.program.test.ts', 'test/golden.test.ts'];
+    : ['test/ansible/cache/process.program.test.ts', 'test/golden.test.ts'];
   for (const { version, path } of await findOtherNodes()) {
     console.log(`Node.js ${version}: repeating tests that need no other tools`);
     await runMocha(path, repeated);

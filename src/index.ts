@@ -21,7 +21,7 @@ export { renderJson } from './base/diagnostics/render-json.js';
 export { renderSarif, type SarifOptions } from './base/diagnostics/render-sarif.js';
 export { renderText } from './base/diagnostics/render-text.js';
 export { isOrdinaryInventory } from './ansible/environments/find-environment.js';
-export { findInventoryFormats } from './tools/discover/inventory-formats.js';
+export { findInventoryFormats } from './analysis/discover/inventory-formats.js';
 export type { Workspace } from './inventory/load/load.js';
 export type { Host, HostDefinition, Inventory, Service, Tag } from './inventory/model/inventory.js';
 export {
@@ -41,9 +41,9 @@ export {
   type Loser,
   type LossReason,
 } from './ansible/layers/fold.js';
-export { explainJson, explainText } from './tools/query/explain/explain-text.js';
+export { explainJson, explainText } from './query/explain/explain-text.js';
 export { layersOf, type Layer } from './ansible/layers/host-layers.js';
-export { showJson } from './tools/query/show/show.js';
+export { showJson } from './query/show/show.js';
 export { parsePath, pathText } from './base/text/path-text.js';
 export type { ResolvedHost, ResolvedInventory } from './inventory/resolve/resolve.js';
 export { everything, type Selection } from './inventory/resolve/select.js';

@@ -35,7 +35,7 @@ interface Difference {
   readonly output: string;
 }
 
-/** A page ends where it needs one of these. `test/ansible/services/guide.release.test.ts` provides the host, `test/tools/refresh/netbox.release.test.ts` NetBox. */
+/** A page ends where it needs one of these. `test/ansible/services/guide.release.test.ts` provides the host, `test/ansible/fetch/netbox.release.test.ts` NetBox. */
 const unavailable = new Set(
   process.env.ALL_GUIDES === '1' ? ['a host', 'netbox'] : ['a host', 'netbox', 'ansible tools'],
 );

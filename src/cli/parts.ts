@@ -2,8 +2,8 @@
  * The parts of the program that `main.ts` loads on demand. In the build, each is a separate file
  * next to the program (`scripts/build/parts.mjs`). When running from source, each is a normal module.
  */
-import { codeFolder, planCache, type CacheFlag } from '../tools/cache/cache.js';
-import { nodeDisk } from '../tools/cache/disk.js';
+import { codeFolder, planCache, type CacheFlag } from '../ansible/cache/cache.js';
+import { nodeDisk } from '../ansible/cache/disk.js';
 import { nodeSystem } from '../base/platform/system.js';
 
 /** Identifies the build. `scripts/build/parts.mjs` sets it, so it does not exist in a run from source. */

@@ -186,7 +186,7 @@ function addDisabled(system: System, options: DisabledOptions): System {
 function addReplyStore(system: System, options: { readonly 'no-cache'?: boolean }): System {
   if (!('run-sources' in options) || options['no-cache'] === true) return system;
   return withReplyStore(system, async () => {
-    const { openReplies } = await import('../tools/cache/replies.js');
+    const { openReplies } = await import('../ansible/cache/replies.js');
     return openReplies(system);
   });
 }

@@ -7,7 +7,7 @@ import { emitHost, emitList } from '../../src/ansible/output/list.js';
 import { safeName } from '../../src/inventory/model/safe-name.js';
 import { resolvePath, validatePath, type Resolution } from '../../src/inventory/pipeline.js';
 import { explainLeaves } from '../../src/ansible/layers/fold.js';
-import { explainJson } from '../../src/tools/query/explain/explain-text.js';
+import { explainJson } from '../../src/query/explain/explain-text.js';
 import { layersOf } from '../../src/ansible/layers/host-layers.js';
 import { parsePath } from '../../src/base/text/path-text.js';
 import { everything } from '../../src/inventory/resolve/select.js';

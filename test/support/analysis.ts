@@ -2,19 +2,22 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import type { Analysis } from '../../src/ansible/analysis/analysis.js';
-import { findDefinitions } from '../../src/ansible/analysis/definitions.js';
-import { findUses, isUsed } from '../../src/ansible/analysis/uses.js';
+import type { Analysis } from '../../src/analysis/questions/analysis.js';
+import { findDefinitions } from '../../src/analysis/questions/definitions.js';
+import { findUses, isUsed } from '../../src/analysis/questions/uses.js';
 import type { OpenInventory } from '../../src/ansible/layers/open-inventory.js';
-import { openExplainedProject, viewAsNamed } from '../../src/ansible/analysis/plays/named-plays.js';
+import {
+  openExplainedProject,
+  viewAsNamed,
+} from '../../src/analysis/questions/plays/named-plays.js';
 import type { Outcome } from '../../src/base/diagnostics/diagnostic.js';
 import { formatLocation } from '../../src/base/source/position.js';
 import { explainInPlays } from '../../src/cli/explain/explain-in-plays.js';
 import { explainInProject } from '../../src/cli/explain/explain-in-project.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
 import { everything } from '../../src/inventory/resolve/select.js';
-import { getValue } from '../../src/tools/query/show/get-value.js';
-import { plainText } from '../../src/tools/query/show/look-up-value.js';
+import { getValue } from '../../src/query/show/get-value.js';
+import { plainText } from '../../src/query/show/look-up-value.js';
 import { writeFiles, type Files } from './repository.js';
 import { hostNames, variableNames } from './role-projects.js';
 

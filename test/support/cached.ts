@@ -5,7 +5,7 @@ import type { HotRequest, ListRequest } from '../../src/cli/ansible/hot-argument
 import { answerAnsible } from '../../src/cli/ansible/hot.js';
 import type { CommandResult } from '../../src/cli/terminal/output.js';
 import { answerFromCache } from '../../src/cli/ansible/stored.js';
-import { nodeDisk, type Disk } from '../../src/tools/cache/disk.js';
+import { nodeDisk, type Disk } from '../../src/ansible/cache/disk.js';
 import { nodeSystem, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder } from './ansible.js';
 

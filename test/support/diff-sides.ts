@@ -1,12 +1,12 @@
 /** Builds the sides of a diff from source text or resolved inventories. */
 import { dirname } from 'node:path';
-import { compareInventories } from '../../src/tools/diff/compare.js';
-import { toComparison } from '../../src/tools/diff/comparison.js';
-import { publish } from '../../src/tools/diff/publish/publish.js';
-import type { Review } from '../../src/tools/diff/review.js';
-import type { Diff, Side } from '../../src/tools/diff/model.js';
-import { composePage } from '../../src/tools/diff/output/compose-page.js';
-import { renderRow } from '../../src/tools/diff/output/render-text.js';
+import { compareInventories } from '../../src/diff/compare.js';
+import { toComparison } from '../../src/diff/comparison.js';
+import { publish } from '../../src/diff/publish/publish.js';
+import type { Review } from '../../src/diff/review.js';
+import type { Diff, Side } from '../../src/diff/model.js';
+import { composePage } from '../../src/diff/output/compose-page.js';
+import { renderRow } from '../../src/diff/output/render-text.js';
 import { resolvePath, type Resolution } from '../../src/inventory/pipeline.js';
 import { formatDiagnostics } from './golden.js';
 import { memorySystem } from './memory-system.js';

@@ -2,7 +2,7 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { nodeDisk } from '../../src/tools/cache/disk.js';
+import { nodeDisk } from '../../src/ansible/cache/disk.js';
 import { examine } from '../../src/tools/doctor/doctor.js';
 import type { CheckResult } from '../../src/tools/doctor/finding.js';
 import { nodeSystem, type System } from '../../src/base/platform/system.js';

@@ -1,9 +1,9 @@
 /** Tables of who reaches a file. The quick tests that spare this search must never rule out a file that it finds. */
 import { expect } from 'chai';
-import { openAnalysis } from '../../src/ansible/analysis/analysis.js';
-import { isPlay, openFileUses, type FileUse } from '../../src/ansible/analysis/file-users.js';
-import { mayBeReached } from '../../src/ansible/analysis/may-be-reached.js';
-import { openProject } from '../../src/ansible/playbooks/project.js';
+import { openAnalysis } from '../../src/analysis/questions/analysis.js';
+import { isPlay, openFileUses, type FileUse } from '../../src/analysis/questions/file-users.js';
+import { mayBeReached } from '../../src/analysis/questions/may-be-reached.js';
+import { openProject } from '../../src/analysis/playbooks/project.js';
 import { memorySystem, type MemoryEntry } from './memory-system.js';
 
 type Files = Readonly<Record<string, MemoryEntry>>;

@@ -6,7 +6,7 @@ import { scanIni } from '../../src/formats/inventory-text/scan-ini.js';
 import type { ErrorContext } from '../../src/formats/yaml/errors/error-context.js';
 import { explainIni } from '../../src/formats/yaml/errors/explain-lines.js';
 import { parseAnsibleYaml } from '../../src/formats/yaml/read/ansible-yaml.js';
-import { scanJinja } from '../../src/inventory/expr/scan-jinja.js';
+import { scanJinja } from '../../src/formats/jinja/scan-jinja.js';
 
 describe('a huge file within the limit', () => {
   const many = (text: string): string => text.repeat(9_000_000);

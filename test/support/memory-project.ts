@@ -1,8 +1,8 @@
 /** A project in memory, without an inventory. */
 import { join } from 'node:path';
 import { openFiles } from '../../src/ansible/files/files.js';
-import type { Project } from '../../src/ansible/playbooks/model.js';
-import { openProject } from '../../src/ansible/playbooks/project.js';
+import type { Project } from '../../src/analysis/playbooks/model.js';
+import { openProject } from '../../src/analysis/playbooks/project.js';
 import { memorySystem } from './memory-system.js';
 import type { Texts } from './name-projects.js';
 

@@ -1,8 +1,8 @@
 /** Small projects for questions about a variable. */
 import { join } from 'node:path';
 import { openFiles } from '../../src/ansible/files/files.js';
-import type { Project } from '../../src/ansible/playbooks/model.js';
-import { openProject } from '../../src/ansible/playbooks/project.js';
+import type { Project } from '../../src/analysis/playbooks/model.js';
+import { openProject } from '../../src/analysis/playbooks/project.js';
 import { nodeSystem, overlay } from '../../src/base/platform/system.js';
 import { temporaryFolder } from './ansible.js';
 import { writeFiles, type Files } from './repository.js';

@@ -1,5 +1,5 @@
 /** Helpers for inspecting the diagrams that `graph` prints. */
-import type { ArrowKind, PictureKind } from '../../src/tools/query/graph/picture.js';
+import type { ArrowKind, PictureKind } from '../../src/query/graph/picture.js';
 
 /** Returns the node titles in a Mermaid diagram. */
 export function titlesIn(mermaid: string): readonly string[] {

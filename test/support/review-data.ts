@@ -1,11 +1,11 @@
 /** The data that `diff --tasks` hands to its printers for people. */
-import { openAnalysis } from '../../src/ansible/analysis/analysis.js';
+import { openAnalysis } from '../../src/analysis/questions/analysis.js';
 import type { DiffOptions } from '../../src/cli/diff/choice.js';
 import { chooseSides } from '../../src/cli/diff/choose-sides.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
-import { askGitForChanges } from '../../src/tools/diff/plays/changed-files.js';
-import { compare, review } from '../../src/tools/diff/review-change.js';
-import type { Review } from '../../src/tools/diff/review.js';
+import { askGitForChanges } from '../../src/diff/plays/changed-files.js';
+import { compare, review } from '../../src/diff/review-change.js';
+import type { Review } from '../../src/diff/review.js';
 import { memorySystem } from './memory-system.js';
 
 /** `«old→new»` in the text of a file is the edit. */

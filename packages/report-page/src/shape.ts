@@ -1,5 +1,5 @@
 /**
- * The data of the HTML report as plain JSON. `src/tools/report/page-data.ts` creates it, and the browser code in
+ * The data of the HTML report as plain JSON. `src/query/report/page-data.ts` creates it, and the browser code in
  * `packages/report-page` reads it, so this module only contains types. Numbers are indexes into the table of the same name.
  * Data that hosts share is stored once: strings, locations, layers, explained leaves, variables, and the kinds of hosts.
  * Vault values, sensitive values and recognised unencrypted secrets have already been replaced by `<redacted>`.

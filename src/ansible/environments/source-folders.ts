@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
-import { regexMatcher } from '../../inventory/expr/expressions.js';
+import { regexMatcher } from '../../formats/jinja/expressions.js';
 
 export interface IgnoredNames {
   readonly ignoredEnds: readonly string[];

@@ -6,7 +6,7 @@
  */
 import { describeDisabled, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import { regexMatcher } from '../../inventory/expr/expressions.js';
+import { regexMatcher } from '../../formats/jinja/expressions.js';
 import { counted } from '../../base/text/counted.js';
 import { memo } from '../../base/data/memo.js';
 import type { Spanned } from '../../base/source/source.js';

@@ -2,7 +2,7 @@
  * Values as Python prints them (`str()`), which is how `ansible-inventory --graph --vars` shows variables: maps and
  * lists in Python's notation, top-level strings without quotes. Encrypted and sensitive values are `<redacted>`.
  */
-import { quoteText } from '../../inventory/expr/expressions.js';
+import { quoteText } from '../../formats/jinja/expressions.js';
 import { isSpecial, type Data } from '../../inventory/model/component-data.js';
 import { pythonFloat } from '../../inventory/model/json.js';
 import { isRedacted, redacted } from '../../base/secrecy/secrecy.js';

@@ -4,7 +4,7 @@ import { emitForPlugin } from '../../ansible/output/plugin-output.js';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { listSourceWarnings } from '../../inventory/host-sources/add-source-hosts.js';
 import { inReadingOrder, resolveHosts } from '../../inventory/pipeline.js';
-import { findNewerStates } from '../../tools/refresh/newer-states.js';
+import { findNewerStates } from '../../ansible/fetch/newer-states.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { cacheList } from './cache-list.js';

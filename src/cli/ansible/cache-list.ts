@@ -1,8 +1,8 @@
 /** Hands a computed output of `--list` to the cache, with all that tells a later run whether it is still valid. */
 import type { LoadedInventory } from '../../inventory/pipeline.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { planCache, recordList, type CacheSetting } from '../../tools/cache/cache.js';
-import type { Delivery } from '../../tools/cache/write-entry.js';
+import { planCache, recordList, type CacheSetting } from '../../ansible/cache/cache.js';
+import type { Delivery } from '../../ansible/cache/write-entry.js';
 import type { ListRequest } from './hot-arguments.js';
 import { findExpiry, listLive } from './live-sources.js';
 import type { AnsibleCall, ObservedInventory } from './load-for-ansible.js';

@@ -11,8 +11,8 @@ import {
 } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { nowhere } from '../../base/source/source.js';
-import { renewSnapshots, type Renewal } from '../../tools/refresh/renew-snapshots.js';
-import { makeLiveFolder } from '../../tools/refresh/write-snapshots.js';
+import { renewSnapshots, type Renewal } from '../../ansible/fetch/renew-snapshots.js';
+import { makeLiveFolder } from '../../ansible/fetch/write-snapshots.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 

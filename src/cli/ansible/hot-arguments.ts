@@ -6,8 +6,8 @@
  * whether the FILE argument looks like one.
  */
 import { parseArgs } from 'node:util';
-import type { CacheFlag } from '../../tools/cache/cache.js';
-import type { PluginOptions } from '../../tools/cache/layout.js';
+import type { CacheFlag } from '../../ansible/cache/cache.js';
+import type { PluginOptions } from '../../ansible/cache/layout.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 
 interface Request {

@@ -5,7 +5,7 @@
  */
 import { includesDisabled } from '../../base/platform/include-disabled.js';
 import type { System } from '../../base/platform/system.js';
-import { nodeDisk, type Disk } from '../../tools/cache/disk.js';
+import { nodeDisk, type Disk } from '../../ansible/cache/disk.js';
 import { locateForAnsible } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';

@@ -2,9 +2,9 @@
  * Answers `--list` and `--host` from the cache. If there is a cached output, only this code runs,
  * so it does not load anything that is needed only to compute the output.
  */
-import { planCache, storedHost, storedList } from '../../tools/cache/cache.js';
-import { nodeDisk, type Disk } from '../../tools/cache/disk.js';
-import type { Delivery } from '../../tools/cache/write-entry.js';
+import { planCache, storedHost, storedList } from '../../ansible/cache/cache.js';
+import { nodeDisk, type Disk } from '../../ansible/cache/disk.js';
+import type { Delivery } from '../../ansible/cache/write-entry.js';
 import { includesDisabled } from '../../base/platform/include-disabled.js';
 import type { System } from '../../base/platform/system.js';
 import type { HotRequest } from './hot-arguments.js';

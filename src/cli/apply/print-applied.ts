@@ -1,10 +1,10 @@
 /** Prints what `apply` changed in each inventory, or would change, for people and for programs. */
 import type { Applied, ApplyResult } from '../../tools/apply/applied.js';
-import { publishChanges } from '../../tools/diff/publish/publish.js';
-import { describeChange } from '../../tools/diff/output/inventory-sections.js';
-import type { Change } from '../../tools/diff/model.js';
-import { changeJson } from '../../tools/diff/output/change-json.js';
-import { renderRow, type DiffPaint } from '../../tools/diff/output/render-text.js';
+import { publishChanges } from '../../diff/publish/publish.js';
+import { describeChange } from '../../diff/output/inventory-sections.js';
+import type { Change } from '../../diff/model.js';
+import { changeJson } from '../../diff/output/change-json.js';
+import { renderRow, type DiffPaint } from '../../diff/output/render-text.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';

@@ -8,8 +8,8 @@ import { flags, printsByJson } from '../flags.js';
 import { chooseInventories } from '../several/choose-inventories.js';
 import { failure } from '../terminal/report-failure.js';
 import { someNames } from '../../base/text/some-names.js';
-import type { Inventories } from '../../tools/discover/choose-inventories.js';
-import { hasPlaybooks } from '../../tools/discover/play-dependencies.js';
+import type { Inventories } from '../../analysis/discover/choose-inventories.js';
+import { hasPlaybooks } from '../../analysis/discover/play-dependencies.js';
 
 export const affectedCommand = defineCommand({
   name: 'affected',

@@ -3,17 +3,17 @@
  * or for all. Ansible's replies are known only by a digest, so they are always taken together.
  */
 import { join } from 'node:path';
-import { cacheFolder, codeFolderName, entryStatus } from '../../tools/cache/cache.js';
+import { cacheFolder, codeFolderName, entryStatus } from '../../ansible/cache/cache.js';
 import {
   isUsableFolder,
   nodeDisk,
   type Disk,
   type FileInFolder,
   type FolderStatus,
-} from '../../tools/cache/disk.js';
-import type { Header } from '../../tools/cache/layout.js';
-import { closeEntry, openEntry } from '../../tools/cache/read-entry.js';
-import { clearFolder, entriesIn, maxFolderBytes, maxReplyBytes } from '../../tools/cache/tidy.js';
+} from '../../ansible/cache/disk.js';
+import type { Header } from '../../ansible/cache/layout.js';
+import { closeEntry, openEntry } from '../../ansible/cache/read-entry.js';
+import { clearFolder, entriesIn, maxFolderBytes, maxReplyBytes } from '../../ansible/cache/tidy.js';
 import { findLiveFolder } from '../../inventory/host-sources/live-snapshots.js';
 import type { System } from '../../base/platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
@@ -24,7 +24,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { formatFlag, printsByFormat } from '../flags.js';
 import { escapeControls, escapeJson } from '../../base/text/terminal.js';
 import { counted } from '../../base/text/counted.js';
-import { listReplies, replyFolder } from '../../tools/cache/replies.js';
+import { listReplies, replyFolder } from '../../ansible/cache/replies.js';
 
 export const cacheCommand = defineCommand({
   name: 'cache',

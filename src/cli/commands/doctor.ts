@@ -2,7 +2,7 @@
  * `doctor [FILE …]`: checks the setup around the inventory and reports findings with their fixes.
  * The exit code is 1 if there is an error or, with `--strict`, a warning.
  */
-import { nodeDisk } from '../../tools/cache/disk.js';
+import { nodeDisk } from '../../ansible/cache/disk.js';
 import { bySubject, examine, examineInventory, examineMachine } from '../../tools/doctor/doctor.js';
 import type { CheckResult, CheckLevel } from '../../tools/doctor/finding.js';
 import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
@@ -16,7 +16,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
 import { chooseInventories, takeOrdinary } from '../several/choose-inventories.js';
-import type { Targets } from '../../tools/discover/targets.js';
+import type { Targets } from '../../analysis/discover/targets.js';
 import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import { totalOf } from '../terminal/check-result.js';
 import { nodeVersion } from '../../base/platform/version.js';
@@ -24,9 +24,13 @@ import { counted } from '../../base/text/counted.js';
 import { readOpenOptions, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
-import { openAnalysis, type Analysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
+import {
+  openAnalysis,
+  type Analysis,
+  type OpenOptions,
+} from '../../analysis/questions/analysis.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
-import { ordinaryMember, type Member } from '../../tools/discover/member.js';
+import { ordinaryMember, type Member } from '../../analysis/discover/member.js';
 import { inspectInventoryFolders } from '../../tools/doctor/inventory-folder.js';
 import { inspectOrdinary } from '../../tools/doctor/ordinary.js';
 import {

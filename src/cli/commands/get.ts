@@ -1,6 +1,6 @@
 /** `get HOST PATH`: prints one value for scripts. The exit code is 1 if there is none to print. */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { dropOutranked, lookUpValue, plainText } from '../../tools/query/show/look-up-value.js';
+import { dropOutranked, lookUpValue, plainText } from '../../query/show/look-up-value.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../../base/source/source.js';
 import { detectForHost } from '../inventory/inventory-of-host.js';
@@ -18,14 +18,14 @@ import {
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import { narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
-import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
+import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
 import { suggestPlaybook } from '../inventory/suggest-playbook.js';
-import { type FoundValue, type ValueRequest, getValue } from '../../tools/query/show/get-value.js';
+import { type FoundValue, type ValueRequest, getValue } from '../../query/show/get-value.js';
 
 export const getCommand = defineCommand({
   name: 'get',

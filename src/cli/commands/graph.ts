@@ -7,7 +7,7 @@ import { basename } from 'node:path';
 import { readBack } from '../../ansible/output/read-back.js';
 import { knownForAnsible } from '../../ansible/output/unknown.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { branchesOf, graphText, type TreePart } from '../../tools/query/graph/graph-text.js';
+import { branchesOf, graphText, type TreePart } from '../../query/graph/graph-text.js';
 import {
   drawPicture,
   pictureJson,
@@ -16,7 +16,7 @@ import {
   writeMermaid,
   writeSvg,
   type Focus,
-} from '../../tools/query/graph/graph-picture.js';
+} from '../../query/graph/graph-picture.js';
 import type { System } from '../../base/platform/system.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { nowhere } from '../../base/source/source.js';

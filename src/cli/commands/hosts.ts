@@ -9,12 +9,8 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
-import type { HostList, HostOmission } from '../../tools/query/hosts/host-facts.js';
-import {
-  faultOfColumn,
-  listHosts,
-  type HostListFormat,
-} from '../../tools/query/hosts/host-lists.js';
+import type { HostList, HostOmission } from '../../query/hosts/host-facts.js';
+import { faultOfColumn, listHosts, type HostListFormat } from '../../query/hosts/host-lists.js';
 import { hostDescriber } from '../../inventory/resolve/host-list.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
@@ -38,12 +34,12 @@ import { listUnmerged, withOpenInventory } from '../inventory/with-inventory.js'
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { viewAsNamed, type PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
-import { findUsed } from '../../tools/query/hosts/used-variables.js';
+import { viewAsNamed, type PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import { findUsed } from '../../query/hosts/used-variables.js';
 import { once } from '../../base/data/memo.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
-import { disabledHostsText, hostNamesText } from '../../tools/query/hosts/hosts-names.js';
-import type { Subject } from '../../ansible/analysis/answers/ask-variable.js';
+import { disabledHostsText, hostNamesText } from '../../query/hosts/hosts-names.js';
+import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',

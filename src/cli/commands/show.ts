@@ -2,8 +2,8 @@
  * `show`: prints the resolved hosts as JSON, YAML or text. Warnings are left to `validate`, except
  * those about upstreams that have not been applied.
  */
-import { showJson, showYaml } from '../../tools/query/show/show.js';
-import { showText } from '../../tools/query/show/show-text.js';
+import { showJson, showYaml } from '../../query/show/show.js';
+import { showText } from '../../query/show/show-text.js';
 import type { System } from '../../base/platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { notAppliedText } from '../terminal/beside-values.js';

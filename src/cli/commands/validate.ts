@@ -12,7 +12,7 @@ import { Misuse } from '../arguments/misuse.js';
 import { disabledFlag, flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories, takeOrdinary } from '../several/choose-inventories.js';
-import type { Targets } from '../../tools/discover/targets.js';
+import type { Targets } from '../../analysis/discover/targets.js';
 import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 import {
   checkResult,
@@ -25,12 +25,12 @@ import { runFix } from '../validate/run-fix.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { readOpenOptions, ordinaryFlags, detectOrdinary } from '../inventory/ordinary-flags.js';
 import { validateEnvironments, validateEnvironment } from '../validate/validate-environments.js';
-import { type OpenOptions, openAnalysis } from '../../ansible/analysis/analysis.js';
-import type { Inventories } from '../../tools/discover/choose-inventories.js';
+import { type OpenOptions, openAnalysis } from '../../analysis/questions/analysis.js';
+import type { Inventories } from '../../analysis/discover/choose-inventories.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { findLeakedVariables } from '../../ansible/layers/leaked-variables.js';
 import { findSharedSockets } from '../../ansible/layers/shared-sockets.js';
-import { ordinaryMember } from '../../tools/discover/member.js';
+import { ordinaryMember } from '../../analysis/discover/member.js';
 
 export const validateCommand = defineCommand({
   name: 'validate',

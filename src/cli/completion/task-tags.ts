@@ -3,7 +3,7 @@
  * Loads late: only the completion of `--tags` needs it.
  */
 import { openFiles } from '../../ansible/files/files.js';
-import { walkProject } from '../../ansible/playbooks/project-walk.js';
+import { walkProject } from '../../analysis/playbooks/project-walk.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
 import { liesIn } from '../../ansible/files/path-kind.js';

@@ -3,9 +3,9 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
-import type { CompareSettings } from '../../tools/diff/review-change.js';
-import type { InventoryPair, PairOptions } from '../../tools/diff/sides/pair-inventories.js';
-import type { Origins } from '../../tools/diff/sides/side-environments.js';
+import type { CompareSettings } from '../../diff/review-change.js';
+import type { InventoryPair, PairOptions } from '../../diff/sides/pair-inventories.js';
+import type { Origins } from '../../diff/sides/side-environments.js';
 import type { CommandRequest } from '../arguments/context.js';
 
 export interface DiffOptions extends PairOptions, CompareSettings {

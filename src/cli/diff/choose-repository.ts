@@ -15,11 +15,11 @@ import {
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import type { Depth, Remainder } from '../../tools/diff/comparison.js';
-import type { DiffOperand } from '../../tools/diff/sides/operands.js';
-import { commitsOf } from '../../tools/diff/sides/revision-range.js';
-import type { Machine } from '../../tools/diff/sides/snapshots.js';
-import { hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
+import type { Depth, Remainder } from '../../diff/comparison.js';
+import type { DiffOperand } from '../../diff/sides/operands.js';
+import { commitsOf } from '../../diff/sides/revision-range.js';
+import type { Machine } from '../../diff/sides/snapshots.js';
+import { hasPlaybooks } from '../../diff/stand-ins/no-inventory.js';
 import { isPublished, type DiffOptions } from './choice.js';
 
 /** What the review is to be about, and who reads it. */

@@ -15,23 +15,23 @@ import {
   type InventoryPair,
   type PairOptions,
   type SortedOperands,
-} from '../../tools/diff/sides/pair-inventories.js';
-import { mapBoth } from '../../tools/diff/both.js';
-import { askGitForChanges } from '../../tools/diff/plays/changed-files.js';
-import { explainUnfetched } from '../../tools/diff/sides/absent-submodules.js';
-import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
-import { followFolders, isAbsent } from '../../tools/diff/sides/side-environments.js';
-import type { Machine } from '../../tools/diff/sides/snapshots.js';
-import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
+} from '../../diff/sides/pair-inventories.js';
+import { mapBoth } from '../../diff/both.js';
+import { askGitForChanges } from '../../diff/plays/changed-files.js';
+import { explainUnfetched } from '../../diff/sides/absent-submodules.js';
+import { withPrivateSources } from '../../diff/sides/private-sources.js';
+import { followFolders, isAbsent } from '../../diff/sides/side-environments.js';
+import type { Machine } from '../../diff/sides/snapshots.js';
+import { noInventory } from '../../diff/stand-ins/replaceable-sources.js';
 import { findOrdinarySources } from '../../ansible/environments/find-environment.js';
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 import { useMeant } from '../inventory/use-environment.js';
-import { assumeInventory, hasPlaybooks } from '../../tools/diff/stand-ins/no-inventory.js';
+import { assumeInventory, hasPlaybooks } from '../../diff/stand-ins/no-inventory.js';
 import { isPublished, type Choice, type DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
 import { findLostInventory } from './lost-inventory.js';
 import { findProjectSides, nameSide, startInProject } from './project-sides.js';
-import { isProjectFolder } from '../../tools/discover/project-folder.js';
+import { isProjectFolder } from '../../analysis/discover/project-folder.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
 import { chooseRepository, purposeOf } from './choose-repository.js';
 

@@ -1,18 +1,18 @@
 /** Gives sources to an inventory that a search has come across, and that cannot be compared as the sides have it. */
 import { join } from 'node:path';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
-import { patternOf } from '../../ansible/playbooks/model.js';
+import { patternOf } from '../../analysis/playbooks/model.js';
 import type { System } from '../../base/platform/system.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
-import { locateProject } from '../../tools/diff/account/reaches-environment.js';
-import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
-import { withPrivateSources } from '../../tools/diff/sides/private-sources.js';
-import { isAbsent } from '../../tools/diff/sides/side-environments.js';
-import type { SideOrigin } from '../../tools/diff/sides/side.js';
-import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
-import type { Machine } from '../../tools/diff/sides/snapshots.js';
-import { mapBoth } from '../../tools/diff/both.js';
-import { narrowEnvironment } from '../../tools/discover/member.js';
+import { locateProject } from '../../diff/account/reaches-environment.js';
+import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
+import { withPrivateSources } from '../../diff/sides/private-sources.js';
+import { isAbsent } from '../../diff/sides/side-environments.js';
+import type { SideOrigin } from '../../diff/sides/side.js';
+import { noInventory } from '../../diff/stand-ins/replaceable-sources.js';
+import type { Machine } from '../../diff/sides/snapshots.js';
+import { mapBoth } from '../../diff/both.js';
+import { narrowEnvironment } from '../../analysis/discover/member.js';
 import { isPublished, type DiffOptions } from './choice.js';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 

@@ -6,25 +6,25 @@ import { ok, type Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
-import { onBothSides } from '../../tools/diff/plays/changed-files.js';
-import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
-import type { Comparison, InventoryEntry, Remainder } from '../../tools/diff/comparison.js';
-import { explainUnfetched, findSourceSubmodule } from '../../tools/diff/sides/absent-submodules.js';
-import { failureText } from '../../tools/diff/sides/revision-range.js';
-import { isAbsent } from '../../tools/diff/sides/side-environments.js';
-import { hasUnreadSources, listRefusals, loadSide } from '../../tools/diff/sides/side.js';
-import type { Machine } from '../../tools/diff/sides/snapshots.js';
-import { canReadNamed, findSkipReason } from '../../tools/discover/skip-unread.js';
-import { accountForChange, type Claimant } from '../../tools/diff/account-for-change.js';
+import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
+import { onBothSides } from '../../diff/plays/changed-files.js';
+import { reachesEnvironment } from '../../diff/account/reaches-environment.js';
+import type { Comparison, InventoryEntry, Remainder } from '../../diff/comparison.js';
+import { explainUnfetched, findSourceSubmodule } from '../../diff/sides/absent-submodules.js';
+import { failureText } from '../../diff/sides/revision-range.js';
+import { isAbsent } from '../../diff/sides/side-environments.js';
+import { hasUnreadSources, listRefusals, loadSide } from '../../diff/sides/side.js';
+import type { Machine } from '../../diff/sides/snapshots.js';
+import { canReadNamed, findSkipReason } from '../../analysis/discover/skip-unread.js';
+import { accountForChange, type Claimant } from '../../diff/account-for-change.js';
 import {
   compare,
   type ComparedSides,
   withoutRunning,
   type CompareSettings,
-} from '../../tools/diff/review-change.js';
-import type { SideOutcome } from '../../tools/diff/sides/load-sides.js';
-import { judge } from '../../tools/diff/verdict.js';
+} from '../../diff/review-change.js';
+import type { SideOutcome } from '../../diff/sides/load-sides.js';
+import { judge } from '../../diff/verdict.js';
 import type { DiffOptions, SeveralInventories } from './choice.js';
 import {
   dropEmptyFolders,

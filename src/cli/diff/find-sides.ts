@@ -8,9 +8,9 @@ import type { System } from '../../base/platform/system.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import { mapBoth, otherOf, type Both } from '../../tools/diff/both.js';
-import type { Comparison, DiffOperand } from '../../tools/diff/sides/operands.js';
-import { commitsOf } from '../../tools/diff/sides/revision-range.js';
+import { mapBoth, otherOf, type Both } from '../../diff/both.js';
+import type { Comparison, DiffOperand } from '../../diff/sides/operands.js';
+import { commitsOf } from '../../diff/sides/revision-range.js';
 import {
   borrowEnvironment,
   dropMissingSources,
@@ -18,13 +18,13 @@ import {
   followFolders,
   type Origins,
   type SideRequest,
-} from '../../tools/diff/sides/side-environments.js';
+} from '../../diff/sides/side-environments.js';
 import {
   openSnapshots,
   snapshotOfDisk,
   type Machine,
   type Snapshot,
-} from '../../tools/diff/sides/snapshots.js';
+} from '../../diff/sides/snapshots.js';
 import { listNamed } from '../../ansible/environments/find-environment.js';
 import { chooseRepository, type Purpose } from './choose-repository.js';
 

@@ -2,7 +2,7 @@
  * Runs `lint` on the sides of a comparison, with the files and inventories that they have loaded.
  * Loads late: only `diff --fail-on warning` needs it.
  */
-import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import type { OpenOptions } from '../../analysis/questions/analysis.js';
 import { isMixed } from '../../ansible/environments/environment.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
@@ -21,36 +21,32 @@ import type { Span } from '../../base/source/source.js';
 import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { validatePath } from '../../inventory/pipeline.js';
-import type { GateWarning } from '../../tools/diff/gate-warning.js';
+import type { GateWarning } from '../../diff/gate-warning.js';
 import type {
   LintedSide,
   LinterRequest,
   LintFinding,
   SideLinter,
   SideToLint,
-} from '../../tools/diff/side-linter.js';
-import { adaptRules } from '../../tools/lint/adapt-rules.js';
-import { nameFinding } from '../../tools/lint/finding-names.js';
-import type { RuleFinding } from '../../tools/lint/finding.js';
-import { findInstalledVersion } from '../../tools/lint/installed-version.js';
-import { lintedOf } from '../../tools/lint/linted.js';
-import { lintOptionsFor } from '../../tools/lint/neighbours.js';
-import { openInputs, openInputsWithoutHosts } from '../../tools/lint/open-inputs.js';
+} from '../../diff/side-linter.js';
+import { adaptRules } from '../../lint/adapt-rules.js';
+import { nameFinding } from '../../lint/finding-names.js';
+import type { RuleFinding } from '../../lint/finding.js';
+import { findInstalledVersion } from '../../lint/installed-version.js';
+import { lintedOf } from '../../lint/linted.js';
+import { lintOptionsFor } from '../../lint/neighbours.js';
+import { openInputs, openInputsWithoutHosts } from '../../lint/open-inputs.js';
 import {
   openLintedProject,
   openProjectRules,
   type PlaybookChoice,
-} from '../../tools/lint/plays/open-project.js';
-import { lintRules, recordOf } from '../../tools/lint/records/all-records.js';
-import type { LintInputs, LintRule } from '../../tools/lint/rule.js';
-import { collectFindings } from '../../tools/lint/run-rules.js';
-import {
-  readConfiguredLevels,
-  readSettings,
-  type LintSettings,
-} from '../../tools/lint/settings.js';
-import { withDisabledHosts } from '../../tools/lint/with-disabled.js';
-import { mergeOtherSources } from '../../tools/lint/other-sources.js';
+} from '../../lint/plays/open-project.js';
+import { lintRules, recordOf } from '../../lint/records/all-records.js';
+import type { LintInputs, LintRule } from '../../lint/rule.js';
+import { collectFindings } from '../../lint/run-rules.js';
+import { readConfiguredLevels, readSettings, type LintSettings } from '../../lint/settings.js';
+import { withDisabledHosts } from '../../lint/with-disabled.js';
+import { mergeOtherSources } from '../../lint/other-sources.js';
 
 /** What the rules get for a side. */
 interface OpenedSide {

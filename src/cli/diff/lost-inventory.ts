@@ -15,12 +15,12 @@ import {
   type ConfigFile,
 } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
-import { mapBoth, type Both } from '../../tools/diff/both.js';
-import type { Comparison } from '../../tools/diff/comparison.js';
-import type { DescribedWarning } from '../../tools/diff/gate-warning.js';
-import { isKeptOutOfGit } from '../../tools/diff/sides/private-sources.js';
-import type { SideOrigin } from '../../tools/diff/sides/side.js';
-import { readConfiguredLevels } from '../../tools/lint/settings.js';
+import { mapBoth, type Both } from '../../diff/both.js';
+import type { Comparison } from '../../diff/comparison.js';
+import type { DescribedWarning } from '../../diff/gate-warning.js';
+import { isKeptOutOfGit } from '../../diff/sides/private-sources.js';
+import type { SideOrigin } from '../../diff/sides/side.js';
+import { readConfiguredLevels } from '../../lint/settings.js';
 import type { DiffOptions } from './choice.js';
 
 const code = 'lint/lost-inventory';

@@ -4,9 +4,9 @@ import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { someNames } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import type { Machine } from '../../tools/diff/sides/snapshots.js';
-import { affectedEnvironments } from '../../tools/discover/affected-environments.js';
-import type { PageOptions } from '../../tools/diff/output/compose-page.js';
+import type { Machine } from '../../diff/sides/snapshots.js';
+import { affectedEnvironments } from '../../analysis/discover/affected-environments.js';
+import type { PageOptions } from '../../diff/output/compose-page.js';
 import { pickUnusualInventories } from '../../ansible/environments/find-environments.js';
 import type { System } from '../../base/platform/system.js';
 

@@ -4,13 +4,13 @@ import { findEnvironment } from '../../ansible/environments/find-environment.js'
 import { findProject } from '../../ansible/environments/find-project.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { mapBoth, type Both } from '../../tools/diff/both.js';
-import { dropMissingSources, type Origins } from '../../tools/diff/sides/side-environments.js';
-import type { SideOrigin } from '../../tools/diff/sides/side.js';
-import { inProject, snapshotOfDisk, type Machine } from '../../tools/diff/sides/snapshots.js';
-import { noInventory } from '../../tools/diff/stand-ins/replaceable-sources.js';
-import { isProjectFolder } from '../../tools/discover/project-folder.js';
-import type { SortedOperands } from '../../tools/diff/sides/pair-inventories.js';
+import { mapBoth, type Both } from '../../diff/both.js';
+import { dropMissingSources, type Origins } from '../../diff/sides/side-environments.js';
+import type { SideOrigin } from '../../diff/sides/side.js';
+import { inProject, snapshotOfDisk, type Machine } from '../../diff/sides/snapshots.js';
+import { noInventory } from '../../diff/stand-ins/replaceable-sources.js';
+import { isProjectFolder } from '../../analysis/discover/project-folder.js';
+import type { SortedOperands } from '../../diff/sides/pair-inventories.js';
 import type { Choice, DiffRequest } from './choice.js';
 
 /** For `diff [REVISIONS] FOLDER`: starts again without the folder, as if the command were typed in it. */

@@ -2,9 +2,9 @@
 import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import type { Comparison } from '../../tools/diff/comparison.js';
-import type { CompareSettings } from '../../tools/diff/review-change.js';
-import { distinctWarnings, type SideOutcome } from '../../tools/diff/sides/load-sides.js';
+import type { Comparison } from '../../diff/comparison.js';
+import type { CompareSettings } from '../../diff/review-change.js';
+import { distinctWarnings, type SideOutcome } from '../../diff/sides/load-sides.js';
 import { describeIgnoredSetting } from '../inventory/passwords.js';
 import { notAppliedText } from '../terminal/beside-values.js';
 import { diagnosticsText } from '../terminal/report-failure.js';

@@ -6,15 +6,15 @@ import { dirname, isAbsolute } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { Claimant } from '../../tools/diff/account-for-change.js';
-import { reachesEnvironment } from '../../tools/diff/account/reaches-environment.js';
-import type { Comparison, InventoryEntry } from '../../tools/diff/comparison.js';
-import { findSourceSubmodule } from '../../tools/diff/sides/absent-submodules.js';
-import type { InventoryPair } from '../../tools/diff/sides/pair-inventories.js';
-import { isKeptOutOfGit } from '../../tools/diff/sides/private-sources.js';
-import { isAbsent } from '../../tools/diff/sides/side-environments.js';
-import type { Machine } from '../../tools/diff/sides/snapshots.js';
-import { affectedEnvironments } from '../../tools/discover/affected-environments.js';
+import type { Claimant } from '../../diff/account-for-change.js';
+import { reachesEnvironment } from '../../diff/account/reaches-environment.js';
+import type { Comparison, InventoryEntry } from '../../diff/comparison.js';
+import { findSourceSubmodule } from '../../diff/sides/absent-submodules.js';
+import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
+import { isKeptOutOfGit } from '../../diff/sides/private-sources.js';
+import { isAbsent } from '../../diff/sides/side-environments.js';
+import type { Machine } from '../../diff/sides/snapshots.js';
+import { affectedEnvironments } from '../../analysis/discover/affected-environments.js';
 import { withMissingSources } from './complete-pair.js';
 
 /**

@@ -3,11 +3,11 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
-import { explainUnfetched } from '../../tools/diff/sides/absent-submodules.js';
-import { comparisonOf } from '../../tools/diff/sides/operands.js';
-import type { PairOptions } from '../../tools/diff/sides/pair-inventories.js';
-import type { Origins } from '../../tools/diff/sides/side-environments.js';
-import type { Machine } from '../../tools/diff/sides/snapshots.js';
+import { explainUnfetched } from '../../diff/sides/absent-submodules.js';
+import { comparisonOf } from '../../diff/sides/operands.js';
+import type { PairOptions } from '../../diff/sides/pair-inventories.js';
+import type { Origins } from '../../diff/sides/side-environments.js';
+import type { Machine } from '../../diff/sides/snapshots.js';
 import {
   findEnvironment,
   listNamed,

@@ -2,7 +2,7 @@
  * `explain --at` for an export: lists the references to it in all inventories below the working
  * directory.
  */
-import type { ExportUse } from '../../tools/diff/inventory/exports.js';
+import type { ExportUse } from '../../diff/inventory/exports.js';
 import type { LoadedInventory } from '../../inventory/pipeline.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import type { System } from '../../base/platform/system.js';
@@ -10,7 +10,7 @@ import { counted } from '../../base/text/counted.js';
 import { offsetAt, formatLocation, positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { findUses } from '../../tools/diff/inventory/consumers.js';
+import { findUses } from '../../diff/inventory/consumers.js';
 import { openFiles } from '../../ansible/files/files.js';
 
 /** An export of the inventory and the references to it, ordered by file and position. */

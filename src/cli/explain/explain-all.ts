@@ -2,18 +2,18 @@
  * The forms of `explain` that cover all hosts: `PATH --all` and `--group NAME`. If the inventory
  * has errors, they explain what could be resolved, print the errors and exit with 1.
  */
-import { lacksPassword } from '../../ansible/analysis/missing-values.js';
+import { lacksPassword } from '../../analysis/questions/missing-values.js';
 import { findOrigins, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { readBack } from '../../ansible/output/read-back.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
-import { explainGroup } from '../../tools/query/explain/explain-group.js';
+import { explainGroup } from '../../query/explain/explain-group.js';
 import {
   alikeHostsBrief,
   alikeHostsJson,
   alikeHostsText,
   explainHosts,
-} from '../../tools/query/explain/explain-hosts.js';
+} from '../../query/explain/explain-hosts.js';
 import { spelledKeys } from '../../ansible/layers/fold.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
@@ -31,7 +31,7 @@ import {
   type OpenResolution,
 } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { type PlaybookOptions, viewAsNamed } from '../../ansible/analysis/plays/named-plays.js';
+import { type PlaybookOptions, viewAsNamed } from '../../analysis/questions/plays/named-plays.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { explainInProject } from './explain-in-project.js';

@@ -6,7 +6,7 @@
 import { basename, resolve } from 'node:path';
 import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { inReadingOrder, type LoadedInventory } from '../../inventory/pipeline.js';
-import { originText, valueText } from '../../tools/query/explain/explain-text.js';
+import { originText, valueText } from '../../query/explain/explain-text.js';
 import { consumersAt, consumersJson, consumersText } from './consumers-at.js';
 import {
   servicesIn,
@@ -14,7 +14,7 @@ import {
   useTargetsAt,
   type Use,
   type UseTarget,
-} from '../../tools/query/explain/uses.js';
+} from '../../query/explain/uses.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { pathAt } from '../../formats/yaml/path-at.js';

@@ -2,7 +2,7 @@
  * `explain HOST [PATH]`. A host with conflicting tags is still explained, but the errors are printed too.
  * The exit code is 1 then, and if only plays give the variable a value.
  */
-import { isOfEncryptedFile, lacksPassword } from '../../ansible/analysis/missing-values.js';
+import { isOfEncryptedFile, lacksPassword } from '../../analysis/questions/missing-values.js';
 import { resolve } from 'node:path';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { describeLeafResults } from '../inventory/evaluate-templates.js';
@@ -16,16 +16,16 @@ import {
   explanationToJson,
   explainData,
   type ExplainContext,
-} from '../../tools/query/explain/explain-text.js';
+} from '../../query/explain/explain-text.js';
 import {
   membershipJson,
   membershipText,
   type MembershipKind,
-} from '../../tools/query/explain/membership.js';
+} from '../../query/explain/membership.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import { transportKinds } from '../../ansible/layers/transport-layers.js';
 import { findDroppedValues, type DroppedValue } from '../../ansible/layers/dropped-values.js';
-import { droppedData } from '../../tools/query/explain/dropped-rows.js';
+import { droppedData } from '../../query/explain/dropped-rows.js';
 import { parsePath, pathText } from '../../base/text/path-text.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { System } from '../../base/platform/system.js';
@@ -38,20 +38,20 @@ import { failure } from '../terminal/report-failure.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { openTerminal } from '../terminal/open-terminal.js';
-import { hostListingText } from '../../tools/query/explain/host-listing.js';
-import { recordOriginFinder } from '../../tools/query/explain/record-origins.js';
+import { hostListingText } from '../../query/explain/host-listing.js';
+import { recordOriginFinder } from '../../query/explain/record-origins.js';
 import {
   findOrigins,
   sortDiagnostics,
   type OpenInventory,
 } from '../../ansible/layers/open-inventory.js';
-import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
+import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { withHostHelp, withInventoryName } from '../inventory/suggest-host.js';
 import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { answerText, explainInPlays, type PlayAddition } from './explain-in-plays.js';
-import type { Subject } from '../../ansible/analysis/answers/ask-variable.js';
+import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
 
 /** The request of `explain HOST [PATH]`. */
 interface ExplainRequest extends CommandRequest {

@@ -5,49 +5,38 @@
  * `ansible.cfg`, `site.yml`, `roles/` or `playbooks/`.
  * Loads late: only `explain` needs it.
  */
-import type { Addition } from '../../tools/query/explain/explain-json.js';
-import type { Answer } from '../../ansible/analysis/answers/model.js';
+import type { Addition } from '../../query/explain/explain-json.js';
+import type { Answer } from '../../analysis/questions/answers/model.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Keys } from '../../ansible/analysis/answers/origins.js';
+import type { Keys } from '../../analysis/questions/answers/origins.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import {
   type PlaybookOptions,
   openExplainedProject,
   viewAsNamed,
-} from '../../ansible/analysis/plays/named-plays.js';
-import {
-  type PlaysReport,
-  describeResult,
-  sortAnswers,
-} from '../../tools/query/explain/plays-report.js';
+} from '../../analysis/questions/plays/named-plays.js';
+import { type PlaysReport, describeResult, sortAnswers } from '../../query/explain/plays-report.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { type Span, isNowhere } from '../../base/source/source.js';
 import {
   type Subject,
   askVariable,
   listGroupsOf,
-} from '../../ansible/analysis/answers/ask-variable.js';
-import { agree, isDisagreement } from '../../ansible/analysis/answers/agree.js';
-import {
-  describeNoPlaybooks,
-  describeUnreadPlaybooks,
-} from '../../tools/query/explain/no-playbooks.js';
-import { explainText } from '../../tools/query/explain/explain-text.js';
-import { findDefinitions, findSetFor } from '../../ansible/analysis/definitions.js';
-import { findPlayEffects } from '../../ansible/analysis/answers/play-effects.js';
-import { findPreferredAliases } from '../../ansible/analysis/answers/preferred-aliases.js';
-import { aliasData, aliasLines } from '../../tools/query/explain/alias-text.js';
-import { droppedLines } from '../../tools/query/explain/dropped-rows.js';
+} from '../../analysis/questions/answers/ask-variable.js';
+import { agree, isDisagreement } from '../../analysis/questions/answers/agree.js';
+import { describeNoPlaybooks, describeUnreadPlaybooks } from '../../query/explain/no-playbooks.js';
+import { explainText } from '../../query/explain/explain-text.js';
+import { findDefinitions, findSetFor } from '../../analysis/questions/definitions.js';
+import { findPlayEffects } from '../../analysis/questions/answers/play-effects.js';
+import { findPreferredAliases } from '../../analysis/questions/answers/preferred-aliases.js';
+import { aliasData, aliasLines } from '../../query/explain/alias-text.js';
+import { droppedLines } from '../../query/explain/dropped-rows.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { hasValue } from '../../tools/query/explain/list-values.js';
-import {
-  headlineOf,
-  shortAnswer,
-  type Explanation,
-} from '../../tools/query/explain/short-answer.js';
-import { playsData, playsText } from '../../tools/query/explain/explain-plays-text.js';
-import { summarizePlays } from '../../tools/query/explain/summarize-plays.js';
+import { hasValue } from '../../query/explain/list-values.js';
+import { headlineOf, shortAnswer, type Explanation } from '../../query/explain/short-answer.js';
+import { playsData, playsText } from '../../query/explain/explain-plays-text.js';
+import { summarizePlays } from '../../query/explain/summarize-plays.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 

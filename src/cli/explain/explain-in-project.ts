@@ -6,16 +6,16 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import {
   openExplainedProject,
   type PlaybookOptions,
-} from '../../ansible/analysis/plays/named-plays.js';
+} from '../../analysis/questions/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import {
   projectData,
   projectText,
   summarizeDefinitions,
-} from '../../tools/query/explain/explain-project-text.js';
-import { explainProject } from '../../tools/query/explain/explain-project.js';
-import { describeNoPlaybooks } from '../../tools/query/explain/no-playbooks.js';
-import type { ProjectJson } from '../../tools/query/explain/explain-json.js';
+} from '../../query/explain/explain-project-text.js';
+import { explainProject } from '../../query/explain/explain-project.js';
+import { describeNoPlaybooks } from '../../query/explain/no-playbooks.js';
+import type { ProjectJson } from '../../query/explain/explain-json.js';
 
 export interface ProjectAddition {
   /** Whether the project sets the path in a place that no host gets it from. */

@@ -2,7 +2,7 @@
 import { dirname, join, resolve } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isReport } from '../../base/text/report-mark.js';
-import { pagesOfIndex } from '../../tools/report/page.js';
+import { pagesOfIndex } from '../../query/report/page.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';

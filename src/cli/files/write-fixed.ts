@@ -6,7 +6,7 @@
 import { dirname } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { FixedFile } from '../../tools/fix/edited-files.js';
+import type { FixedFile } from '../../inventory/fix/edited-files.js';
 import type { FileRead, System } from '../../base/platform/system.js';
 import { decodeText } from '../../base/source/decode.js';
 import { startOf } from '../../base/source/source.js';

@@ -5,7 +5,7 @@
  */
 import { withoutSecrets, type Secrets } from '../../base/diagnostics/conceal.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { editableFiles } from '../../tools/fix/editable-files.js';
+import { editableFiles } from '../../inventory/fix/editable-files.js';
 import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
 import { loadWorkspace } from '../../inventory/load/load.js';
 import { formatDocument } from '../../formats/yaml/format/format-document.js';
@@ -18,7 +18,7 @@ import type { Context } from '../arguments/context.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Targets } from '../../tools/discover/targets.js';
+import type { Targets } from '../../analysis/discover/targets.js';
 import {
   checkResult,
   combineReports,

@@ -9,7 +9,7 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
-import { suggestImports } from '../../tools/discover/suggest-environments.js';
+import { suggestImports } from '../../ansible/environments/suggest-environments.js';
 import { Misuse } from '../arguments/misuse.js';
 
 /** Those of Ansible's `inventory` setting, also if the result of an earlier import is nearby. Throws a `Misuse` without any. */

@@ -3,22 +3,22 @@
  * Loads late: only templates and `--evaluate` need it.
  */
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
-import type { FindResult } from '../../tools/report/page-hosts.js';
+import type { FindResult } from '../../query/report/page-hosts.js';
 import {
   type HostEvaluator,
   evaluateInPlays,
-} from '../../ansible/analysis/answers/evaluate-in-plays.js';
-import { type HostsEvaluation, evaluateHosts } from '../../tools/query/hosts/evaluate-hosts.js';
+} from '../../analysis/questions/answers/evaluate-in-plays.js';
+import { type HostsEvaluation, evaluateHosts } from '../../query/hosts/evaluate-hosts.js';
 import type { Leaf } from '../../ansible/layers/fold.js';
-import type { LeafAddition } from '../../tools/query/explain/explain-text.js';
+import type { LeafAddition } from '../../query/explain/explain-text.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
-import type { Subject } from '../../ansible/analysis/answers/ask-variable.js';
-import { describeLeaves } from '../../tools/query/explain/result-text.js';
-import { explainTemplates } from '../../ansible/analysis/answers/explain-templates.js';
+import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
+import { describeLeaves } from '../../query/explain/result-text.js';
+import { explainTemplates } from '../../analysis/questions/answers/explain-templates.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
-import { isDisagreement } from '../../ansible/analysis/answers/agree.js';
-import { notesText } from '../../tools/query/show/notes-text.js';
-import { withoutUnsafeMarks } from '../../ansible/templates/evaluate-value.js';
+import { isDisagreement } from '../../analysis/questions/answers/agree.js';
+import { notesText } from '../../query/show/notes-text.js';
+import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 
 /** What `explain` adds to the leaves of its one host. */
 export async function describeLeafResults(

@@ -9,7 +9,7 @@ import { inventoryNames } from '../../base/text/inventory-names.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
 import { nowhere, startOf, type Span } from '../../base/source/source.js';
 import { nearest } from '../../base/text/suggest.js';
-import { readFetchChain } from '../../tools/discover/fetch-chain.js';
+import { readFetchChain } from '../../ansible/environments/fetch-chain.js';
 import {
   fileVariable,
   findInventory,
@@ -21,7 +21,7 @@ import {
   adviseOnStoppedSearch,
   describeOrdinarySetting,
   suggestEnvironments,
-} from '../../tools/discover/suggest-environments.js';
+} from '../../ansible/environments/suggest-environments.js';
 import {
   findTypedInventory,
   listNamed,
@@ -34,7 +34,7 @@ import { findMissingSource } from '../../ansible/environments/configured-sources
 import { commandFor } from '../../base/text/own-command.js';
 import { findProject } from '../../ansible/environments/find-project.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import { findProjectPart } from '../../tools/discover/project-parts.js';
+import { findProjectPart } from '../../ansible/environments/project-parts.js';
 import { notifyOfLeftOutSources } from './left-out-sources.js';
 
 const [firstName, secondName] = inventoryNames;

@@ -2,12 +2,12 @@
 import { resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { openFiles } from '../../ansible/files/files.js';
-import { openPlaybookFolder } from '../../ansible/playbooks/locations.js';
-import { findCollectionPlaybook } from '../../ansible/playbooks/collections.js';
+import { openPlaybookFolder } from '../../analysis/playbooks/locations.js';
+import { findCollectionPlaybook } from '../../analysis/playbooks/collections.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { vaultFlags } from '../flags.js';
-import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
+import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { openPasswords, type PasswordFlagValues } from './passwords.js';
 

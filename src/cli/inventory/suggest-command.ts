@@ -7,7 +7,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { System } from '../../base/platform/system.js';
 import { shellWord } from '../../base/text/shell-word.js';
-import { suggestEnvironments } from '../../tools/discover/suggest-environments.js';
+import { suggestEnvironments } from '../../ansible/environments/suggest-environments.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
 import type { CommandUsage } from '../arguments/define-command.js';
 import { flagsOf, knownFlags } from '../arguments/known-flags.js';

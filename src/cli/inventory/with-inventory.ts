@@ -18,7 +18,7 @@ import {
   type OpenInventory,
 } from '../../ansible/layers/open-inventory.js';
 import { openFiles } from '../../ansible/files/files.js';
-import { openAnalysis } from '../../ansible/analysis/analysis.js';
+import { openAnalysis } from '../../analysis/questions/analysis.js';
 
 type Run<Need> = (need: Need) => CommandResult | Promise<CommandResult>;
 

@@ -1,5 +1,5 @@
 /** `lint` and `lint --fix` for typed inventories. */
-import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import type { OpenOptions } from '../../analysis/questions/analysis.js';
 import { isMixed, type Environment } from '../../ansible/environments/environment.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
@@ -12,25 +12,21 @@ import { formatLocation } from '../../base/source/position.js';
 import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { validatePath, type Resolution } from '../../inventory/pipeline.js';
-import type { Inventories } from '../../tools/discover/choose-inventories.js';
-import { editedFiles, type EditedFiles } from '../../tools/fix/edited-files.js';
-import { adaptRules } from '../../tools/lint/adapt-rules.js';
-import { fixInventory, type Fixed } from '../../tools/lint/fix.js';
-import { findingsWithAdopted, withAllWarnings } from '../../tools/lint/lint.js';
-import type { Neighbours, ProjectRules } from '../../tools/lint/linted.js';
-import {
-  cutShortNote,
-  lintOptionsFor,
-  type RelatedInventories,
-} from '../../tools/lint/neighbours.js';
+import type { Inventories } from '../../analysis/discover/choose-inventories.js';
+import { editedFiles, type EditedFiles } from '../../inventory/fix/edited-files.js';
+import { adaptRules } from '../../lint/adapt-rules.js';
+import { fixInventory, type Fixed } from '../../lint/fix.js';
+import { findingsWithAdopted, withAllWarnings } from '../../lint/lint.js';
+import type { Neighbours, ProjectRules } from '../../lint/linted.js';
+import { cutShortNote, lintOptionsFor, type RelatedInventories } from '../../lint/neighbours.js';
 import {
   openProjectRules,
   openProjectsOf,
   type PlaybookChoice,
-} from '../../tools/lint/plays/open-project.js';
+} from '../../lint/plays/open-project.js';
 import { acceptUnreadSources } from './lint-without-hosts.js';
-import { mergeOtherSources } from '../../tools/lint/other-sources.js';
-import { readConfiguredLevels } from '../../tools/lint/settings.js';
+import { mergeOtherSources } from '../../lint/other-sources.js';
+import { readConfiguredLevels } from '../../lint/settings.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { applyStrict, summarize, type LintReport } from './lint-report.js';
 

@@ -3,7 +3,7 @@
  * user passes `--without-hosts`.
  * Loads late: most projects have an inventory.
  */
-import { adviseOnStoppedSearch } from '../../tools/discover/suggest-environments.js';
+import { adviseOnStoppedSearch } from '../../ansible/environments/suggest-environments.js';
 import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 import { describeSource, type Environment } from '../../ansible/environments/environment.js';
 import { exists, findProject } from '../../ansible/environments/find-project.js';
@@ -15,9 +15,9 @@ import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
 import { shellWord } from '../../base/text/shell-word.js';
-import { lintWithoutHosts } from '../../tools/lint/lint-project.js';
-import type { PlaybookChoice } from '../../tools/lint/plays/open-project.js';
-import { asHint } from '../../tools/lint/seriousness.js';
+import { lintWithoutHosts } from '../../lint/lint-project.js';
+import type { PlaybookChoice } from '../../lint/plays/open-project.js';
+import { asHint } from '../../lint/seriousness.js';
 import type { CheckReport } from '../terminal/check-result.js';
 import { applyStrict, distinctFindings, summarize } from './lint-report.js';
 

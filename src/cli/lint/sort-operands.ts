@@ -2,10 +2,10 @@
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
 import { notify } from '../../base/platform/notices.js';
-import { findProjectPart, type ProjectPart } from '../../tools/discover/project-parts.js';
-import { isProjectFolder } from '../../tools/discover/project-folder.js';
+import { findProjectPart, type ProjectPart } from '../../ansible/environments/project-parts.js';
+import { isProjectFolder } from '../../analysis/discover/project-folder.js';
 import { enterProject, withSettingsOf } from './enter-project.js';
-import type { Targets } from '../../tools/discover/targets.js';
+import type { Targets } from '../../analysis/discover/targets.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { detectOrdinary, type OrdinaryFlagValues } from '../inventory/ordinary-flags.js';

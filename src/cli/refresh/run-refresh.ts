@@ -4,15 +4,15 @@
  */
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
-import { renderDiffJson } from '../../tools/diff/output/render-json.js';
-import { composePage } from '../../tools/diff/output/compose-page.js';
-import { renderText } from '../../tools/diff/output/render-text.js';
-import { toComparison } from '../../tools/diff/comparison.js';
-import { publish } from '../../tools/diff/publish/publish.js';
+import { renderDiffJson } from '../../diff/output/render-json.js';
+import { composePage } from '../../diff/output/compose-page.js';
+import { renderText } from '../../diff/output/render-text.js';
+import { toComparison } from '../../diff/comparison.js';
+import { publish } from '../../diff/publish/publish.js';
 import { resolvePath } from '../../inventory/pipeline.js';
-import { isolateFetch } from '../../tools/refresh/isolate-fetch.js';
+import { isolateFetch } from '../../ansible/fetch/isolate-fetch.js';
 import { refreshSources, type Refreshed } from '../../tools/refresh/refresh.js';
-import { chooseSources, type RefreshedSource } from '../../tools/refresh/update-snapshots.js';
+import { chooseSources, type RefreshedSource } from '../../ansible/fetch/update-snapshots.js';
 import { joinSuggestions, suggestSource } from '../../tools/refresh/suggest-source.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { displayName } from '../../base/source/display-name.js';

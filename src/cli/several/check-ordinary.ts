@@ -4,13 +4,13 @@
  * nobody has named.
  * Loads late: most projects with typed inventories have no such environment.
  */
-import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import type { OpenOptions } from '../../analysis/questions/analysis.js';
 import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
-import type { Inventories } from '../../tools/discover/choose-inventories.js';
-import type { Member } from '../../tools/discover/member.js';
-import { canReadNamed, findSkipReason, wasRead } from '../../tools/discover/skip-unread.js';
+import type { Inventories } from '../../analysis/discover/choose-inventories.js';
+import type { Member } from '../../analysis/discover/member.js';
+import { canReadNamed, findSkipReason, wasRead } from '../../analysis/discover/skip-unread.js';
 import type { InventoryReport } from '../terminal/check-result.js';
 
 export interface Opened extends Outcome<OpenInventory> {

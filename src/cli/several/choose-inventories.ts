@@ -3,14 +3,14 @@
  * that a command works on.
  */
 import { resolve } from 'node:path';
-import { openAnalysis, type OpenOptions } from '../../ansible/analysis/analysis.js';
-import { failureText, resolveRange } from '../../tools/diff/sides/revision-range.js';
+import { openAnalysis, type OpenOptions } from '../../analysis/questions/analysis.js';
+import { failureText, resolveRange } from '../../diff/sides/revision-range.js';
 import {
   chooseInventories as choose,
   type Choice,
   type Inventories,
-} from '../../tools/discover/choose-inventories.js';
-import type { Targets } from '../../tools/discover/targets.js';
+} from '../../analysis/discover/choose-inventories.js';
+import type { Targets } from '../../analysis/discover/targets.js';
 import { removedFiles } from '../../base/git/changed-files.js';
 import type { System } from '../../base/platform/system.js';
 import { Misuse } from '../arguments/misuse.js';

@@ -1,5 +1,5 @@
 /** The operands and flags that make a command work on several inventories. */
-import type { Targets } from '../../tools/discover/targets.js';
+import type { Targets } from '../../analysis/discover/targets.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags, Operand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';

@@ -3,10 +3,10 @@
  * certainly fails, and with `--strict` for anything that could not be read.
  * Loads late: only `tasks` needs it.
  */
-import { readTagFlags } from '../../ansible/analysis/catalog/configured-tags.js';
-import type { CatalogQuestion } from '../../ansible/analysis/catalog/catalog.js';
-import type { PlaybookOptions } from '../../ansible/analysis/plays/named-plays.js';
-import { openPlays, openProjectOf } from '../../ansible/analysis/plays/open-plays.js';
+import { readTagFlags } from '../../analysis/questions/catalog/configured-tags.js';
+import type { CatalogQuestion } from '../../analysis/questions/catalog/catalog.js';
+import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import { openPlays, openProjectOf } from '../../analysis/questions/plays/open-plays.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import { readBack } from '../../ansible/output/read-back.js';
@@ -20,8 +20,8 @@ import {
 import type { System } from '../../base/platform/system.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { listHostTasks } from '../../tools/tasks/list-tasks.js';
-import { tasksJson, tasksText } from '../../tools/tasks/tasks-text.js';
+import { listHostTasks } from '../../query/tasks/list-tasks.js';
+import { tasksJson, tasksText } from '../../query/tasks/tasks-text.js';
 import type { Context } from '../arguments/context.js';
 import { limitPatterns, argumentSource } from '../inventory/limit-patterns.js';
 import {

@@ -1,6 +1,6 @@
 /** The warnings that a command prints beside values. Without `--verbose`, those of one kind share a line. */
-import { foldEncryptedFiles, isMissingValue } from '../../ansible/analysis/missing-values.js';
-import { foldGapWarnings } from '../../ansible/playbooks/gap-messages.js';
+import { foldEncryptedFiles, isMissingValue } from '../../analysis/questions/missing-values.js';
+import { foldGapWarnings } from '../../analysis/playbooks/gap-messages.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { isVerbose } from '../../base/platform/verbosity.js';

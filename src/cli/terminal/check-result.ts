@@ -7,7 +7,7 @@ import type { Severity } from '../../base/diagnostics/codes.js';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { githubLog, renderGithub, splitForGithub } from '../../base/diagnostics/render-github.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
-import type { Inventories } from '../../tools/discover/choose-inventories.js';
+import type { Inventories } from '../../analysis/discover/choose-inventories.js';
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';
 import { memo } from '../../base/data/memo.js';

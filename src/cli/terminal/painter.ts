@@ -1,6 +1,6 @@
 /** Colours the lines of a diff in output for people. */
 import { styleText } from 'node:util';
-import type { DiffPaint } from '../../tools/diff/output/render-text.js';
+import type { DiffPaint } from '../../diff/output/render-text.js';
 import type { System } from '../../base/platform/system.js';
 import { decideColour } from './colour.js';
 import { isTerminal } from './output.js';

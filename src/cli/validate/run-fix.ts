@@ -7,9 +7,9 @@ import {
   applySuggestions,
   type FixOutcome,
   type SkippedFix,
-} from '../../tools/fix/apply-suggestions.js';
-import { changeOf, hasSecret, unifiedDiff } from '../../tools/fix/changed-lines.js';
-import { lintOptionsFor, cutShortNote } from '../../tools/lint/neighbours.js';
+} from '../../inventory/fix/apply-suggestions.js';
+import { changeOf, hasSecret, unifiedDiff } from '../../inventory/fix/changed-lines.js';
+import { lintOptionsFor, cutShortNote } from '../../lint/neighbours.js';
 import { resolvePath } from '../../inventory/pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';
@@ -20,7 +20,7 @@ import type { CommandRequest } from '../arguments/context.js';
 import { byteOrderMarkOf, writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Targets } from '../../tools/discover/targets.js';
+import type { Targets } from '../../analysis/discover/targets.js';
 import { checkResult, type CheckFormat, type CheckReport } from '../terminal/check-result.js';
 import { decideColour } from '../terminal/colour.js';
 import { isTerminal, type CommandResult } from '../terminal/output.js';

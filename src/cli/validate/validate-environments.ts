@@ -2,12 +2,12 @@
  * `validate` for ordinary inventories: whether Ansible can read their sources and variables files.
  * Loads late: most projects with typed inventories have no such environment.
  */
-import type { OpenOptions } from '../../ansible/analysis/analysis.js';
+import type { OpenOptions } from '../../analysis/questions/analysis.js';
 import { hasErrors } from '../../base/diagnostics/diagnostic.js';
 import { counted } from '../../base/text/counted.js';
-import type { Inventories } from '../../tools/discover/choose-inventories.js';
-import type { Member } from '../../tools/discover/member.js';
-import { levelUnreadSource, readConfiguredLevels } from '../../tools/lint/settings.js';
+import type { Inventories } from '../../analysis/discover/choose-inventories.js';
+import type { Member } from '../../analysis/discover/member.js';
+import { levelUnreadSource, readConfiguredLevels } from '../../lint/settings.js';
 import { resolveOrdinary } from '../inventory/with-inventory.js';
 import {
   describeResult,

@@ -4,7 +4,7 @@
  * run are recorded and repeated after every event, so that only a real difference causes a new run.
  * Ctrl-C stops it.
  */
-import { revalidate, observeReads, type Observation } from '../../tools/cache/observe.js';
+import { revalidate, observeReads, type Observation } from '../../ansible/cache/observe.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';

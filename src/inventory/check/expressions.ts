@@ -6,7 +6,7 @@ import {
   templateAt,
   helpOfError,
   type ParseResult,
-} from '../expr/expressions.js';
+} from '../../formats/jinja/expressions.js';
 import type { AnsibleOptions, KeyedGroup, NamedExpression } from '../model/inventory.js';
 import { safeName } from '../model/safe-name.js';
 import { writeName } from '../../formats/yaml/advice.js';

@@ -6,8 +6,8 @@
  */
 import { wordSpan } from '../../base/source/word-span.js';
 import { spanOf, type Span, type Spanned } from '../../base/source/source.js';
-import { expressionAt, partsOf, type Expression } from './expressions.js';
-import { codeRanges, type JinjaForm, type ValueKeys } from './scan-jinja.js';
+import { expressionAt, partsOf, type Expression } from '../../formats/jinja/expressions.js';
+import { codeRanges, type JinjaForm, type ValueKeys } from '../../formats/jinja/scan-jinja.js';
 
 interface ComparedSubject {
   /** `value` means that the string is compared with an ordinary variable. */

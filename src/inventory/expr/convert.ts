@@ -13,7 +13,13 @@ import {
 } from '../../formats/yaml/node.js';
 import type { Span, Spanned } from '../../base/source/source.js';
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
-import { textOfResult, trusted, type Final, type Raw, type Unknown } from './expressions.js';
+import {
+  textOfResult,
+  trusted,
+  type Final,
+  type Raw,
+  type Unknown,
+} from '../../formats/jinja/expressions.js';
 import { dictOf, list } from '@inventory-script/jinja/values';
 
 /** Converts a merged value. A string may be a template unless it is marked `!unsafe`. */

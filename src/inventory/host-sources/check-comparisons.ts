@@ -8,7 +8,7 @@ import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import type { Spanned } from '../../base/source/source.js';
 import { spanWithin } from '../../base/source/span-within.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { partsOf, type Expression } from '../expr/expressions.js';
+import { partsOf, type Expression } from '../../formats/jinja/expressions.js';
 import type { Answer } from './answer.js';
 import { describeValue } from './describe-mismatch.js';
 import { parseBoolean } from './field-values.js';

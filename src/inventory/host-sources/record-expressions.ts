@@ -13,8 +13,8 @@ import {
   partsOf,
   type Expression,
   type Raw,
-} from '../expr/expressions.js';
-import { readsOfExpression } from '../expr/read-variables.js';
+} from '../../formats/jinja/expressions.js';
+import { readsOfExpression } from '../../formats/jinja/read-variables.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere, spanOf, type Spanned } from '../../base/source/source.js';
 import { spanWithin } from '../../base/source/span-within.js';

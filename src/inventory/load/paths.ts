@@ -2,7 +2,7 @@
  * Resolves paths and `include` globs, which are local and relative to the file that declares them.
  */
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { regexMatcher } from '../expr/expressions.js';
+import { regexMatcher } from '../../formats/jinja/expressions.js';
 import { lazyPackage } from '../../base/platform/lazy-package.js';
 import type { System } from '../../base/platform/system.js';
 

@@ -16,7 +16,7 @@ import {
   type Final,
   type ParseResult,
   type Unknown,
-} from '../expr/expressions.js';
+} from '../../formats/jinja/expressions.js';
 import type { Inventory, NamedExpression } from '../model/inventory.js';
 import { constructedGroup } from '../model/safe-name.js';
 import { transportNames } from '../model/transport-names.js';

@@ -3,7 +3,11 @@
  */
 import type { Code } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Related } from '../../base/diagnostics/diagnostic.js';
-import type { ConditionResult, EvalResult, ExpressionError } from '../expr/expressions.js';
+import type {
+  ConditionResult,
+  EvalResult,
+  ExpressionError,
+} from '../../formats/jinja/expressions.js';
 import { spanWithin } from '../../base/source/span-within.js';
 import type { Span, Spanned } from '../../base/source/source.js';
 import type { DescribeHosts } from './host-list.js';

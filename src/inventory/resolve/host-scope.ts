@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import { rawOfData, rawOfNode } from '../expr/convert.js';
-import { sharedWork, type Raw, type Scope } from '../expr/expressions.js';
+import { sharedWork, type Raw, type Scope } from '../../formats/jinja/expressions.js';
 import { componentData } from '../model/component-data.js';
 import { definitionPrefix, definitionVariables } from '../model/definition-variable.js';
 import type { Inventory } from '../model/inventory.js';

@@ -1,5 +1,5 @@
 /** Reads single values of a host as Ansible would use them: merged, with templates evaluated. */
-import { evaluate, expressionAt, textOfResult } from '../expr/expressions.js';
+import { evaluate, expressionAt, textOfResult } from '../../formats/jinja/expressions.js';
 import { isSensitive, redacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { unknownText } from '../../formats/yaml/node.js';

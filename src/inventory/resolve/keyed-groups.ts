@@ -11,7 +11,7 @@ import {
   templateAt,
   textOfResult,
   type Final,
-} from '../expr/expressions.js';
+} from '../../formats/jinja/expressions.js';
 import type { KeyedGroup } from '../model/inventory.js';
 import { constructedGroup, tagGroup } from '../model/safe-name.js';
 import { memo } from '../../base/data/memo.js';

@@ -6,8 +6,12 @@
  * Loads late: only inventories with expressions and upstreams need it.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { conditionAt, expressionAt } from '../expr/expressions.js';
-import { readsOfExpression, readsOfTemplate, type VariableRead } from '../expr/read-variables.js';
+import { conditionAt, expressionAt } from '../../formats/jinja/expressions.js';
+import {
+  readsOfExpression,
+  readsOfTemplate,
+  type VariableRead,
+} from '../../formats/jinja/read-variables.js';
 import type { Inventory } from '../model/inventory.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';

@@ -3,7 +3,7 @@
  * the template is redacted. This also covers parts of it, and names that are computed.
  */
 import { nodeOfResult, rawOfNode } from '../expr/convert.js';
-import { evaluate, expressionAt, type Expression } from '../expr/expressions.js';
+import { evaluate, expressionAt, type Expression } from '../../formats/jinja/expressions.js';
 import { memo } from '../../base/data/memo.js';
 import type { Inventory } from '../model/inventory.js';
 import { isSensitive, redacted } from '../../base/secrecy/secrecy.js';

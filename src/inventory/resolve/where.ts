@@ -11,7 +11,7 @@ import {
   helpOfError,
   type ExpressionError,
   type Raw,
-} from '../expr/expressions.js';
+} from '../../formats/jinja/expressions.js';
 import { rawOfData } from '../expr/convert.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';

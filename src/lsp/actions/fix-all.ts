@@ -1,5 +1,5 @@
 /** The edits that `validate --fix` would make in one file. */
-import { applySuggestions } from '../../tools/fix/apply-suggestions.js';
+import { applySuggestions } from '../../inventory/fix/apply-suggestions.js';
 import type { Edit } from './edits.js';
 import type { LocatedDocument, Session } from '../session/session.js';
 

@@ -1,8 +1,8 @@
 /** Quick fixes for lint findings: the changes that `--fix` would make, and an ignore comment. */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { fixOfAdopted } from '../../tools/lint/adopted.js';
-import type { Finding } from '../../tools/lint/finding.js';
-import { editsFor } from '../../tools/lint/removal-edits.js';
+import { fixOfAdopted } from '../../lint/adopted.js';
+import type { Finding } from '../../lint/finding.js';
+import { editsFor } from '../../lint/removal-edits.js';
 import { mayBeSilenced } from '../../formats/yaml/ignore-comments.js';
 import { readLine } from '../../base/yaml-tokens/lines.js';
 import { positionAt, lineRange } from '../../base/source/position.js';

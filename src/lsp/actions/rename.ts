@@ -3,7 +3,7 @@
  * break them.
  */
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { isJinjaKeyword } from '../../inventory/expr/scan-jinja.js';
+import { isJinjaKeyword } from '../../formats/jinja/scan-jinja.js';
 import { isHostName } from '../../inventory/model/build-hosts.js';
 import { hasRange } from '../../inventory/model/host-range.js';
 import { safeName } from '../../inventory/model/safe-name.js';

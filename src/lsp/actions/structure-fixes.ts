@@ -1,7 +1,7 @@
 /** Quick fixes that restructure a file, which a one-line suggestion cannot do. */
 import type { Code } from '../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { editsFor } from '../../tools/lint/removal-edits.js';
+import { editsFor } from '../../lint/removal-edits.js';
 import { findEntry, type Entry, type MapNode } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import { isPlainText, quoted } from '../../formats/yaml/format/scalar-style.js';

@@ -4,7 +4,7 @@
  */
 import { dirname, join } from 'node:path';
 import { byCodePoint } from '../../base/data/order.js';
-import { editedFiles } from '../../tools/fix/edited-files.js';
+import { editedFiles } from '../../inventory/fix/edited-files.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { resolvePath, type Resolution } from '../../inventory/pipeline.js';
 import type { System } from '../../base/platform/system.js';

@@ -4,7 +4,7 @@
  */
 import { builtInVariables } from '../../inventory/expr/built-in-variables.js';
 import { comparedNames, type ComparedName } from '../../inventory/expr/compared-names.js';
-import type { JinjaForm, ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import type { JinjaForm, ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import { serviceGroup, variableName } from '../../inventory/model/safe-name.js';
 import { sshVariables } from '../../inventory/model/transport-names.js';
 import { declaredTypeAt, listedStrings } from '../../inventory/types/type-at.js';

@@ -2,7 +2,7 @@
  * Completes keys and values in variables and exports. Suggestions come from declared types, other
  * layers and Ansible's own variables.
  */
-import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import { isPlainText, quoted } from '../../formats/yaml/format/scalar-style.js';
 import { declaredTypeAt, literalsOf, membersOf } from '../../inventory/types/type-at.js';
 import { literalText, typeText, type Type } from '../../inventory/types/type.js';

@@ -1,5 +1,5 @@
 /** The word of Jinja at the cursor. A placeholder is inserted there, so that a word can be empty. */
-import { scanJinja, type JinjaForm, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
+import { scanJinja, type JinjaForm, type JinjaToken } from '../../formats/jinja/scan-jinja.js';
 
 export const placeholder = '__cursor__';
 

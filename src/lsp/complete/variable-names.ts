@@ -1,5 +1,5 @@
 /** Collects the keys and string values found in inventory, tag and host variables. */
-import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { hideSecrets } from '../language/hide-secrets.js';

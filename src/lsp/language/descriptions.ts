@@ -1,6 +1,6 @@
 /** Looks up descriptions: those that users wrote, and built-in ones for Ansible and Jinja names. */
 import { builtInVariables } from '../../inventory/expr/built-in-variables.js';
-import { pluginsOf } from '../../inventory/expr/expressions.js';
+import { pluginsOf } from '../../formats/jinja/expressions.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import { pathText } from '../../base/text/path-text.js';

@@ -4,7 +4,7 @@ import {
   scanJinja,
   type JinjaForm,
   type JinjaToken,
-} from '../../inventory/expr/scan-jinja.js';
+} from '../../formats/jinja/scan-jinja.js';
 import type { FileKind } from '../../inventory/schema/locate.js';
 import {
   scannedInInventory,

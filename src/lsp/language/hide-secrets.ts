@@ -2,7 +2,7 @@
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mayBeSecret, mirrorSecrets } from '../../tools/diff/publish/mirror-secrets.js';
+import { mayBeSecret, mirrorSecrets } from '../../diff/publish/mirror-secrets.js';
 
 /** `keys` lead to the value. It is as secret as the `others` that stand in its place. */
 export function hideSecrets(

@@ -2,22 +2,16 @@
  * Builds hovers for variables: the declaration, and each distinct value with its source and hosts.
  */
 import { builtInVariables } from '../../inventory/expr/built-in-variables.js';
-import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import {
   exportOriginText,
   originText,
   rivalsText,
   valueText,
-} from '../../tools/query/explain/explain-text.js';
+} from '../../query/explain/explain-text.js';
 import { decidingIn, type Leaf } from '../../ansible/layers/fold.js';
-import {
-  servicesIn,
-  usesOf,
-  valuesAt,
-  useTargetsAt,
-  type Use,
-} from '../../tools/query/explain/uses.js';
+import { servicesIn, usesOf, valuesAt, useTargetsAt, type Use } from '../../query/explain/uses.js';
 import type { PathStep } from '../../formats/yaml/path-at.js';
 import { counted } from '../../base/text/counted.js';
 import { memo } from '../../base/data/memo.js';

@@ -10,7 +10,7 @@ import { describePriority } from '../../inventory/model/describe-priority.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { findSensitiveTemplates } from '../../inventory/model/sensitive-templates.js';
 import { formatLocation } from '../../base/source/position.js';
-import { usesOf, type Use } from '../../tools/query/explain/uses.js';
+import { usesOf, type Use } from '../../query/explain/uses.js';
 import { redactRanges } from '../../base/secrecy/redact-text.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pathAt, type PathStep } from '../../formats/yaml/path-at.js';

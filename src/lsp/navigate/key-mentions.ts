@@ -3,7 +3,7 @@
  * the fields of exports and types. There are too many mentions to cache, so each search walks the
  * tree with a filter.
  */
-import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import { combineTags } from '../../inventory/model/combine-definitions.js';
 import { boolOf } from '../../inventory/model/read.js';
 import { variableName } from '../../inventory/model/safe-name.js';

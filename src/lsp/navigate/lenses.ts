@@ -4,7 +4,7 @@
  */
 import { basename, dirname } from 'node:path';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import { usesOf, useTargetsAt } from '../../tools/query/explain/uses.js';
+import { usesOf, useTargetsAt } from '../../query/explain/uses.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import { counted } from '../../base/text/counted.js';

@@ -4,7 +4,7 @@
  */
 import { listJumpNames } from './jump-names.js';
 import { comparedNames } from '../../inventory/expr/compared-names.js';
-import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import type { FileKind } from '../../inventory/schema/locate.js';
 import {
   findEntry,

@@ -1,5 +1,5 @@
 /** Semantic tokens for what YAML highlighting misses: names, and code inside strings. */
-import type { JinjaToken } from '../../inventory/expr/scan-jinja.js';
+import type { JinjaToken } from '../../formats/jinja/scan-jinja.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { embeddedCode, tokensWithSpans } from '../language/embedded-code.js';
 import { searchKeys } from './key-mentions.js';

@@ -1,11 +1,11 @@
 /** What kind of name belongs at the cursor in a file of a project, also while the text is not valid. */
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
-import { visitCodeOfFile } from '../../ansible/playbooks/file-reads.js';
+import { visitCodeOfFile } from '../../analysis/playbooks/file-reads.js';
 import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
-import { scanJinja, type ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import { scanJinja, type ValueKeys } from '../../formats/jinja/scan-jinja.js';
 import {
   findCursor,
   followsOperand,

@@ -1,11 +1,11 @@
 /** Completes variables, their keys, and groups in the files of a project. No item shows a value. */
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { listOwnNames } from '../../ansible/layers/own-names.js';
-import { listRoles, readDefaults } from '../../ansible/playbooks/all-files.js';
-import { definitionsIn } from '../../ansible/playbooks/file-definitions.js';
-import type { Project, Role } from '../../ansible/playbooks/model.js';
-import { listPart } from '../../ansible/playbooks/roles.js';
-import { contentsOf } from '../../ansible/playbooks/scopes.js';
+import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
+import { definitionsIn } from '../../analysis/playbooks/file-definitions.js';
+import type { Project, Role } from '../../analysis/playbooks/model.js';
+import { listPart } from '../../analysis/playbooks/roles.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -21,8 +21,11 @@ import type { Projects } from './projects.js';
 import { parseDocument, readDocument, wordAt } from './variable-at.js';
 import type { Snapshot } from './workspace.js';
 import { askAt, subjectOf } from './ask-at-cursor.js';
-import { descend } from '../../ansible/analysis/answers/origins.js';
-import { listLayersInFile, listPlaysOfFile } from '../../ansible/analysis/answers/visible-names.js';
+import { descend } from '../../analysis/questions/answers/origins.js';
+import {
+  listLayersInFile,
+  listPlaysOfFile,
+} from '../../analysis/questions/answers/visible-names.js';
 import { findVarsParent, isTemplateFile } from '../../ansible/files/path-kind.js';
 
 type Offer = Pick<Candidate, 'label' | 'kind' | 'detail' | 'rank'>;

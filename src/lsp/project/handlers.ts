@@ -1,10 +1,10 @@
 /** The handlers that a notification reaches. */
 import { join } from 'node:path';
-import { textOf } from '../../ansible/playbooks/fields.js';
-import { readHandlers } from '../../ansible/playbooks/handlers.js';
-import type { Place } from '../../ansible/playbooks/locate-files.js';
-import type { Play, Project } from '../../ansible/playbooks/model.js';
-import { contentsOf, isTaskFile } from '../../ansible/playbooks/scopes.js';
+import { textOf } from '../../analysis/playbooks/fields.js';
+import { readHandlers } from '../../analysis/playbooks/handlers.js';
+import type { Place } from '../../analysis/playbooks/locate-files.js';
+import type { Play, Project } from '../../analysis/playbooks/model.js';
+import { contentsOf, isTaskFile } from '../../analysis/playbooks/scopes.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 

@@ -1,12 +1,12 @@
 /** The values, places and hosts in a hover, as Markdown. A value is hidden if the text of `diff` hides it. */
-import { withoutUnsafeMarks } from '../../ansible/templates/evaluate-value.js';
+import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { maxOf } from '../../base/data/arrays.js';
 import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { displayNode } from '../../tools/diff/publish/display.js';
+import { displayNode } from '../../diff/publish/display.js';
 import { hideSecrets } from '../language/hide-secrets.js';
 
 const [maxValueLength, maxHostNames] = [100, 4];

@@ -1,10 +1,10 @@
 /** Words what a variable is on each host, so that it fits on a screen. */
-import type { Definition } from '../../ansible/analysis/definitions.js';
+import type { Definition } from '../../analysis/questions/definitions.js';
 import type { Contribution } from '../../ansible/layers/fold.js';
 import { describeLayer } from '../../ansible/layers/host-layers.js';
-import { toUnread, type Unread } from '../../ansible/playbooks/gap-messages.js';
-import { describePlay, lineOf } from '../../ansible/playbooks/model.js';
-import { containsTemplate } from '../../ansible/templates/convert-value.js';
+import { toUnread, type Unread } from '../../analysis/playbooks/gap-messages.js';
+import { describePlay, lineOf } from '../../analysis/playbooks/model.js';
+import { containsTemplate } from '../../analysis/templates/convert-value.js';
 import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -20,7 +20,7 @@ import {
   valueText,
   withBullets,
 } from './hover-parts.js';
-import type { Answer } from '../../ansible/analysis/answers/model.js';
+import type { Answer } from '../../analysis/questions/answers/model.js';
 
 export interface Wording {
   readonly keys: readonly string[];

@@ -1,11 +1,11 @@
 /** The file that a template gives on a host, as `render` prints it. Nothing is decrypted, and secrets are hidden. */
-import { listHostFiles } from '../../ansible/analysis/catalog/files-of-hosts.js';
-import type { HostFile } from '../../ansible/analysis/host-files/model.js';
-import { openPlays, type Plays } from '../../ansible/analysis/plays/open-plays.js';
+import { listHostFiles } from '../../analysis/questions/catalog/files-of-hosts.js';
+import type { HostFile } from '../../analysis/questions/host-files/model.js';
+import { openPlays, type Plays } from '../../analysis/questions/plays/open-plays.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { renderHost } from '../../tools/render/render-host.js';
-import { contentsText, listRemarks } from '../../tools/render/render-text.js';
+import { renderHost } from '../../query/render/render-host.js';
+import { contentsText, listRemarks } from '../../query/render/render-text.js';
 import { noKeyring } from './no-keyring.js';
 import { lacksAnsible, type OpenEnvironment, type ProjectView } from './open-environment.js';
 

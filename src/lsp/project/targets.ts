@@ -1,33 +1,33 @@
 /** The roles, files, handlers, groups and hosts that a name in a playbook, task or template stands for. */
 import { basename, dirname } from 'node:path';
-import { textOf } from '../../ansible/playbooks/fields.js';
-import { locate, locateForTask, type Place } from '../../ansible/playbooks/locate-files.js';
-import { listNamesakes } from '../../ansible/playbooks/tracked-roles.js';
-import type { RoleSearch } from '../../ansible/playbooks/locations.js';
-import type { Play, Project, Role, RoleUse } from '../../ansible/playbooks/model.js';
-import { listNamedTargets } from '../../ansible/playbooks/named-targets.js';
-import type { Gap } from '../../ansible/playbooks/project-files.js';
-import { locatePlaybook } from '../../ansible/playbooks/read-playbooks.js';
+import { textOf } from '../../analysis/playbooks/fields.js';
+import { locate, locateForTask, type Place } from '../../analysis/playbooks/locate-files.js';
+import { listNamesakes } from '../../analysis/playbooks/tracked-roles.js';
+import type { RoleSearch } from '../../analysis/playbooks/locations.js';
+import type { Play, Project, Role, RoleUse } from '../../analysis/playbooks/model.js';
+import { listNamedTargets } from '../../analysis/playbooks/named-targets.js';
+import type { Gap } from '../../analysis/playbooks/project-files.js';
+import { locatePlaybook } from '../../analysis/playbooks/read-playbooks.js';
 import {
   findRoleFiles,
   nameOfRoleEntry,
   readRoleEntries,
   readRoleTask,
-} from '../../ansible/playbooks/roles.js';
-import { canCreate, listCreated } from '../../ansible/playbooks/run-time.js';
-import { contentsOf, linksOf, locateTasks } from '../../ansible/playbooks/scopes.js';
-import { includesTasks, nameOfFile, readTasks, type Task } from '../../ansible/playbooks/tasks.js';
+} from '../../analysis/playbooks/roles.js';
+import { canCreate, listCreated } from '../../analysis/playbooks/run-time.js';
+import { contentsOf, linksOf, locateTasks } from '../../analysis/playbooks/scopes.js';
+import { includesTasks, nameOfFile, readTasks, type Task } from '../../analysis/playbooks/tasks.js';
 import { spanOf, startOf, textAt, type Source, type Span } from '../../base/source/source.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { pathAt, type PathStep } from '../../formats/yaml/path-at.js';
 import { safeName } from '../../inventory/model/safe-name.js';
-import { outlineInventories, scanInventories } from '../../tools/lint/written/scanned-file.js';
+import { outlineInventories, scanInventories } from '../../lint/written/scanned-file.js';
 import { findHandlers } from './handlers.js';
 import type { OpenEnvironment, ProjectView } from './open-environment.js';
 import { parseDocument, readDocument, wordAt, type Cursor } from './variable-at.js';
-import { listPlaysAt, findUse } from '../../ansible/analysis/answers/in-file.js';
+import { listPlaysAt, findUse } from '../../analysis/questions/answers/in-file.js';
 import { classifyPath, findVarsParent } from '../../ansible/files/path-kind.js';
 
 /** One way in which Ansible reads the file. */

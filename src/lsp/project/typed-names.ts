@@ -1,7 +1,7 @@
 /** Where the playbooks, roles and variables files of a project use a name of a typed inventory. */
-import { listNamedTargets } from '../../ansible/playbooks/named-targets.js';
+import { listNamedTargets } from '../../analysis/playbooks/named-targets.js';
 import type { Span } from '../../base/source/source.js';
-import { hasWord } from '../../ansible/playbooks/word-search.js';
+import { hasWord } from '../../analysis/playbooks/word-search.js';
 import { safeName, serviceGroup } from '../../inventory/model/safe-name.js';
 import { isKeyMention, type Mention } from '../navigate/mentions.js';
 import type { InventoryIndex } from '../session/analysis.js';

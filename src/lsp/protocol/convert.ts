@@ -10,7 +10,7 @@ import {
 } from 'vscode-languageserver/node';
 import { findPublishedUrl } from '../../base/diagnostics/catalogue.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { recordOf } from '../../tools/lint/records/all-records.js';
+import { recordOf } from '../../lint/records/all-records.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import type { Edit } from '../actions/edits.js';

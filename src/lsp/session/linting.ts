@@ -3,10 +3,10 @@
  * has errors, earlier findings move with the text, and those in the edited range are dropped.
  */
 import { severityRanks, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Finding } from '../../tools/lint/finding.js';
-import { lintOptionSteps } from '../../tools/lint/neighbours.js';
-import { lintSteps } from '../../tools/lint/lint.js';
-import { withLintLevel, readSettings } from '../../tools/lint/settings.js';
+import type { Finding } from '../../lint/finding.js';
+import { lintOptionSteps } from '../../lint/neighbours.js';
+import { lintSteps } from '../../lint/lint.js';
+import { withLintLevel, readSettings } from '../../lint/settings.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
 import type { Analysis } from './analysis.js';

@@ -5,7 +5,7 @@
  */
 import { dirname } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Finding } from '../../tools/lint/finding.js';
+import type { Finding } from '../../lint/finding.js';
 import type { System } from '../../base/platform/system.js';
 import { runSteps, type Steps } from '../../base/data/steps.js';
 import type { Analysis, Draft, InventoryIndex } from './analysis.js';

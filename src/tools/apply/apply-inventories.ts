@@ -1,7 +1,7 @@
 /** One run of `apply`: the named inventory, and on request its upstreams before it. */
 import { fail, ok, type Result } from '../../base/data/result.js';
-import type { ExportUse } from '../diff/inventory/exports.js';
-import { findUses } from '../diff/inventory/consumers.js';
+import type { ExportUse } from '../../diff/inventory/exports.js';
+import { findUses } from '../../diff/inventory/consumers.js';
 import { createFileStore } from '../../inventory/load/file-store.js';
 import type { System } from '../../base/platform/system.js';
 import type { CommandFor } from '../../base/text/own-command.js';

@@ -3,7 +3,7 @@
  * all exports are published or none.
  */
 import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { ExportUse } from '../diff/inventory/exports.js';
+import type { ExportUse } from '../../diff/inventory/exports.js';
 import type { FileStore } from '../../inventory/load/file-store.js';
 import type { StateChange, ChangeRequest } from '../../inventory/state/change-state.js';
 import type { StateDeclaration } from '../../inventory/state/declaration.js';

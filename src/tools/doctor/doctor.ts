@@ -3,8 +3,8 @@
  * of `subjects`. Reads files, but does not change anything.
  */
 import { resolve } from 'node:path';
-import { cacheFolder, planCache } from '../cache/cache.js';
-import type { Disk } from '../cache/disk.js';
+import { cacheFolder, planCache } from '../../ansible/cache/cache.js';
+import type { Disk } from '../../ansible/cache/disk.js';
 import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { displayName } from '../../base/source/display-name.js';

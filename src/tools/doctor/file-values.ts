@@ -11,9 +11,9 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
-import type { GroupRelations } from '../../ansible/file-use/other-uses.js';
+import type { GroupRelations } from '../../analysis/file-use/other-uses.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
-import { listVaultTexts } from '../../ansible/file-use/vault-copies.js';
+import { listVaultTexts } from '../../analysis/file-use/vault-copies.js';
 
 export interface FileValue {
   readonly file: FileLayer;

@@ -3,7 +3,7 @@ import type { System } from '../../base/platform/system.js';
 import type { Resolution } from '../../inventory/pipeline.js';
 import type { Span } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
-import { findNewerStates } from '../refresh/newer-states.js';
+import { findNewerStates } from '../../ansible/fetch/newer-states.js';
 import { ok, type CheckResult } from './finding.js';
 
 export function inspectHostSources(

@@ -2,7 +2,7 @@
 import type { System } from '../../base/platform/system.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { mayUsePlugin } from '../../ansible/environments/plugin-use.js';
-import { describeWaste } from '../lint/shared-values.js';
+import { describeWaste } from '../../lint/shared-values.js';
 import type { CheckResult } from './finding.js';
 
 export function inspectSlowPlays(system: System, resolved: ResolvedInventory): CheckResult[] {

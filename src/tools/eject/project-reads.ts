@@ -1,12 +1,12 @@
 /** What the project around a typed inventory means for `eject`: its playbooks, its other sources, and what it reads. */
 import { basename, dirname, join } from 'node:path';
-import { findWrittenUses, isCertain, isUsed } from '../../ansible/analysis/uses.js';
+import { findWrittenUses, isCertain, isUsed } from '../../analysis/questions/uses.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { AnsibleSettings } from '../../ansible/ask/settings.js';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';
 import { isReadInFolder, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import type { Project } from '../../ansible/playbooks/model.js';
+import type { Project } from '../../analysis/playbooks/model.js';
 import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { displayName } from '../../base/source/display-name.js';

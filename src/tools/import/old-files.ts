@@ -2,10 +2,10 @@
 import { dirname, resolve } from 'node:path';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { allVarsFiles } from '../../ansible/ask/source-files.js';
-import { openFileUse } from '../../ansible/file-use/file-use.js';
-import { relateGroups } from '../../ansible/file-use/other-uses.js';
+import { openFileUse } from '../../analysis/file-use/file-use.js';
+import { relateGroups } from '../../analysis/file-use/other-uses.js';
 import { openFiles } from '../../ansible/files/files.js';
-import { listFillers } from '../../ansible/playbooks/run-time.js';
+import { listFillers } from '../../analysis/playbooks/run-time.js';
 import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';

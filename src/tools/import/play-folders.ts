@@ -1,14 +1,14 @@
 /** The folders of the playbooks that may run on an imported inventory, with their plays. */
 import { dirname } from 'node:path';
-import { openAnalysis, type Analysis } from '../../ansible/analysis/analysis.js';
+import { openAnalysis, type Analysis } from '../../analysis/questions/analysis.js';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import { findReplacingSetting } from '../../ansible/environments/inventory-setting.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import type { Files } from '../../ansible/files/files.js';
-import type { Play, Project } from '../../ansible/playbooks/model.js';
-import { outlineProject } from '../../ansible/playbooks/project-walk.js';
-import { openProject } from '../../ansible/playbooks/project.js';
+import type { Play, Project } from '../../analysis/playbooks/model.js';
+import { outlineProject } from '../../analysis/playbooks/project-walk.js';
+import { openProject } from '../../analysis/playbooks/project.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';

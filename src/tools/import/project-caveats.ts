@@ -1,9 +1,9 @@
 /** Warns about what an import changes for the playbooks, roles and templates of the project. */
 import { dirname, join, resolve } from 'node:path';
-import { findWrittenUses, isCertain, type Use } from '../../ansible/analysis/uses.js';
+import { findWrittenUses, isCertain, type Use } from '../../analysis/questions/uses.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
 import { findKind } from '../../ansible/files/file-kind.js';
-import type { Project } from '../../ansible/playbooks/model.js';
+import type { Project } from '../../analysis/playbooks/model.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { safeName } from '../../inventory/model/safe-name.js';

@@ -3,9 +3,13 @@ import { dirname } from 'node:path';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { Resolution } from '../../inventory/pipeline.js';
-import { compareInventories } from '../diff/compare.js';
-import type { Diff, Side } from '../diff/model.js';
-import { updateSnapshots, type RefreshOptions, type SnapshotUpdate } from './update-snapshots.js';
+import { compareInventories } from '../../diff/compare.js';
+import type { Diff, Side } from '../../diff/model.js';
+import {
+  updateSnapshots,
+  type RefreshOptions,
+  type SnapshotUpdate,
+} from '../../ansible/fetch/update-snapshots.js';
 
 export interface Refreshed extends Omit<SnapshotUpdate, 'resolutions'> {
   /** What changes for Ansible; undefined if an error other than a guard prevents the comparison. */

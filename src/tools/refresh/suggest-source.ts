@@ -19,7 +19,7 @@ import { chooseFields, type ChosenField, type ChosenFields } from './choose-fiel
 import { mapsNamesToAddresses } from './choose-identity.js';
 import { isLikelyTag, listTagNames } from './choose-tags.js';
 import { addDeclaredKeys } from './declared-keys.js';
-import { fetchAnswer } from './source-types.js';
+import { fetchAnswer } from '../../ansible/fetch/source-types.js';
 import { suggestWhere } from './suggest-where.js';
 import { reportEmpty, reportNameless, warnOfOmitted } from './suggest-messages.js';
 import {

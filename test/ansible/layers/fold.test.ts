@@ -12,7 +12,7 @@ import { reduceLayers } from '../../../src/ansible/layers/reduce-layers.js';
 import { asSensitive } from '../../../src/base/secrecy/secrecy.js';
 import type { MapNode } from '../../../src/formats/yaml/node.js';
 import type { Layer } from '../../../src/inventory/resolve/layer.js';
-import { plainText } from '../../../src/tools/query/show/look-up-value.js';
+import { plainText } from '../../../src/query/show/look-up-value.js';
 import { layerOf } from '../../support/layers.js';
 import { rootOf } from '../../support/syntax.js';
 

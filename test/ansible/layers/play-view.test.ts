@@ -18,7 +18,7 @@ import { startOf } from '../../../src/base/source/source.js';
 import type { Layer } from '../../../src/inventory/resolve/layer.js';
 import { everything } from '../../../src/inventory/resolve/select.js';
 import { resolvePath } from '../../../src/inventory/pipeline.js';
-import { plainText } from '../../../src/tools/query/show/look-up-value.js';
+import { plainText } from '../../../src/query/show/look-up-value.js';
 import { layerOf } from '../../support/layers.js';
 import { memorySystem } from '../../support/memory-system.js';
 

@@ -1,7 +1,7 @@
 /** The files of services that `affected` follows. */
 import { expect } from 'chai';
 import { openFiles } from '../../../src/ansible/files/files.js';
-import { affectedEnvironments } from '../../../src/tools/discover/affected-environments.js';
+import { affectedEnvironments } from '../../../src/analysis/discover/affected-environments.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const files = {

@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { resolveRange } from '../../../src/tools/diff/sides/revision-range.js';
+import { resolveRange } from '../../../src/diff/sides/revision-range.js';
 import { runGit } from '../../../src/base/git/run-git.js';
 import { temporaryFolder } from '../../support/ansible.js';
 import { systemIn } from '../../support/golden.js';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { maxMarkdownLength } from '../../../src/tools/diff/output/render-markdown.js';
+import { maxMarkdownLength } from '../../../src/diff/output/render-markdown.js';
 import { overlay, type System } from '../../../src/base/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem, type MemoryEntry } from '../../support/memory-system.js';

@@ -7,7 +7,7 @@ import type { Node } from '../../../src/formats/yaml/node.js';
 import { nodeToJson } from '../../../src/inventory/model/json.js';
 import { resolvePath, type Resolution } from '../../../src/inventory/pipeline.js';
 import { transportVariables } from '../../../src/inventory/resolve/transport.js';
-import { fixInventory } from '../../../src/tools/lint/fix.js';
+import { fixInventory } from '../../../src/lint/fix.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { propertyRuns } from '../../support/property-runs.js';
 

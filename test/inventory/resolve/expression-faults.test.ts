@@ -7,7 +7,7 @@ import {
   trusted,
   type ExpressionError,
   type Raw,
-} from '../../../src/inventory/expr/expressions.js';
+} from '../../../src/formats/jinja/expressions.js';
 import { withoutValues } from '../../../src/inventory/resolve/expression-faults.js';
 import { startOf } from '../../../src/base/source/source.js';
 

@@ -1,7 +1,7 @@
 /** The editor shows the findings of `lint` about tasks, and offers the right name as an edit. */
 import { expect } from 'chai';
 import { useProjectEditors } from '../../support/project-editor.js';
-import { base, lines, main, play, site } from '../../tools/lint/task-rows.js';
+import { base, lines, main, play, site } from '../../lint/task-rows.js';
 
 const project = {
   ...base,

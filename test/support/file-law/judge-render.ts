@@ -1,6 +1,6 @@
 /** Each file that Ansible writes fits what `render` says, and nothing is open that a run does not decide. */
 import type { System } from '../../../src/base/platform/system.js';
-import type { Part } from '../../../src/tools/render/show-content.js';
+import type { Part } from '../../../src/query/render/show-content.js';
 import { runCommandLine } from '../command-line.js';
 import { show, type Verdict } from '../law/verdict.js';
 import { hostNames, type Project } from './project.js';

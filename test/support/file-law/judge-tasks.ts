@@ -1,6 +1,6 @@
 /** The calls that Ansible makes fit the list of `tasks` in order: each that runs is there, and no other that is skipped or not listed. */
 import type { System } from '../../../src/base/platform/system.js';
-import type { ListedTask } from '../../../src/tools/tasks/describe-entry.js';
+import type { ListedTask } from '../../../src/query/tasks/describe-entry.js';
 import { runCommandLine } from '../command-line.js';
 import { isMap } from '../law/draft.js';
 import { show } from '../law/verdict.js';

@@ -2,10 +2,10 @@
  * Finds the inline group values that lose to `group_vars` only after a play has put a listed host into another
  * group. In a typed inventory, they would win over the files of that group too.
  */
-import { openPlays, type Plays } from '../../../ansible/analysis/plays/open-plays.js';
+import { openPlays, type Plays } from '../../../analysis/questions/plays/open-plays.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
-import type { Project } from '../../../ansible/playbooks/model.js';
-import type { Created } from '../../../ansible/playbooks/run-time.js';
+import type { Project } from '../../../analysis/playbooks/model.js';
+import type { Created } from '../../../analysis/playbooks/run-time.js';
 import { rankGroups } from '../../../ansible/vars-files/precedence.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';

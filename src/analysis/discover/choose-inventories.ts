@@ -1,0 +1,89 @@
+/** Turns files, folders and a list of changed files into the inventories that a command works on. */
+import type { Analysis } from '../questions/analysis.js';
+import type { Files } from '../../ansible/files/files.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { FileStore } from '../../inventory/load/file-store.js';
+import { affectedEnvironments, type AffectingFile } from './affected-environments.js';
+import { expandOperands, type Operands } from './expand-operands.js';
+import { narrowEnvironment, type Member } from './member.js';
+
+export interface Inventories {
+  /** In the order of the operands. Those below one folder are sorted by code point. */
+  readonly members: readonly Member[];
+  /** Like `members`, but including those that the change does not affect. */
+  readonly allMembers: readonly Member[];
+  /** The absolute paths of the typed inventories among `members`. */
+  readonly paths: readonly string[];
+  /** Those among `allMembers`. */
+  readonly allPaths: readonly string[];
+  /** Why each member is affected; undefined unless the choice is limited to a change. */
+  readonly causes: ReadonlyMap<Member, readonly AffectingFile[]> | undefined;
+  /** Computes what `causes` would be with `readsPlays`. */
+  readonly findCausesWithPlays: () => ReadonlyMap<Member, readonly AffectingFile[]>;
+  /** One error for each operand that does not lead to an inventory. */
+  readonly errors: readonly Diagnostic[];
+  readonly analysis: Analysis;
+  readonly files: Files;
+  readonly store: FileStore;
+}
+
+export interface Choice extends Operands {
+  /** Absolute paths. If set, only the inventories that depend on them are chosen. */
+  readonly changedPaths: readonly string[] | undefined;
+  /** The values of `--playbook`. A change in their files affects every inventory. */
+  readonly playbooks?: readonly string[];
+  /** True if a change in any playbook, role or template of its project affects an inventory. */
+  readonly readsPlays?: boolean;
+}
+
+export async function chooseInventories(analysis: Analysis, choice: Choice): Promise<Inventories> {
+  const { files } = analysis;
+  const { value: repeated, diagnostics: errors } = await expandOperands(analysis, choice);
+  const alike = [...groupedBy(repeated, ({ name }) => name).values()];
+  const allMembers = alike.map(([first]) => first);
+  const causes = choice.changedPaths && findCauses(files, alike, choice.changedPaths, choice);
+  const members = causes ? [...causes.keys()] : allMembers;
+  const [paths, allPaths] = [listPaths(members), listPaths(allMembers)];
+  const store = files.store();
+  const findCausesWithPlays: Inventories['findCausesWithPlays'] = () =>
+    findCauses(files, alike, choice.changedPaths ?? [], { ...choice, readsPlays: true });
+  return {
+    members,
+    allMembers,
+    paths,
+    allPaths,
+    causes,
+    findCausesWithPlays,
+    errors,
+    analysis,
+    files,
+    store,
+  };
+}
+
+function listPaths(members: readonly Member[]): readonly string[] {
+  return members.flatMap(({ path }) => path ?? []);
+}
+
+/** A typed inventory can be part of several environments. The first member stands for those that are `alike`. */
+function findCauses(
+  files: Files,
+  alike: readonly (readonly [Member, ...Member[]])[],
+  changed: readonly string[],
+  { playbooks = [], readsPlays }: Choice,
+): ReadonlyMap<Member, readonly AffectingFile[]> {
+  const parts = alike.map((same) => ({
+    member: same[0],
+    environments: same.map(narrowEnvironment),
+  }));
+  const all = parts.flatMap(({ environments }) => environments);
+  const affected = affectedEnvironments(files, all, changed, { playbooks, readsPlays });
+  return new Map(
+    parts.flatMap(({ member, environments }) => {
+      const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
+      const distinct = [...groupedBy(causes, ({ file }) => file).values()].map(([first]) => first);
+      return distinct.length === 0 ? [] : [[member, distinct] as const];
+    }),
+  );
+}

@@ -1,0 +1,180 @@
+/**
+ * Decides whether a variables file is in use although the inventory has no group or host for it.
+ * `lint`, `doctor` and `import` share this decision. Nothing is read before it is needed.
+ * A task can create a name that fits its template, or that occurs in its loop or `vars`. All inventories share
+ * the folders beside a playbook, and the sources that an `ansible.cfg` merges share theirs.
+ * Loads late: only these commands need it.
+ */
+import { join } from 'node:path';
+import { once, memo } from '../../base/data/memo.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { lineOf, type Play, type Project } from '../playbooks/model.js';
+import { canCreate, listCreated, runsBefore } from '../playbooks/run-time.js';
+import { type VarsFolder, varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { findFileReaders, type FileReader } from './file-readers.js';
+import { findOtherInventories, withoutIncluded, type OtherInventory } from './other-inventories.js';
+import { openProjectText, type ProjectText } from './project-text.js';
+import { nameIdlePlugins } from '../../ansible/ordinary/confine.js';
+import { openProject, type ProjectRequest } from '../playbooks/project.js';
+import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
+import type { Files } from '../../ansible/files/files.js';
+
+/** Why a file may be in use. */
+export interface Use {
+  readonly isCertain: boolean;
+  /** Such as "`group_by` at site.yml:4 may create it". */
+  readonly reason: string;
+}
+
+export interface FileUse {
+  readonly project: Project;
+  readonly text: ProjectText;
+  /** Whether a vars plugin may read files that Ansible's own plugin skips. */
+  hasVarsPlugins(): boolean;
+  /** What reads a file by its path. */
+  findReader(path: string): FileReader | undefined;
+  /** Whether a play can create this group or host, or add hosts to the group. With `users`, a task whose
+   * names cannot be read counts only if it can run before one of these plays. */
+  findCreator(kind: VarsFolder['kind'], name: string, users?: readonly Play[]): Use | undefined;
+  /** The groups or hosts that tasks create under a name that is written down. */
+  listCreatedNames(kind: VarsFolder['kind']): readonly string[];
+  /** Whether the project expects a name from an inventory that is generated, or kept elsewhere. */
+  findExpectation(name: string): Use | undefined;
+  /** The part of that which the files of tools such as Vagrant and Terraform show. */
+  findProvisioner(name: string): Use | undefined;
+  /** Whether another inventory that reads the folder has this group or host. */
+  findInOthers(folder: string, name: string): Use | undefined;
+  /** The inventory that reads the folder, but is taken for the source of an import; see `importedHosts`. */
+  findReplaced(folder: string): string | undefined;
+  /** For one of several separate inventories that share the project. The rest then count as others. */
+  narrowTo(source: string, includedFiles?: readonly string[]): FileUse;
+}
+
+export interface FileUseOptions {
+  /** Playbooks that count in addition to all those of the project. */
+  readonly playbooks?: readonly string[];
+  /** The files that a typed inventory includes. They may look like other inventories, but are none. */
+  readonly includedFiles?: readonly string[];
+  /**
+   * The hosts of an inventory that may be the result of an import. If just one file or folder in Ansible's
+   * formats has them all, it is taken for the source that was replaced, and does not count.
+   */
+  readonly importedHosts?: readonly string[];
+  /** Set by a caller that has opened the project already, so that the same one is used. */
+  readonly opened?: Pick<ProjectRequest, 'root' | 'inventoryFiles'> | undefined;
+}
+
+/** `sources` are the absolute paths of the inventory's own files and folders. */
+export function openFileUse(
+  files: Files,
+  sources: readonly string[],
+  { playbooks = [], includedFiles = [], importedHosts = [], opened }: FileUseOptions = {},
+): FileUse {
+  const { system } = files;
+  const project = openWholeProject(files, sources, playbooks, opened);
+  const text = openProjectText(project);
+  const listOthers = findOtherInventories(project, sources, importedHosts, includedFiles);
+  const findInPlays = nameFinder(() => [
+    ...project.plays.flatMap(({ node }) => nodeAt(node, 'hosts') ?? []),
+    ...text.findLines(/\binventory_hostname\w* *[=!]=|\bin +group_names\b/),
+  ]);
+  const findProvisioner = nameFinder(() => text.findLines(/\w/, provisioning));
+  const created = once(() => listCreated(project));
+  const listAll = findOtherInventories(project, [], []);
+  const use: FileUse = {
+    project,
+    text,
+    hasVarsPlugins: once(() => {
+      const config = files.config();
+      return (
+        nameIdlePlugins(system, config, readPlaySettings(system, sources, undefined, config)).vars
+          .length > 0
+      );
+    }),
+    findReader: findFileReaders(project, text),
+    findCreator(kind, name, users) {
+      const tasks = created().filter((task) => `${task.kind}_vars` === kind);
+      const certain = tasks.find((task) => canCreate(task, name));
+      const isEarlier = (play: Play): boolean =>
+        users?.some((user) => runsBefore(project, play, user)) ?? true;
+      const task = certain ?? tasks.find(({ isOpen, play }) => isOpen && isEarlier(play));
+      return (
+        task && {
+          isCertain: task === certain,
+          reason: `the task at ${lineOf(task.span)} creates it`,
+        }
+      );
+    },
+    listCreatedNames: (kind) =>
+      created()
+        .flatMap((task) => (`${task.kind}_vars` === kind ? task.patterns : []))
+        .flatMap((parts) => (parts.length === 1 ? parts : [])),
+    findExpectation: (name) => findInPlays(name) ?? findProvisioner(name),
+    findProvisioner,
+    findReplaced: (folder) => listOthers(folder).replaced,
+    findInOthers: (folder, name) => findProvider(listOthers(folder).others, folder, name),
+    narrowTo: (source, included = []) => ({
+      ...use,
+      findInOthers(folder, name) {
+        const own = system.realPath(source);
+        const others = listAll(folder).others.filter((other) => other.source.path !== own);
+        return findProvider(withoutIncluded(system, others, own, included), folder, name);
+      },
+    }),
+  };
+  return use;
+}
+
+function findProvider(
+  others: readonly OtherInventory[],
+  folder: string,
+  name: string,
+): Use | undefined {
+  const kind = folder.endsWith('host_vars') ? 'host_vars' : 'group_vars';
+  const certain = others.find((other) => other.mentions(kind, name));
+  const other = certain ?? others.find((one) => one.mayProvide(kind, name));
+  return other && { isCertain: other === certain, reason: `\`${other.source.name}\` provides it` };
+}
+
+/** An inventory outside the project brings what lies beside its variables folders. */
+function openWholeProject(
+  files: Files,
+  inventories: readonly string[],
+  named: readonly string[],
+  opened: FileUseOptions['opened'],
+): Project {
+  const { system } = files;
+  const searched = openProject(files, { ...opened, inventories });
+  const outside = searched.inventoryFolders
+    .map((folder) => system.realPath(folder))
+    .filter(
+      (folder) =>
+        !searched.files.admits(folder) &&
+        varsKinds.some((kind) => system.kindOf(join(folder, kind))),
+    );
+  const others = outside.map((root) => openProject(files, { inventories, root }));
+  const listPaths = ({ playbooks }: Project): readonly string[] =>
+    playbooks.map(({ path }) => path);
+  const added = [...others.flatMap(listPaths), ...named];
+  if (added.length + outside.length === 0) return searched;
+  const playbooks = added.length === 0 ? [] : [...listPaths(searched), ...added];
+  return openProject(files, { ...opened, inventories, playbooks, otherRoots: outside });
+}
+
+/** These tools generate an inventory. */
+const provisioning = /(?:Vagrantfile|molecule\.yml|\.(?:hcl|tf))$/;
+
+/** Returns a function that finds a name among the words of some lines. */
+function nameFinder(listLines: () => readonly Span[]): (name: string) => Use | undefined {
+  const listNames = once(() => {
+    const names = new Map<string, Span>();
+    for (const line of listLines())
+      for (const word of textAt(line).match(/[\p{L}\w.-]+/gu) ?? []) memo(names, word, () => line);
+    return names;
+  });
+  return (name) => {
+    const span = listNames().get(name);
+    return span && { isCertain: false, reason: `${lineOf(span)} gets it from another inventory` };
+  };
+}

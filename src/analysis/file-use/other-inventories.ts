@@ -1,0 +1,181 @@
+/**
+ * Finds the other inventories of a project that read the same `group_vars` or `host_vars`. They are the
+ * sources of its environments, and whatever else has the form of an inventory: a file must not be
+ * called unused because the search for environments has passed over a test or a sample.
+ */
+import { basename, dirname, join } from 'node:path';
+import { pushAll } from '../../base/data/arrays.js';
+import { memo, once } from '../../base/data/memo.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Source } from '../../base/source/source.js';
+import { listSourceFiles } from '../../ansible/environments/source-folders.js';
+import { findEnvironments } from '../../ansible/environments/find-environments.js';
+import { findKind, isNeverInventory } from '../../ansible/files/file-kind.js';
+import { listProjectFiles } from '../playbooks/all-files.js';
+import type { Project } from '../playbooks/model.js';
+import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
+import { readSourceNames, type SourceNames } from './source-names.js';
+import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
+
+export interface OtherInventory extends SourceNames {
+  readonly source: Source;
+  /** The folders whose variables it gets: those above it, and those of the sources that it is merged with. */
+  readonly folders: readonly string[];
+}
+
+export interface Sharing {
+  readonly others: readonly OtherInventory[];
+  /** The name of the file or folder that seems to be the source of an import. It is not among `others`. */
+  readonly replaced?: string | undefined;
+}
+
+/**
+ * Returns a function that lists the inventories that read a variables folder, except `sources`. Every
+ * inventory reads the folders beside a playbook.
+ */
+export function findOtherInventories(
+  project: Project,
+  sources: readonly string[],
+  importedHosts: readonly string[],
+  includedFiles: readonly string[] = [],
+): (folder: string) => Sharing {
+  const { system } = project.files;
+  const own = sources.map((source) => system.realPath(source));
+  const listAll = once(() => listInventories(project, own));
+  const playFolders = once(() => [...new Set(project.plays.map(({ folder }) => folder.path))]);
+  const sharing = new Map<string, Sharing>();
+  return (folder) =>
+    memo(sharing, system.realPath(folder), (target) => {
+      const hasFolder = (parent: string): boolean =>
+        system.realPath(join(parent, basename(folder))) === target;
+      const readers = playFolders().some(hasFolder)
+        ? listAll()
+        : listAll().filter(({ folders }) => folders.some(hasFolder));
+      const others = withoutIncluded(system, readers, own[0] ?? '', includedFiles);
+      const replaced = findImportSource(project.root, others, importedHosts);
+      if (replaced === undefined) return { others };
+      return {
+        others: others.filter(
+          (other) => !isOrdinary(other) || !isWithin(replaced, other.source.path),
+        ),
+        replaced: displayName(system, replaced),
+      };
+    });
+}
+
+/**
+ * Omits the files that the typed inventory at the real path `entry` includes, because they only look like inventories.
+ * A file stays if another typed inventory may include it too, since it then has groups of that one.
+ */
+export function withoutIncluded(
+  system: System,
+  inventories: readonly OtherInventory[],
+  entry: string,
+  includedFiles: readonly string[],
+): readonly OtherInventory[] {
+  if (includedFiles.length === 0) return inventories;
+  const included = new Set(includedFiles.map((path) => system.realPath(path)));
+  const isIncluded = ({ source }: OtherInventory): boolean =>
+    included.has(system.realPath(source.path));
+  const isNearby = ({ source }: OtherInventory): boolean => isWithin(dirname(entry), source.path);
+  const typed = inventories.filter((other) => !isIncluded(other) && !isOrdinary(other));
+  const mayBeShared = (file: OtherInventory): boolean =>
+    typed.some((other) => isNearby(other) || !isNearby(file));
+  return inventories.filter((other) => !isIncluded(other) || mayBeShared(other));
+}
+
+function listInventories(project: Project, own: readonly string[]): readonly OtherInventory[] {
+  const { root, files } = project;
+  const paths = listProjectFiles(project);
+  const isOther = (path: string): boolean => !own.some((ours) => isWithin(ours, path));
+  const lookalikes = paths.filter(lookalikeTester(project, own)).filter(isOther);
+  const configs = paths.filter((path) => basename(path) === 'ansible.cfg');
+  const merged = new Map<string, string[]>();
+  for (const { sources } of findEnvironments(files.all, root, [...configs, ...lookalikes])) {
+    const folders = findSourceFolders(files.system, sources);
+    for (const path of listSourceFiles(files.system, sources))
+      if (isOther(files.system.realPath(path)))
+        pushAll(
+          memo(merged, path, () => []),
+          folders,
+        );
+  }
+  return [...new Set([...lookalikes, ...merged.keys()])].flatMap((path) => {
+    const source = files.readIf(path, () => true);
+    if (source === undefined || findKind(source) === 'other') return [];
+    const folders = [...pathAndParents(dirname(path)), ...(merged.get(path) ?? [])];
+    return { source, folders, ...readSourceNames(files.all, source) };
+  });
+}
+
+function lookalikeTester(
+  { root, files }: Project,
+  own: readonly string[],
+): (path: string) => boolean {
+  const besideOwn = new Set(own.map((path) => dirname(path)));
+  return (path) => {
+    const { isInRoles, isInCollections } = classifyPath({ root, files }, path);
+    const isContent = liesIn(
+      { root, files },
+      path,
+      'templates',
+      'files',
+      'group_vars',
+      'host_vars',
+    );
+    const isForeign = (isContent || isInRoles || isInCollections) && !besideOwn.has(dirname(path));
+    const source = isForeign || isNeverInventory(path) ? undefined : files.readIf(path, () => true);
+    const kind = source === undefined || isPasswordFile(source) ? 'other' : findKind(source);
+    return kind === 'encrypted'
+      ? isNamedLikeInventory(path, besideOwn)
+      : kind !== 'other' && kind !== 'playbook';
+  };
+}
+
+/** A password is one word, and so has the form of an inventory with one host. */
+function isPasswordFile({ path, text }: Source): boolean {
+  return (
+    /(?:^|[._-]|vault)(?:pass(?:word|wd)?|pw|key)(?:$|[._-])/i.test(basename(path)) &&
+    /^\S+\s*$/.test(text)
+  );
+}
+
+/** Nothing else shows whether an encrypted file is an inventory. Passwords and keys have no extension either. */
+function isNamedLikeInventory(path: string, inventoryFolders: ReadonlySet<string>): boolean {
+  const [folder, name] = [dirname(path), basename(path)];
+  const isAmongInventories =
+    inventoryFolders.has(folder) || /^(?:inventor|environments$)/.test(basename(folder));
+  return /hosts|inventory|\.ini$/.test(name) || (isAmongInventories && !name.includes('.'));
+}
+
+function isOrdinary({ source }: OtherInventory): boolean {
+  return findKind(source) !== 'typed';
+}
+
+/** The file, or else the innermost folder below `root`, that has all these hosts. Undefined if there are several. */
+function findImportSource(
+  root: string,
+  inventories: readonly OtherInventory[],
+  hosts: readonly string[],
+): string | undefined {
+  if (hosts.length === 0) return undefined;
+  const byPath = new Map<string, OtherInventory[]>();
+  for (const inventory of inventories.filter(isOrdinary)) {
+    const { path } = inventory.source;
+    const folders = pathAndParents(dirname(path)).filter(
+      (folder) => folder !== root && isWithin(root, folder),
+    );
+    for (const holder of [path, ...folders]) memo(byPath, holder, () => []).push(inventory);
+  }
+  const complete = [...byPath]
+    .filter(([, held]) =>
+      hosts.every((host) => held.some((inventory) => inventory.mentions('host_vars', host))),
+    )
+    .map(([path]) => path);
+  const parents = new Set(complete.map((path) => dirname(path)));
+  const innermost = complete.filter((path) => !parents.has(path));
+  return innermost.length === 1 ? innermost[0] : undefined;
+}

@@ -1,0 +1,57 @@
+/** Whether the values of a file matter to more hosts than those that the inventory lists for it. */
+import { memo } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
+import type { FileLayer } from '../../inventory/resolve/host-files.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { listCreated } from '../playbooks/run-time.js';
+import type { GroupLinks } from '../../ansible/vars-files/precedence.js';
+import type { FileUse } from './file-use.js';
+
+export interface GroupRelations {
+  /** Whether every member of the second group is also one of the first. */
+  readonly contains: (outer: string, inner: string) => boolean;
+  /** Whether a task may add hosts to the group, directly or through a child. */
+  readonly mayGrow: (group: string) => boolean;
+}
+
+export function relateGroups(groups: readonly GroupLinks[], use: FileUse): GroupRelations {
+  const children = new Map(groups.map((group) => [group.name, group.children]));
+  const [descendants, growing] = [
+    new Map<string, ReadonlySet<string>>(),
+    new Map<string, boolean>(),
+  ];
+  const collect = (outer: string): ReadonlySet<string> =>
+    reachableFrom([outer], (name) => children.get(name));
+  const mayGrow = (group: string): boolean =>
+    group === 'all' || group === 'ungrouped'
+      ? listCreated(use.project).some(({ kind }) => kind === 'host')
+      : [...memo(descendants, group, collect)].some((name) => use.findCreator('group_vars', name));
+  return {
+    contains: (outer, inner) => outer === 'all' || memo(descendants, outer, collect).has(inner),
+    mayGrow: (group) => memo(growing, group, mayGrow),
+  };
+}
+
+export function isFileLayer(layer: Layer): layer is FileLayer {
+  return 'owner' in layer;
+}
+
+/** The `group_vars` or `host_vars` folder that holds the file. */
+export function findVarsFolder({ kind, vars: { source } }: FileLayer): string {
+  return source.path.slice(0, source.path.lastIndexOf(`/${kind}/`) + kind.length + 1);
+}
+
+/** Whether a play loads the file, a link leads to it, or hosts of a task or of another inventory may read it. */
+export function hasOtherUse(file: FileLayer, use: FileUse, groups: GroupRelations): boolean {
+  return (
+    use.findReader(file.vars.source.path) !== undefined ||
+    use.findInOthers(findVarsFolder(file), file.owner) !== undefined ||
+    (file.kind === 'group_vars' && groups.mayGrow(file.owner))
+  );
+}
+
+/** Whether the file is a link, or is in a linked folder, so that an edit changes the file of another group or host. */
+export function isLink(file: FileLayer, { project: { files } }: FileUse): boolean {
+  const [folder, { path }] = [findVarsFolder(file), file.vars.source];
+  return files.system.realPath(path) !== files.system.realPath(folder) + path.slice(folder.length);
+}

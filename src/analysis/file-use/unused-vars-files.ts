@@ -1,0 +1,207 @@
+/**
+ * Reports the files in `group_vars` and `host_vars` that nothing reads. A warning is certain, or is
+ * about a misspelled name; a file that may be in use gets a hint at most.
+ * It may be in use if a task creates names that cannot be read, if a dynamic inventory shares the folder, if a
+ * vars plugin may read it, or if a file of Vagrant, Packer, Terraform or Molecule, or a comparison with
+ * `inventory_hostname`, mentions the name. A misspelled name stays a warning unless a path with a template
+ * matches it.
+ * Loads late: only `lint`, `doctor` and `import` need it.
+ */
+import { basename, extname, join } from 'node:path';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { didYouMean, findMisspelled } from '../../base/text/suggest.js';
+import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import { lineOf } from '../playbooks/model.js';
+import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import type { FileUse } from './file-use.js';
+import { isNotForAnsible } from './project-text.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+
+export interface OwnerNames {
+  readonly group_vars: ReadonlySet<string>;
+  readonly host_vars: ReadonlySet<string>;
+  /** Names a source of the inventory that was not read, and may provide this group or host. */
+  readonly findUnread?: (kind: VarsFolder['kind'], name: string) => string | undefined;
+  /** True for a typed inventory. A file beside it may be the only home of its values, so no advice removes it. */
+  readonly isTyped?: boolean;
+}
+
+export interface UnusedFile extends Diagnostic {
+  /** The group or host that the file is for, if it is certain that there is none. */
+  readonly missingOwner?: string;
+  /** The same, also if it is not certain. */
+  readonly owner?: string;
+}
+
+interface Search {
+  readonly owners: OwnerNames;
+  readonly use: FileUse;
+  readonly folder: VarsFolder;
+}
+
+const sopsEnding = /\.sops\.(?:ya?ml|json)$/;
+/** Endings that people give to variables files, and that are not part of a host's name. */
+const wrongEnding = /(?:\.(?:ya?ml|json|ini|toml|cfg|conf|vars|vault|enc|j2))+$/i;
+
+export function findUnusedVarsFiles(
+  use: FileUse,
+  folders: readonly VarsFolder[],
+  owners: OwnerNames,
+): readonly UnusedFile[] {
+  return folders.flatMap((folder) =>
+    folder.entries.flatMap((entry) => checkEntry({ owners, use, folder }, entry)),
+  );
+}
+
+function checkEntry(search: Search, entry: string): readonly UnusedFile[] {
+  const { use, folder, owners } = search;
+  const { files } = use.project;
+  const path = join(folder.path, entry);
+  const paths = files.system.kindOf(path) === 'folder' ? files.listFiles(path) : [path];
+  const plain = entry.replace(sopsEnding, '').replace(wrongEnding, '');
+  // The last label of a host's name looks like an extension.
+  const stem = folder.kind === 'group_vars' ? plain.replace(/\.[^.]*$/, '') : plain;
+  const names = [entry, folder.findOwner(entry), plain, stem];
+  const exists = (name: string): boolean =>
+    owners[folder.kind].has(name) || (folder.kind === 'host_vars' && controllerNames.has(name));
+  const owner = names.find(exists);
+  if (owner === undefined) return checkOwnerless(search, entry, paths);
+  const read = new Set(names.filter(exists).flatMap((name) => folder.findFiles(name)));
+  const isShadowed =
+    [entry, folder.findOwner(entry)].includes(owner) && folder.findEntry(owner) !== entry;
+  return paths
+    .filter((file) => !read.has(file) && !isNotForAnsible(file))
+    .flatMap((file) =>
+      checkSkipped(search, file, isShadowed ? folder.findEntry(owner) : undefined),
+    );
+}
+
+function checkOwnerless(
+  { use, folder, owners }: Search,
+  entry: string,
+  paths: readonly string[],
+): readonly UnusedFile[] {
+  const name = folder.findOwner(entry.replace(sopsEnding, ''));
+  const similar =
+    findMisspelled(name, owners[folder.kind]) ??
+    findMisspelled(name, use.listCreatedNames(folder.kind));
+  const isForAnsible = (path: string): boolean =>
+    !isNotForAnsible(path) &&
+    (folder.findOwner(basename(path)) !== basename(path) ||
+      use.project.files.readIf(path, (text) => holdsVariables(text, true)) !== undefined);
+  if (paths.length === 0) return [];
+  if (similar === undefined && (isNotForAnsible(entry) || !paths.some(isForAnsible))) return [];
+  const readers = paths.map((path) => use.findReader(path));
+  const uses = [use.findCreator(folder.kind, name), use.findInOthers(folder.path, name)];
+  if ([...readers, ...uses].some((one) => one?.isCertain === true)) return [];
+  const reader = readers.find((one) => one !== undefined);
+  if (reader !== undefined && similar === undefined) return [];
+  const loads = reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
+  const isMistake =
+    similar !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
+  const findDoubt = (): string | undefined =>
+    isMistake ? loads : (uses.find(Boolean) ?? use.findExpectation(name))?.reason;
+  const unread = owners.findUnread?.(folder.kind, name);
+  const doubt = unread === undefined ? findDoubt() : `${unread} provides it`;
+  const span = fileStart(use.project.files.system, join(folder.path, entry));
+  const kind = folder.kind === 'group_vars' ? 'group' : 'host';
+  const message =
+    doubt === undefined
+      ? `\`${span.source.name}\` is unused: there is no ${kind} \`${name}\`, so no host gets its values`
+      : `\`${span.source.name}\` may be unused: there is no ${kind} \`${name}\`, unless ${doubt}`;
+  const help = adviseOwner(name, kind, similar, owners);
+  const forGate = {
+    cause: `No host gets the values of this file, because no ${kind} has its name.`,
+  };
+  const finding = {
+    ...diagnostic('import/unused-vars-file', span, message, { help, forGate }),
+    owner: name,
+  };
+  return [
+    doubt === undefined ? { ...finding, missingOwner: name } : { ...finding, severity: 'hint' },
+  ];
+}
+
+function adviseOwner(
+  name: string,
+  kind: 'group' | 'host',
+  similar: string | undefined,
+  owners: OwnerNames,
+): string {
+  const [other, otherKind] =
+    kind === 'group' ? (['host_vars', 'host'] as const) : (['group_vars', 'group'] as const);
+  if (owners[other].has(name))
+    return `\`${name}\` is a ${otherKind}, whose variables belong in \`${other}\``;
+  if (similar !== undefined) return didYouMean(similar);
+  return owners.isTyped === true
+    ? `add the ${kind}, or rename the file`
+    : `add the ${kind}, rename the file, or remove it`;
+}
+
+/** Checks a file of an existing group or host that Ansible does not read. `rival` is read in its place. */
+function checkSkipped(
+  { use, folder }: Search,
+  path: string,
+  rival: string | undefined,
+): readonly UnusedFile[] {
+  const { files } = use.project;
+  if (
+    sopsEnding.test(path) ||
+    files.readIf(path, (text) => holdsVariables(text, wrongEnding.test(path))) === undefined
+  )
+    return [];
+  if (use.findReader(path) !== undefined) return [];
+  const span = fileStart(files.system, path);
+  const {
+    reason,
+    help,
+    anonymousReason = reason,
+  } = rival === undefined
+    ? explainName(path, folder)
+    : explainRival(files.system, join(folder.path, rival));
+  const message = `Ansible skips \`${span.source.name}\`, so no host gets its values: ${reason}`;
+  const forGate = { cause: `Ansible skips this file, because ${anonymousReason}.` };
+  const finding = diagnostic('import/unused-vars-file', span, message, { help, forGate });
+  if (!use.hasVarsPlugins() || rival !== undefined) return [finding];
+  return [{ ...finding, severity: 'hint', message: `unless a vars plugin reads it, ${message}` }];
+}
+
+/** Why Ansible skips a file. */
+interface Skip {
+  readonly reason: string;
+  /** The reason without the name of the host or group, if `reason` has that. */
+  readonly anonymousReason?: string;
+  readonly help: string;
+}
+
+function explainRival(system: System, rival: string): Skip {
+  const name = displayName(system, rival);
+  const kind = system.kindOf(rival) === 'folder' ? 'the folder' : 'another file';
+  return {
+    reason: `it reads \`${name}\` in its place`,
+    anonymousReason: `it reads ${kind} of the same name in its place`,
+    help: `move the values to \`${name}\``,
+  };
+}
+
+function explainName(path: string, folder: VarsFolder): Skip {
+  const name = basename(path);
+  return extname(name) === '' || folder.findOwner(name) !== name
+    ? { reason: 'the name of a folder above it has a dot', help: 'rename that folder' }
+    : {
+        reason: `it does not read \`${extname(name)}\` files`,
+        help: 'write it as YAML, with the extension `.yml`',
+      };
+}
+
+/** Keys, certificates and templates are kept in these folders too. */
+function holdsVariables(text: string, isNamedLikeVariables: boolean): boolean {
+  const first = /^(?!---|#)\S.*/m.exec(text)?.[0] ?? '';
+  return (
+    /^\{\s*(?:"|$)|^\w+:(?:\s|$)/.test(first) ||
+    (isNamedLikeVariables && (isVaultText(first) || /^\w+\s*=|^\[[\w-]+:vars\]/.test(first)))
+  );
+}

@@ -1,0 +1,67 @@
+/**
+ * Recognises the strings of a decrypted variables file that a typed inventory has as inline vault text, as it does
+ * after an import. Each becomes that vault text, so that the two compare as equal without a password.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, once } from '../../base/data/memo.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
+import { variableName } from '../../inventory/model/safe-name.js';
+import type { VarsFile } from '../../inventory/resolve/host-files.js';
+import { withValue } from '../../inventory/resolve/overlay.js';
+import type { Decrypter } from '../../ansible/files/files.js';
+import { mapLeaves } from '../../ansible/ask/leaves.js';
+
+/** Returns a function that does this for one file. Only the variables that a file sets are decrypted, each once. */
+export function openVaultCopies(
+  { vars, tags, hosts, ansible }: Inventory,
+  keyring: Decrypter,
+): (file: VarsFile) => Promise<VarsFile> {
+  const definitions = once(() => {
+    const owners = [...tags.values(), ...new Set(hosts.map(({ definition }) => definition))];
+    const entries = [...vars, ...owners.map((owner) => owner.vars)].flatMap(
+      (map) => map?.entries ?? [],
+    );
+    return groupedBy(entries, ({ key }) => variableName(key, ansible));
+  });
+  /** Maps the path and plain text of each secret in a variable to its vault text. */
+  const decrypt = async (name: string): Promise<ReadonlyMap<string, string>> => {
+    const texts = new Map<string, string>();
+    const secrets = (definitions().get(name) ?? []).flatMap(({ value }) => listVaultTexts(value));
+    for (const [text, places] of groupedBy(secrets, (secret) => secret.text)) {
+      const opened = await keyring.decrypt(text);
+      if (!opened.ok) continue;
+      for (const { path } of places) memo(texts, `${path}\n${opened.value.plaintext}`, () => text);
+    }
+    return texts;
+  };
+  const byVariable = new Map<string, Promise<ReadonlyMap<string, string>>>();
+  return async (file) => {
+    const entries = [];
+    for (const entry of file.vars.entries) {
+      const texts = await memo(byVariable, entry.key, decrypt);
+      const value = mapLeaves(entry.value, '', (leaf, path) => {
+        if (leaf.kind !== 'string' && leaf.kind !== 'unsafe') return leaf;
+        const text = texts.get(`${path}\n${leaf.value}`);
+        return text === undefined ? leaf : { ...leaf, kind: 'vault', value: text };
+      });
+      entries.push(withValue(entry, value));
+    }
+    return { ...file, vars: { ...file.vars, entries } };
+  };
+}
+
+interface VaultText {
+  /** Such as `.users[0]`; empty for the value itself. */
+  readonly path: string;
+  readonly text: string;
+}
+
+export function listVaultTexts(value: Node): readonly VaultText[] {
+  const texts: VaultText[] = [];
+  mapLeaves(value, '', (leaf, path) => {
+    if (leaf.kind === 'vault') texts.push({ path, text: leaf.value });
+    return leaf;
+  });
+  return texts;
+}

@@ -1,0 +1,91 @@
+/** All roles and files of a project, for questions about the whole of it. This reads every file. */
+import { join } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { isReport } from '../../base/text/report-mark.js';
+import type { Entry } from '../../formats/yaml/node.js';
+import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { mapsOf } from './fields.js';
+import { listRoleFolders } from './locations.js';
+import type { Project, Role } from './model.js';
+import { walkProject } from './project-walk.js';
+import { findRoleFiles, listPart } from './roles.js';
+import { contentsOf } from './scopes.js';
+
+export interface ProjectRoles {
+  /** The roles that a play uses, and the others in the project's folders of roles. */
+  readonly installed: readonly Role[];
+  /** The names of the roles that a play names but that cannot be read, and of empty folders. */
+  readonly missing: readonly string[];
+}
+
+export const listRoles = oncePerObject((project: Project): ProjectRoles => {
+  const { files, plays } = project;
+  const installed = new Map<string, Role>();
+  const missing = new Set<string>();
+  const add = (role: Role): Role => memo(installed, files.system.realPath(role.path), () => role);
+  for (const play of plays) {
+    const { scopes, gaps } = contentsOf(project, play);
+    for (const { use } of scopes) if (use !== undefined) add(use.role);
+    for (const { kind, name, isRole } of gaps)
+      if (isRole === true && kind !== 'templated') missing.add(name);
+  }
+  const parents = new Set(plays.flatMap(({ folder }) => listRoleFolders(files.system, folder)));
+  for (const parent of [...parents].filter((folder) => files.admits(folder)))
+    for (const name of files.listNames(parent)) {
+      const path = join(parent, name);
+      if (files.system.kindOf(path) !== 'folder' || !files.admits(path)) continue;
+      if (files.listNames(path).length === 0) missing.add(name);
+      else add({ name, path, collection: undefined });
+    }
+  return { installed: [...installed.values()], missing: [...missing] };
+});
+
+/** The variables in `defaults/main` of a role. */
+export function readDefaults({ files }: Project, role: Role): readonly Entry[] {
+  return findRoleFiles(files, role, 'defaults')
+    .flatMap((path) => mapsOf(files.parseIf(path).root))
+    .flatMap(({ entries }) => entries);
+}
+
+/** The YAML files in `defaults/` and `vars/` of all roles, whether or not a play loads them. */
+export function listRoleVarsFiles(project: Project): readonly string[] {
+  return listRoles(project)
+    .installed.flatMap((role) => listPart(project.files, role, 'defaults', 'vars'))
+    .filter((path) => /\.ya?ml$|[/\\]main$/.test(path));
+}
+
+const binary =
+  /\.(?:png|jpe?g|gif|ico|svg|pdf|gz|xz|bz2|zip|tgz|tar|rpm|deb|iso|img|jar|so|pyc|woff2?|ttf)$/i;
+
+function mayHaveText(path: string): boolean {
+  return !binary.test(path);
+}
+
+/** A report names every file and variable, so all of them would seem to be in use. */
+function isOwnReport({ files }: Project, path: string): boolean {
+  if (!path.endsWith('.html') || !files.admits(path)) return false;
+  if (files.system.kindOf(path) !== 'file') return false;
+  const read = files.system.readFile(path);
+  return 'bytes' in read && isReport(decodeLeniently(read.bytes.subarray(0, 600)));
+}
+
+/** The files of the project, with its variables folders, and those of the installed roles that it uses. */
+export const listProjectFiles = oncePerObject((project: Project): readonly string[] => {
+  const { files, root, inventoryFolders, plays } = project;
+  const roots = [
+    ...new Set([root, ...inventoryFolders, ...plays.map(({ folder }) => folder.path)]),
+  ].filter((folder) => files.admits(folder));
+  const walks = [...new Set(roots.map((folder) => files.system.realPath(folder)))].map((folder) =>
+    walkProject(files.all, folder),
+  );
+  const walked = walks.flatMap((walk) => walk.files);
+  const inVarsFolders = [...new Set(walks.flatMap(({ varsParents }) => varsParents))]
+    .flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
+    .filter((folder) => files.admits(folder))
+    .flatMap((folder) => files.listFiles(folder));
+  const inRoles = listRoles(project).installed.flatMap(({ path }) => files.listFiles(path));
+  return [...new Set([...walked, ...inVarsFolders, ...inRoles])].filter(
+    (path) => mayHaveText(path) && !isOwnReport(project, path),
+  );
+});

@@ -1,0 +1,165 @@
+/**
+ * Computes the value of a `set_fact`, or the items of a loop, part by part. Each part gets its own origin, and one
+ * that is unknown or secret leaves the others known.
+ */
+import { spanOf } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { stopAt, type Raw } from '../../formats/jinja/expressions.js';
+import type { LoopItem } from '../../formats/jinja/template-files.js';
+import {
+  unknownBecause,
+  templateOf,
+  computedNodes,
+  openContainer,
+  type Container,
+} from '../templates/convert-value.js';
+import type { Evaluator } from '../templates/evaluator.js';
+import { finderOf } from '../templates/finder.js';
+import { distinctNotes } from '../templates/notes.js';
+import { withOwnOrigin, withOrigin, type Origin } from '../templates/origin.js';
+import type { TemplateScope } from '../templates/scopes.js';
+import { isOrderNote } from '../templates/result-order.js';
+import type { Evaluation } from '../templates/template-inventory.js';
+import { mapAt, textAt, undecidedAt, hasUnknownPart } from './nodes.js';
+import { knownValue, unknownValue, type Value, type UnknownValue } from './value.js';
+
+export interface Job {
+  readonly evaluator: Evaluator;
+  readonly scope: TemplateScope;
+  readonly written: Node;
+  /** True if the evaluator notes what it reads. */
+  readonly notesReads: boolean;
+  /** Why a result does not count as known, if it does not. */
+  readonly findUnknown: (result: Evaluation) => UnknownValue | undefined;
+}
+
+interface Progress extends Job {
+  /** Why the first part that is not known is not. */
+  unknown: UnknownValue | undefined;
+  /** The parts of an earlier result that were taken over as they are. */
+  readonly reused: Set<Node>;
+}
+
+/** Deeper lists and maps are known as a whole, or not at all. */
+const maxDepth = 4;
+
+export function computeParts(job: Job): Value {
+  const { evaluator, scope, written } = job;
+  const progress: Progress = { ...job, unknown: undefined, reused: new Set() };
+  const raw = evaluator.parts.convert(written, [''], scope);
+  const node = split(progress, raw, undefined, 0);
+  return node ? conclude(progress, node) : unknownValue('unsupported', written);
+}
+
+/** The result is a list. An item that is a text and not known stays as it is written, so that its fixed text counts in a name. */
+export function computeItems(job: Job, plugin: string | undefined): Value {
+  const { evaluator, scope, written } = job;
+  const { finish, interpreter, convert, stack } = evaluator.parts;
+  let items: readonly LoopItem[] = [];
+  const listing = finish(written, () => {
+    const result = interpreter.listItems(
+      plugin,
+      convert(written, [''], scope),
+      finderOf(stack, scope),
+    );
+    if ('kind' in result) return stopAt(unknownBecause({ kind: 'error', message: result.message }));
+    items = result.unknown ? stopAt(result.unknown) : result.value;
+    return null;
+  });
+  const unknown = job.findUnknown(listing);
+  if (unknown !== undefined || items.some(({ mayBeList }) => mayBeList))
+    return unknown ?? unknownValue('input', written);
+  const origin = originOf(job, listing, undefined);
+  // The order of the items does not change any one of them.
+  const ofItems = { ...origin, notes: origin.notes.filter((note) => !isOrderNote(note)) };
+  const progress: Progress = { ...job, unknown: undefined, reused: new Set() };
+  const nodes = items.flatMap(({ raw }) => {
+    const node = computePart(progress, raw, ofItems, 1);
+    return node?.kind === 'unknown' && templateOf(raw) !== ''
+      ? textAt(written, templateOf(raw))
+      : (node ?? []);
+  });
+  return conclude(
+    progress,
+    withOwnOrigin({ ...spanOf(written), kind: 'list', items: nodes }, origin),
+  );
+}
+
+function conclude({ unknown }: Progress, node: Node): Value {
+  if (unknown === undefined) return knownValue(node);
+  return node.kind === 'unknown' ? unknown : { ...unknown, parts: node };
+}
+
+/** Undefined for `omit`. In `x: "{{ x + [item] }}"`, the items of the earlier iterations are not evaluated again. */
+function computePart(progress: Progress, raw: Raw, outer: Origin, depth: number): Node | undefined {
+  const { evaluator, written, reused, findUnknown } = progress;
+  const earlier = typeof raw === 'object' && raw !== null ? computedNodes.get(raw) : undefined;
+  const isOwn = earlier?.source === written.source && earlier.start === written.start;
+  if (isOwn && !reused.has(earlier) && !hasUnknownPart(earlier)) {
+    reused.add(earlier);
+    return earlier;
+  }
+  const whole = evaluator.parts.finish(written, () => raw);
+  const isLimited = whole.kind === 'unknown' && whole.obstacle.kind === 'limit';
+  const isMixed = whole.readsHidden || findUnknown(whole) !== undefined;
+  return isMixed && !isLimited && depth < maxDepth
+    ? split(progress, raw, outer, depth)
+    : toNode(progress, whole, outer);
+}
+
+/** Evaluates only the outside of a list or map, and then each of its parts. */
+function split(
+  progress: Progress,
+  raw: Raw,
+  outer: Origin | undefined,
+  depth: number,
+): Node | undefined {
+  const {
+    evaluator: { parts },
+    written,
+  } = progress;
+  let container = undefined as Container | undefined;
+  const top = parts.finish(written, () => {
+    const value = parts.interpreter.force(raw);
+    container = openContainer(value);
+    return container ? null : value;
+  });
+  if (container === undefined || progress.findUnknown(top)) return toNode(progress, top, outer);
+  const origin = originOf(progress, top, outer);
+  const entries = container.parts.flatMap(([key, part]) => {
+    const node = computePart(progress, part, origin, depth + 1);
+    return node ? [[key, node] as const] : [];
+  });
+  const node: Node =
+    container.kind === 'map'
+      ? mapAt(written, entries)
+      : { ...spanOf(written), kind: 'list', items: entries.map(([, item]) => item) };
+  return withOwnOrigin(node, origin);
+}
+
+function toNode(
+  progress: Progress,
+  result: Evaluation,
+  outer: Origin | undefined,
+): Node | undefined {
+  if (result.kind === 'omit' && !result.isSecret) return undefined;
+  const unknown = progress.findUnknown(result);
+  progress.unknown ??= unknown;
+  if (unknown !== undefined || result.kind !== 'value') return undecidedAt(progress.written);
+  const origin = originOf(progress, result, outer);
+  if (origin.inputs !== undefined || origin.readsHidden) return withOrigin(result.value, origin);
+  return outer ? withOwnOrigin(result.value, origin) : result.value;
+}
+
+/** A part also depends on what has made the list or map around it. */
+function originOf({ notesReads }: Job, result: Evaluation, outer: Origin | undefined): Origin {
+  const own = result.kind === 'value' ? result.inputs : undefined;
+  return {
+    inputs: notesReads ? [outer?.inputs ?? [], own ?? []] : undefined,
+    readsHidden: result.readsHidden || outer?.readsHidden === true,
+    notes: distinctNotes([
+      ...(outer?.notes ?? []),
+      ...result.notes.filter(({ kind }) => kind !== 'assumption'),
+    ]),
+  };
+}

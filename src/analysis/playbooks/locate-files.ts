@@ -1,0 +1,232 @@
+/**
+ * Finds the files that a play or task names. A template in a name matches any text within one segment
+ * of the path, so a templated name has candidates.
+ */
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
+import { stringsIn } from './fields.js';
+import type { PlaybookFolder, Project, Role, RoleUse } from './model.js';
+import { fitsPattern, isTemplated, replaceTemplates, wildcard } from './name-pattern.js';
+import { inputsOf, type Task } from './tasks.js';
+import type { Gap, ProjectFiles } from './project-files.js';
+import type { ResolvedName } from './resolve-name.js';
+import type { Span } from '../../base/source/source.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
+
+/** Where a name is written. */
+export interface Place {
+  readonly project: Project;
+  readonly folder: PlaybookFolder;
+  readonly role?: Role | undefined;
+  /** The uses through which the play reaches the role, outermost first. Their files count after its own, except for tasks. */
+  readonly parents?: readonly RoleUse[];
+  /** The path of the file that has the name. */
+  readonly file: string;
+}
+
+export interface Located {
+  /** The existing files or folders, also outside the project. At most one, unless `isTemplated`. */
+  readonly paths: readonly string[];
+  readonly isTemplated: boolean;
+}
+
+const maxCandidates = 1000;
+
+/** `subfolder` is the folder that Ansible tries first, such as `vars` or `templates`. */
+export function locate(place: Place, subfolder: string, name: string): Located {
+  const { project, folder, role } = place;
+  const folders = new Map([
+    ['playbook_dir', folder.path],
+    ['role_path', role?.path],
+    ['inventory_dir', project.inventoryFolders[0]],
+  ]);
+  const path = replaceTemplates(name, (code) => folders.get(code) ?? wildcard);
+  const callers = /^(?:tasks|handlers)$/.test(subfolder) ? [] : listCallers(place);
+  const bases = listBases(place, subfolder, path, callers);
+  if (!path.includes(wildcard)) {
+    const base = bases.find((one) => project.files.system.kindOf(resolve(one, path)) !== undefined);
+    return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
+  }
+  const starts = bases.filter((base) => !isOpenName(path) || basename(base) === subfolder);
+  const paths = (isAbsolute(path) ? ['/'] : starts).flatMap((base) =>
+    expandPattern(project.files, base, path),
+  );
+  if (path.startsWith(`${wildcard}/`))
+    for (const base of [...bases, project.root, ...project.inventoryFolders])
+      pushAll(paths, expandPattern(project.files, base, path.slice(2)));
+  const isHidden = (other: string): boolean =>
+    role !== undefined &&
+    callers.some(
+      (caller) =>
+        other.startsWith(caller) && paths.includes(role.path + other.slice(caller.length)),
+    );
+  const isCandidate = (other: string): boolean =>
+    !isHidden(other) && !(subfolder === 'vars' && holdsTasks(project, other));
+  return { paths: [...new Set(paths)].filter(isCandidate), isTemplated: true };
+}
+
+/** Ansible also looks for variables beside a task, where `{{ system }}_{{ version }}.yml` fits other files of tasks. */
+function holdsTasks({ files, root }: Project, path: string): boolean {
+  const isBesideTasks = /\.ya?ml$/.test(path) && liesIn({ files, root }, path, 'tasks', 'handlers');
+  return isBesideTasks && files.parseIf(path).root?.kind === 'list';
+}
+
+/** The folders in which Ansible looks for a relative path, in order. */
+export function listBases(
+  place: Place,
+  subfolder: string,
+  path = '',
+  callers = listCallers(place),
+): readonly string[] {
+  const { folder, role, file } = place;
+  const listIn = (parent: string): readonly string[] =>
+    path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent];
+  const nearby = [role?.path ?? [], callers, dirname(file)].flat().flatMap(listIn);
+  const bases = [
+    ...new Set([...nearby, ...listInWorkingFolder(place, subfolder), ...listIn(folder.path)]),
+  ];
+  // In a role, `tasks/a.yml` first means `tasks/tasks/a.yml`.
+  if (role !== undefined && subfolder === 'tasks') bases.unshift(join(role.path, subfolder));
+  if (role !== undefined && subfolder === 'handlers') bases.push(join(role.path, 'tasks'));
+  return bases;
+}
+
+/** For the includes and imports of a role, Ansible also tries `tasks/` or `handlers/` of the folder in which it is started. */
+function listInWorkingFolder(
+  { project, folder, role }: Place,
+  subfolder: string,
+): readonly string[] {
+  if (role === undefined || (subfolder !== 'tasks' && subfolder !== 'handlers')) return [];
+  return [join(project.files.system.realPath(folder.config.start), subfolder)];
+}
+
+function listCallers({ role, parents = [] }: Place): readonly string[] {
+  return parents.flatMap((use) => (use.role.path === role?.path ? [] : use.role.path)).reverse();
+}
+
+/** Like `locate`, but a name such as `{{ item }}` stands for the names in the task's loop and `vars`. */
+export function locateForTask(place: Place, subfolder: string, name: string, task: Task): Located {
+  const names = listSpellings(name, task);
+  const located = joinLocated(names.map((text) => locate(place, subfolder, text)));
+  return { ...located, isTemplated: located.isTemplated || names[0] !== name };
+}
+
+export function joinLocated(all: readonly Located[]): Located {
+  return {
+    paths: [...new Set(all.flatMap(({ paths }) => paths))],
+    isTemplated: all.some((located) => located.isTemplated),
+  };
+}
+
+/** What a name leads to for one host. */
+export interface Found {
+  /** Only those that may be read. */
+  readonly paths: readonly string[];
+  /** False if they are candidates. */
+  readonly isKnown: boolean;
+  /** True if it also leads to a path that may not be read. */
+  readonly isOutside?: boolean;
+  readonly gap?: Gap | undefined;
+}
+
+/** For a name that has been evaluated as far as possible. */
+export function locateResolved(
+  place: Place,
+  subfolder: string,
+  { text, reach }: ResolvedName,
+  task?: Task,
+): Found {
+  const located = task
+    ? locateForTask(place, subfolder, text, task)
+    : locate(place, subfolder, text);
+  const nestedPaths = reach === 'known' ? listNestedPaths(place, subfolder, text) : [];
+  const beside = reach === 'fitting' ? listBeside(place, subfolder, text) : [];
+  const all = [...located.paths, ...nestedPaths, ...beside];
+  const paths = [...new Set(all)].filter((path) => place.project.files.admits(path));
+  const isKnown = reach === 'known' && paths.length < 2;
+  return { paths, isKnown, isOutside: paths.length < new Set(all).size };
+}
+
+/** Up to ansible-core 2.18, the name `vars/a.yml` first means `vars/vars/a.yml`. */
+function listNestedPaths(place: Place, subfolder: string, name: string): readonly string[] {
+  if (subfolder !== 'vars' || !name.startsWith('vars/')) return [];
+  return locate(place, subfolder, `vars/${name}`).paths;
+}
+
+/** `locate` skips the files beside playbooks and tasks for a name such as `{{ ansible_system }}.yml`. */
+function listBeside(place: Place, subfolder: string, name: string): readonly string[] {
+  const { project, folder, role, file } = place;
+  const path = replaceTemplates(name, () => wildcard);
+  if (!isOpenName(path)) return [];
+  const fits = (text: string): boolean =>
+    subfolder === 'vars' ? !/^- /m.test(text) : /^- /m.test(text) && !looksLikePlaybook(text);
+  // Facts are capitalized, or are named after the few systems that there are.
+  return [...new Set([role?.path ?? [], dirname(file), folder.path].flat())]
+    .flatMap((base) => expandPattern(project.files, base, path))
+    .filter((other) => other !== file && mayBeFact(basename(other)))
+    .filter((other) => project.files.readIf(other, fits));
+}
+
+/** Whether a name could be that of a system, a distribution or a processor. */
+export function mayBeFact(name: string): boolean {
+  return /^[A-Z]|linux|bsd|debian|ubuntu|redhat|rhel|centos|fedora|rocky|suse|darwin|windows|amazon|alpine|gentoo|x86|amd64|aarch|arm|ppc|s390|^(?:apt|dnf|yum|zypper|pacman|apk|systemd)\b/.test(
+    name,
+  );
+}
+
+/** A name without fixed text would match every playbook and task file beside it. */
+function isOpenName(path: string): boolean {
+  return /^(?:\.ya?ml)?$/.test(path.replaceAll(wildcard, ''));
+}
+
+/** The gap of a name, if it leads to nothing that may be read, or may lead to more than was found. */
+export function noteUnlocated(
+  { files }: Project,
+  { paths, isOutside }: Pick<Found, 'paths' | 'isOutside'>,
+  { text, written, reach }: ResolvedName & { readonly written: string },
+  span: Span,
+): Gap | undefined {
+  const note = (kind: Gap['kind'], name: string, reason: string): Gap =>
+    files.note(kind, name, span, `\`${name}\` ${reason}`);
+  if (reach === 'open' || (reach === 'fitting' && paths.length === 0))
+    return note('templated', written, 'is a name that only a run decides');
+  if (isOutside === true) return note('outside', text, 'is outside the project');
+  return paths.length === 0 ? note('missing-file', text, 'does not exist') : undefined;
+}
+
+/** The names that a task's loop or `vars` give for a name without fixed text, or else the name itself. */
+export function listSpellings(name: string, task: Task): readonly string[] {
+  if (!isTemplated(name) || replaceTemplates(name, () => '').trim() !== '') return [name];
+  const inputs = stringsIn(inputsOf(task)).filter(
+    (text) => replaceTemplates(text, () => '').trim() !== '',
+  );
+  return inputs.length === 0 ? [name] : inputs;
+}
+
+/** Many plays name the same `vars/{{ stage }}.yml`, in a folder that grows with the project. */
+const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, readonly string[]>());
+
+/** The existing paths below `base` that fit a path with wildcards. */
+export function expandPattern(files: ProjectFiles, base: string, path: string): readonly string[] {
+  return memo(expansions(files), `${base}\n${path}`, () => listFitting(files, base, path));
+}
+
+function listFitting(files: ProjectFiles, base: string, path: string): readonly string[] {
+  let paths = [base];
+  const segments = path.split('/');
+  for (const [index, segment] of segments.entries()) {
+    const pattern = segment.split(wildcard);
+    const enter = (folder: string): readonly string[] => {
+      if (pattern.length === 1) return [join(folder, segment)];
+      const names = files.admits(folder) ? files.listNames(folder) : [];
+      return names.filter((name) => fitsPattern(pattern, name)).map((name) => join(folder, name));
+    };
+    const needsFolder = (segments[index + 1] ?? '..') !== '..';
+    paths = [...new Set(paths.flatMap(enter))]
+      .filter((entered) => !needsFolder || files.system.kindOf(entered) !== 'file')
+      .slice(0, maxCandidates);
+  }
+  return paths.filter((candidate) => files.system.kindOf(candidate) !== undefined);
+}

@@ -1,0 +1,163 @@
+/**
+ * Where Ansible looks for the roles of a playbook.
+ * Outside the project, a folder in `roles_path` counts as a role only if it has YAML files in `tasks/`,
+ * `defaults/`, `vars/`, `meta/` or `handlers/`. A link counts as a collection only if its target has
+ * `galaxy.yml` or `MANIFEST.json`, or is below a folder `ansible_collections`.
+ */
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { once } from '../../base/data/memo.js';
+import type { System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Span } from '../../base/source/source.js';
+import { expandPath } from '../../formats/ansible-config/expand-path.js';
+import {
+  readAnsibleConfig,
+  skipsConfigIn,
+  startWithConfig,
+  type AnsibleConfig,
+} from '../../formats/ansible-config/read-config.js';
+import type { Files } from '../../ansible/files/files.js';
+import { listPackageFolders } from '../../ansible/plugin-setup/python-packages.js';
+import {
+  findCollection,
+  listGalaxyFolders,
+  listSourceCollections,
+  oncePerFolder,
+} from './collections.js';
+import type { PlaybookFolder, Role } from './model.js';
+import type { ProjectFiles } from './project-files.js';
+
+const rolesPath = {
+  type: 'pathspec',
+  env: ['ANSIBLE_ROLES_PATH'],
+  ini: ['defaults.roles_path'],
+} as const;
+
+export const privateRoleVars = {
+  type: 'boolean',
+  env: ['ANSIBLE_PRIVATE_ROLE_VARS'],
+  ini: ['defaults.private_role_vars'],
+} as const;
+
+/** If the working directory has no settings of the project, the nearest above the playbook count. */
+export function openPlaybookFolder(
+  all: Files,
+  path: string,
+  project: Pick<PlaybookFolder, 'root' | 'inventoryFolders'>,
+): PlaybookFolder {
+  const { system, machine } = all;
+  const { file } = all.config();
+  const hasOwn =
+    system.env.ANSIBLE_CONFIG !== undefined ||
+    (file !== undefined && isWithin(project.root, system.realPath(file.path)));
+  const nearest = (hasOwn ? [] : pathAndParents(path))
+    .filter((folder) => isWithin(project.root, folder))
+    .map((folder) => join(folder, 'ansible.cfg'))
+    .find(
+      (candidate) =>
+        system.kindOf(candidate) === 'file' && !skipsConfigIn(system, dirname(candidate)),
+    );
+  const config =
+    nearest === undefined ? all.config() : readAnsibleConfig(startWithConfig(system, nearest));
+  // A revision does not have a virtual environment that lies in the project.
+  const listPackaged = once(() =>
+    listPackageFolders(machine, config)
+      .map((folder) => join(folder, 'ansible_collections'))
+      .filter((folder) => machine.kindOf(folder) === 'folder')
+      .map((folder) => machine.realPath(folder)),
+  );
+  return { ...project, path, config, listPackaged };
+}
+
+/** The value of `roles_path`. */
+export function listRolesPaths(system: System, config: AnsibleConfig): readonly string[] {
+  return (
+    config.get(rolesPath)?.value ?? [
+      join(expandPath(system, system.cwd, system.env.ANSIBLE_HOME ?? '~/.ansible'), 'roles'),
+      '/usr/share/ansible/roles',
+      '/etc/ansible/roles',
+    ]
+  );
+}
+
+/** The folders that hold nothing but roles, in Ansible's order. */
+export const listRoleFolders = oncePerFolder((system, { path, config }) =>
+  [
+    join(path, 'roles'),
+    ...listRolesPaths(system, config),
+    ...listGalaxyFolders(system, 'roles'),
+  ].filter((folder) => system.kindOf(folder) === 'folder'),
+);
+
+/** The project's `roles_path` can name any folder, such as `/`, whose subfolders are not roles. */
+export function hasRoleFiles(system: System, path: string): boolean {
+  return ['tasks', 'defaults', 'vars', 'meta', 'handlers'].some((part) =>
+    system
+      .listFolder(join(path, part))
+      ?.some((name) => /^main(?:\.json)?$|^[^.].*\.ya?ml$/.test(name)),
+  );
+}
+
+export interface RoleSearch {
+  readonly folder: PlaybookFolder;
+  /** The keyword `collections`. */
+  readonly collections: readonly string[];
+  /** The role that names the other as a dependency. */
+  readonly parent?: Role | undefined;
+  /** True for `include_role`, whose role is looked up while the play runs. */
+  readonly isIncluded?: boolean;
+  /** Evaluates a name that Ansible needs while it loads the play. */
+  readonly resolve?: ((name: string, span: Span) => string) | undefined;
+}
+
+/** An empty folder, such as a submodule that is not checked out, is not a role. */
+export function findRole(files: ProjectFiles, name: string, search: RoleSearch): Role | undefined {
+  const { folder, parent, isIncluded } = search;
+  const { system } = files;
+  const defaultCollection = isIncluded === true ? folder.run?.atEnd : folder.run?.atLoad;
+  const isRole = (path: string): boolean => files.listNames(path).length > 0;
+  const qualified = /^(\w+\.\w+)\.([\w.]+)$/.exec(name);
+  const findIn = (collections: readonly string[]): Role | undefined => {
+    for (const collection of collections) {
+      const home = findCollection(system, folder, collection);
+      const path = home && join(home, 'roles', ...(qualified?.[2] ?? name).split('.'));
+      if (path !== undefined && isRole(path)) return { name, path, collection, defaultCollection };
+    }
+    return undefined;
+  };
+  const inCollection = findIn(qualified === null ? listSearched(search) : [qualified[1] ?? '']);
+  if (inCollection !== undefined) return inCollection;
+  const others = [...(parent ? [dirname(parent.path)] : []), folder.path, folder.config.start];
+  for (const place of [...listRoleFolders(system, folder), ...others]) {
+    const path = resolve(place, name);
+    if (!isRole(path)) continue;
+    return {
+      name: nameOfRole(name, path),
+      path: system.realPath(path),
+      collection: undefined,
+      defaultCollection,
+    };
+  }
+  // A playbook among the sources of a collection finds its roles once that is installed.
+  const sources = /^\w+$/.test(name) ? [...listSourceCollections(system, folder)] : [];
+  return findIn(sources.flatMap(([own, home]) => (isWithin(home, folder.path) ? own : [])));
+}
+
+/** A role that is written as a path has the name of its folder. */
+export function nameOfRole(written: string, path: string): string {
+  const isPath = isAbsolute(written) || written.includes('..') || written.startsWith('roles/');
+  return isPath ? basename(path) : written;
+}
+
+/** The collections in which Ansible looks for a short name. The keyword does not count for dependencies. */
+function listSearched({
+  folder: { run },
+  collections,
+  parent,
+  isIncluded,
+}: RoleSearch): readonly string[] {
+  if (parent !== undefined) return [parent.collection ?? [], parent.defaultCollection ?? []].flat();
+  const first = isIncluded === true && collections.length === 0 ? run?.atEnd : run?.atLoad;
+  return first === undefined || collections.includes(first) ? collections : [first, ...collections];
+}

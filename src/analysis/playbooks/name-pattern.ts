@@ -1,0 +1,72 @@
+/** What the fixed text of a templated name says about its result, without evaluating it. */
+import { posix } from 'node:path';
+import { codeRanges } from '../../formats/jinja/scan-jinja.js';
+
+/** The fixed parts of a name. Any text may stand between two parts, so a plain name has one. */
+export type NamePattern = readonly string[];
+
+export function isTemplated(text: string): boolean {
+  return text.includes('{{') || text.includes('{%');
+}
+
+/** Replaces each expression with the result of `replace`, and statements with that for empty code. */
+export function replaceTemplates(text: string, replace: (code: string) => string): string {
+  const [open, close] = [text.indexOf('{%'), text.lastIndexOf('%}')];
+  const plain =
+    open < 0 ? text : `${text.slice(0, open)}{{}}${text.slice(Math.max(open, close) + 2)}`;
+  let [result, offset] = ['', 0];
+  for (const { start, end } of codeRanges(plain, 'template')) {
+    result += plain.slice(offset, plain.lastIndexOf('{{', start - 2));
+    result += replace(plain.slice(start, end).trim());
+    const closing = plain.indexOf('}}', end);
+    offset = closing < 0 ? plain.length : closing + 2;
+  }
+  return result + plain.slice(offset);
+}
+
+/** Stands for a template in a name. No name contains it. */
+export const wildcard = '\0';
+
+export function toPattern(text: string): NamePattern {
+  return replaceTemplates(text, () => wildcard).split(wildcard);
+}
+
+export function hasFixedText(pattern: NamePattern): boolean {
+  return pattern.some((part) => /[\p{L}\p{N}]/u.test(part));
+}
+
+/** Whether a name as it is written is `name`, or is a template that may give it. */
+export function mayBe(written: string, name: string): boolean {
+  return written === name || (isTemplated(written) && fitsPattern(toPattern(written), name));
+}
+
+export function fitsPattern(pattern: NamePattern, name: string): boolean {
+  const [first = '', last = ''] = [pattern[0], pattern.at(-1)];
+  if (pattern.length === 1) return name === first;
+  if (!name.startsWith(first)) return false;
+  let offset = first.length;
+  for (const part of pattern.slice(1, -1)) {
+    const index = name.indexOf(part, offset);
+    if (index < 0) return false;
+    offset = index + part.length;
+  }
+  return name.length - last.length >= offset && name.endsWith(last);
+}
+
+/**
+ * Whether the name of a file, in which each template stands for any text, may lead to a real path. A relative
+ * name may start in any folder. `realPath` resolves the links in the folders that an absolute name starts with.
+ */
+export function mayNamePath(
+  name: string,
+  path: string,
+  realPath: (folder: string) => string,
+): boolean {
+  const text = posix.normalize(replaceTemplates(name, () => wildcard)).replace(/\/$/, '');
+  if (!text.startsWith('/')) {
+    const end = text.replace(/^(?:(?:~[^/]*|\.\.?)(?:\/|$))+/, '');
+    return end === '' || fitsPattern(`${wildcard}/${end}`.split(wildcard), path);
+  }
+  const folder = text.slice(0, (text.split(wildcard)[0] ?? '').lastIndexOf('/') + 1);
+  return fitsPattern(posix.join(realPath(folder), text.slice(folder.length)).split(wildcard), path);
+}

@@ -1,0 +1,130 @@
+/**
+ * Opens a project: finds its playbooks, and reads their plays and imports. Roles and other files are
+ * read only when a question needs them. Nothing of the project runs.
+ */
+import { dirname, resolve } from 'node:path';
+import { memo } from '../../base/data/memo.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
+import { runFolder } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { listExtraVars } from '../../ansible/vars-files/extra-vars.js';
+import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
+import { findPlaybookFiles, findRoot } from './find-playbooks.js';
+import { installedContentTest } from './installed-content.js';
+import { openPlaybookFolder } from './locations.js';
+import type { PlaybookFolder, Project, RunCollections, ServicePlay } from './model.js';
+import { playReader } from './read-playbooks.js';
+import { openProjectFiles } from './project-files.js';
+import type { Files } from '../../ansible/files/files.js';
+
+export interface ProjectRequest {
+  /** The sources of the inventory, as after `-i`. */
+  readonly inventories: readonly string[];
+  /** The values of `--playbook`. Without any, the project is searched. */
+  readonly playbooks?: readonly string[] | undefined;
+  /** False to skip the search, so that only the services remain. */
+  readonly isSearched?: boolean;
+  /** The files of the inventory itself. */
+  readonly inventoryFiles?: readonly string[];
+  readonly services?: readonly ServicePlay[];
+  /** The folder of the project, if it is not to be found by the usual rules. */
+  readonly root?: string | undefined;
+  /** The real paths of more folders that may be read. */
+  readonly otherRoots?: readonly string[];
+}
+
+/** Equal requests give the same project, until a file changes. */
+export function openProject(all: Files, { services = [], ...request }: ProjectRequest): Project {
+  const { inventories, playbooks = [], isSearched, inventoryFiles, root, otherRoots } = request;
+  const key = [
+    findSourceFolders(all.system, inventories),
+    playbooks,
+    isSearched,
+    playbooks.length > 0 || inventoryFiles,
+    root,
+    otherRoots,
+  ];
+  return withServices(
+    all.keep(openProject, JSON.stringify(key), () => readProject(all, request)),
+    services,
+  );
+}
+
+/** The roles and task files of services count like plays. */
+export function withServices(project: Project, services: readonly ServicePlay[]): Project {
+  const plays = services.map((play) => ({ ...play, folder: project.openFolder(play.folder) }));
+  return plays.length === 0 ? project : { ...project, plays: [...project.plays, ...plays] };
+}
+
+function readProject(all: Files, request: ProjectRequest): Project {
+  const { system } = all;
+  const config = all.config();
+  const inventoryFolders = findSourceFolders(system, request.inventories);
+  const root = request.root ?? findRoot(system, inventoryFolders[0] ?? runFolder(system), config);
+  const named = (request.playbooks ?? []).map((path) => resolve(system.cwd, path));
+  const otherRoots = named
+    .map((path) => dirname(system.realPath(path)))
+    .filter((folder) => !isWithin(root, folder))
+    .map((folder) => workTreeOf(system, folder) ?? folder);
+  const roots = [root, ...otherRoots, ...(request.otherRoots ?? [])];
+  const folders = new Map<string, PlaybookFolder>();
+  const openFolder = (path: string): PlaybookFolder =>
+    memo(folders, system.realPath(path), (folder) =>
+      openPlaybookFolder(all, folder, { root, inventoryFolders }),
+    );
+  /** The folders whose settings say what is installed. They are all known once the plays are read. */
+  const users = new Set(inventoryFolders.map(openFolder));
+  const isUsable = installedContentTest(system, roots);
+  const ofExtraVars = listExtraVars(all).flatMap((one) =>
+    typeof one === 'string' ? system.realPath(one) : [],
+  );
+  const files = openProjectFiles(
+    all,
+    roots,
+    (path) => ofExtraVars.includes(path) || [...users].some((folder) => isUsable(folder, path)),
+  );
+  const ownFolders = [...inventoryFolders, ...(config.file ? [dirname(config.file.path)] : [])];
+  const paths =
+    named.length > 0 || request.isSearched === false
+      ? named
+      : findPlaybookFiles(files, {
+          root,
+          ownFolders: ownFolders.map((folder) => system.realPath(folder)),
+          otherFiles: new Set(request.inventoryFiles),
+          openFolder,
+        });
+  const inRun = runFolderOpener();
+  const readPlays = playReader(files, (path, run) => {
+    const folder = inRun(openFolder(dirname(path)), run);
+    users.add(folder);
+    return folder;
+  });
+  const playbooks = paths
+    .map((path) => ({ path, ...readPlays(path) }))
+    .filter(({ plays }) => plays.length > 0);
+  const plays = [...new Set(playbooks.flatMap((playbook) => playbook.plays))];
+  return {
+    root,
+    files,
+    inventoryFolders,
+    playbooks,
+    plays,
+    openFolder,
+    gaps: files.gaps(),
+    isNamed: named.length > 0,
+  };
+}
+
+/** Returns a function that gives the same object for equal runs, and the plain folder where the run changes nothing. */
+function runFolderOpener(): (folder: PlaybookFolder, run?: RunCollections) => PlaybookFolder {
+  const folders = new Map<string, PlaybookFolder>();
+  return (folder, run) => {
+    if (run === undefined) return folder;
+    const { atLoad, atEnd, start = folder.path } = run;
+    if ((atLoad ?? atEnd) === undefined && start === folder.path) return folder;
+    return memo(folders, [folder.path, atLoad, atEnd, start].join('\n'), () => ({
+      ...folder,
+      run,
+    }));
+  };
+}

@@ -1,0 +1,152 @@
+/**
+ * Finds where the tasks, templates and variables of a scope read a variable. A file is parsed only if
+ * its text has the name, or computes one. A read through `hostvars` is kept apart, since it ignores the play.
+ */
+import { basename } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { readsIn, readsInTemplate, type Reads } from './file-reads.js';
+import type { Project, TaskScope } from './model.js';
+import { fitsPattern, hasFixedText } from './name-pattern.js';
+import type { TextTest } from './project-files.js';
+import { listPart } from './roles.js';
+import { keyOfFiles, listDistinctScopes, listPlayFiles, listTaskFiles } from './scope-files.js';
+import { liesIn, isTemplateFile } from '../../ansible/files/path-kind.js';
+
+/**
+ * The places that read a variable by its name, and so get the value of their scope. A lookup that has a
+ * part of the name counts too. One that has none would make every play a reader of every variable.
+ */
+export function readsByName(reads: Reads, name: string): readonly Span[] {
+  return [
+    ...reads.find(name).filter(({ how }) => how === 'name'),
+    ...reads.open.filter(({ pattern }) => hasFixedText(pattern) && fitsPattern(pattern, name)),
+  ].map(({ span }) => span);
+}
+
+const computesOwnName = /["'.]var(?:name)?s["']|\bvars *(?:\[|\.get)/;
+
+export const hasComputedName = oncePerObject(({ text }: Source) => computesOwnName.test(text));
+
+/** Whether `readsByName` may find anything in a text. */
+export function mayReadByName(name: string): TextTest {
+  const hasName = mayRead(name);
+  return (text) => hasName(text) || computesOwnName.test(text);
+}
+
+/** Whether a text has the name as a whole word, other than as a key. */
+export function mayRead(name: string): TextTest {
+  return (text) => {
+    for (let index = text.indexOf(name); index >= 0; index = text.indexOf(name, index + 1)) {
+      const [before, after] = [text[index - 1] ?? '\n', text[index + name.length] ?? ''];
+      if (!/\w/.test(before + after) && !(before === '\n' && after === ':')) return true;
+    }
+    return false;
+  };
+}
+
+/** Whether a path is that of a template or a file of tasks that is encrypted, or cannot be opened. */
+export function isUnreadCode(project: Project, path: string): boolean {
+  return (
+    (path.endsWith('.j2') || liesIn(project, path, 'templates', 'tasks', 'handlers')) &&
+    !project.files.readIf(path, (text) => !isVaultText(text))
+  );
+}
+
+export function readsInFile(project: Project, path: string, name: string): readonly Span[] {
+  const reads = scanIf(project, path, mayReadByName(name));
+  return reads === undefined ? [] : readsByName(reads, name);
+}
+
+/** A file that is not valid YAML is scanned as a template. */
+function scanIf(project: Project, path: string, test: TextTest): Reads | undefined {
+  const { files } = project;
+  const source = files.readIf(path, test);
+  if (source === undefined) return undefined;
+  const root = isTemplateFile(project, path) ? undefined : files.parseIf(path).root;
+  return root === undefined ? readsInTemplate(source) : readsIn(root);
+}
+
+/** Whether some play may read the inventory's own value, past the variables of plays and roles. */
+export function mayReadThroughHostvars(project: Project, name: string): boolean {
+  const { readsAll, scanned } = findHostvarsReads(project);
+  return readsAll || scanned.some((reads) => reads.find(name).some(({ how }) => how !== 'name'));
+}
+
+const ofHost = String.raw`(?:\[(?:[^[\]]|\[[^[\]]{0,200}\]){0,200}\]|\.\w+)`;
+/** `hostvars` or the variables of one host as a whole, or one of these whose name is in a variable. */
+const wholeHostvars = new RegExp(
+  String.raw`\bhostvars(?:(?:${ofHost}|(?<!\bin hostvars)) *(?:[|)]|-?\}\}|$)|${ofHost}(?:(?:\[|\.get\() *[\w.]+ *[\]),]|\.(?:items|values)\())`,
+  'm',
+);
+
+const findHostvarsReads = oncePerObject((project: Project) => {
+  const paths = listFilesOfPlays(project);
+  return {
+    readsAll: paths.some((path) =>
+      project.files.readIf(path, (text) => wholeHostvars.test(text.replaceAll(/^ *#.*/gm, ''))),
+    ),
+    scanned: paths.flatMap(
+      (path) => scanIf(project, path, (text) => text.includes('hostvars')) ?? [],
+    ),
+  };
+});
+
+/** The playbooks, and the tasks, templates and variables of their plays and roles. */
+export const listFilesOfPlays = oncePerObject((project: Project): readonly string[] => {
+  const paths = listDistinctScopes(project).flatMap((scope) => [
+    scope.play.node.source.path,
+    ...listFilesOfScope(project, scope),
+  ]);
+  return [...new Set(paths)];
+});
+
+/** Without the playbook. */
+export function listFilesOfScope(project: Project, scope: TaskScope): readonly string[] {
+  return [...listTaskFiles(project, scope), ...listOtherFiles(project, scope)];
+}
+
+/** The reads in the files of a scope that hold no tasks: its templates and variables. */
+export function listReadsInFiles(
+  project: Project,
+  scope: TaskScope,
+  name: string,
+  only?: Source,
+): readonly Span[] {
+  return listOtherFiles(project, scope)
+    .filter((path) => only === undefined || basename(path) === basename(only.path))
+    .flatMap((path) => readsInFile(project, path, name));
+}
+
+function listOtherFiles(project: Project, scope: TaskScope): readonly string[] {
+  return memo(filesOfScopes(project), keyOfFiles(scope), () =>
+    scope.use === undefined
+      ? listPlayFiles(project, scope)
+      : listPart(project.files, scope.use.role, 'templates', 'defaults', 'vars', 'meta'),
+  );
+}
+
+const filesOfScopes = oncePerObject((_project: Project) => new Map<unknown, readonly string[]>());
+
+/** The first read in any file of a scope. Files are parsed only up to that one. */
+export function findFirstRead(project: Project, scope: TaskScope, name: string): Span | undefined {
+  const { play, use } = scope;
+  for (const node of use === undefined ? [play.node, ...play.importVars] : []) {
+    const [span] = mayReadByName(name)(node.source.text) ? readsByName(readsIn(node), name) : [];
+    if (span !== undefined) return span;
+  }
+  for (const path of listFilesOfScope(project, scope)) {
+    const [span] = readsInFile(project, path, name);
+    if (span !== undefined) return span;
+  }
+  return undefined;
+}
+
+/** What the play or role of a scope reads, file by file. This parses all of them. */
+export function listReadsOfScope(project: Project, scope: TaskScope): readonly Reads[] {
+  const inFiles = listFilesOfScope(project, scope).flatMap(
+    (path) => scanIf(project, path, () => true) ?? [],
+  );
+  return scope.use === undefined ? [readsIn(scope.play.node), ...inFiles] : inFiles;
+}

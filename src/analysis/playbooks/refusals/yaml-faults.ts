@@ -1,0 +1,146 @@
+/** Says why Ansible cannot load a file as YAML, in words that quote none of its values. */
+import type { Files } from '../../../ansible/files/files.js';
+import { mapsOf } from '../fields.js';
+import { maxLength } from '../project-files.js';
+import type { Code } from '../../../base/diagnostics/codes.js';
+import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { decodeLeniently, decodeText } from '../../../base/source/decode.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { overlapTest } from '../../../base/source/ranges.js';
+import type { Source, Span } from '../../../base/source/source.js';
+import { subtreeOf } from '../../../formats/inventory-text/item.js';
+import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
+import type { Node } from '../../../formats/yaml/node.js';
+
+export interface YamlFault {
+  readonly span: Span;
+  /** Such as "the indentation contains a tab". */
+  readonly cause: string;
+  readonly help: string;
+}
+
+type Wording = readonly [cause: string, help: string];
+
+const quoteIfText = 'quote the value if it is text';
+
+/** The errors for which Ansible refuses a file too. Others are limits of our parser, or mean that it is encrypted. */
+const wordings: Readonly<Partial<Record<Code, Wording | 'of the parser'>>> = {
+  'syntax/invalid': 'of the parser',
+  'syntax/invalid-space': 'of the parser',
+  'syntax/merge-not-map': 'of the parser',
+  'syntax/control-character': [
+    'it contains a control character',
+    'remove it, or write it as an escape inside double quotes',
+  ],
+  'syntax/multiple-documents': [
+    'a second YAML document starts here',
+    'remove this `---`, or split the file',
+  ],
+  'syntax/key-not-string': [
+    'a map or a list stands where a key belongs',
+    'quote a value that starts with `{{`',
+  ],
+  'syntax/unknown-anchor': [
+    'a value that starts with `*` is an alias, and this one has no anchor above it',
+    `${quoteIfText}, or define the anchor in this file`,
+  ],
+  'syntax/duplicate-anchor': ['this anchor is set twice', 'rename one of them'],
+  'syntax/unknown-tag': [
+    'a value that starts with `!` has a tag, and Ansible does not know this one',
+    `${quoteIfText}, or remove the tag`,
+  ],
+  'syntax/tag-mismatch': ['the value does not fit its tag', 'change the value, or remove the tag'],
+  'syntax/invalid-date': ['the value looks like a date, but is not a valid one', quoteIfText],
+  'syntax/reserved-scalar': ['YAML reserves this sign', quoteIfText],
+  'syntax/lone-surrogate': [
+    'the escape is half of a surrogate pair',
+    'write the character itself, or `\\U` and its eight digits',
+  ],
+};
+
+/** Undefined if Ansible loads the file, and if it is encrypted, too large or cannot be opened. */
+export function findYamlFault(files: Files, path: string): YamlFault | undefined {
+  const fault = findFaultInText(files, path);
+  return fault && !files.isUnlocked(path) ? fault : undefined;
+}
+
+/** The same, but also for a file that git-crypt has unlocked. Its text is a secret. */
+export function findFaultInText(files: Files, path: string): YamlFault | undefined {
+  const read = files.read(path, maxLength);
+  if (!read.ok)
+    return read.error.failure === 'not-text' ? findEncodingFault(files, path) : undefined;
+  const parsed = files.parse(read.value);
+  return parsed.ok
+    ? (findIndentedStart(parsed.value) ?? findLeadingTab(read.value))
+    : describeError(parsed.error);
+}
+
+function describeError(error: Diagnostic): YamlFault | undefined {
+  const { code, span, message, help = 'correct the syntax' } = error;
+  const wording = wordings[code];
+  if (wording === undefined || isAcceptedByAnsible(error)) return undefined;
+  return wording === 'of the parser'
+    ? { span, cause: withoutValues(message), help: help.replace(/: `.*/s, '') }
+    : { span, cause: wording[0], help: wording[1] };
+}
+
+/** Only our parser refuses `&a [*a]`, `[?a]`, `&a: 1`, and a comment directly after `|`. */
+function isAcceptedByAnsible({ code, span: { source, start }, related }: Diagnostic): boolean {
+  if (code === 'syntax/unknown-anchor') return related.length > 0;
+  if (/^[ -]*&[\w-]+:\s/m.test(source.text)) return true;
+  const [before, rest] = [source.text.charAt(start - 1), source.text.charAt(start)];
+  return rest === '?' || (rest === '#' && /[|>+\d-]/.test(before));
+}
+
+/** Our parser accepts an indented `---`. To Ansible it starts a text, which must not run into a key. */
+function findIndentedStart(root: Node): YamlFault | undefined {
+  const { source } = root;
+  const marker = /^ +---[ \r]*$/m.exec(source.text.slice(0, root.start));
+  if (marker === null || mapsOf(root).length === 0) return undefined;
+  const span = { source, start: marker.index, end: marker.index + marker[0].trimEnd().length };
+  return { span, cause: '`---` is indented', help: 'remove the spaces before it' };
+}
+
+/** Our parser accepts a tab at the start of an empty line or a comment. Ansible does so only in quotes and brackets. */
+function findLeadingTab(source: Source): YamlFault | undefined {
+  const { text } = source;
+  const root = text.startsWith('\t') || text.includes('\n\t') ? scanYaml(source)?.root : undefined;
+  if (root?.form !== 'block') return undefined;
+  const isEnclosed = overlapTest(
+    subtreeOf(root)
+      .filter(
+        ({ form, valueEnd }) =>
+          form === 'flow' || (form === 'scalar' && /["']/.test(text.charAt(valueEnd - 1))),
+      )
+      .map(({ valueStart, valueEnd }) => ({ source, start: valueStart, end: valueEnd })),
+  );
+  const span = Array.from(text.matchAll(/^\t/gm), ({ index }) => ({
+    source,
+    start: index,
+    end: index + 1,
+  })).find((tab) => !isEnclosed(tab));
+  return span && { span, cause: 'this line starts with a tab', help: 'remove the tab' };
+}
+
+/** Removes the quotations that have a letter or digit of the file. */
+function withoutValues(message: string): string {
+  return message.replace(/ ?(?:`[^`]*`|"[^"]*")/g, (quote, offset) => {
+    if (!/[\p{L}\p{N}]/u.test(quote) || /`(?:key: value|%YAML)`/.test(quote)) return quote;
+    return offset === 0 ? 'this text' : '';
+  });
+}
+
+/** Binary data is no fault, since a tool that we do not know may have encrypted the file. */
+function findEncodingFault({ system }: Files, path: string): YamlFault | undefined {
+  const read = system.readFile(path);
+  if (!('bytes' in read)) return undefined;
+  const decoded = decodeText(read.bytes);
+  const text = decodeLeniently(read.bytes);
+  if (decoded.ok || /[^\P{Cc}\t\r\n]/u.test(text)) return undefined;
+  const start = text.indexOf('\ufffd');
+  return {
+    span: { source: { path, name: displayName(system, path), text }, start, end: start + 1 },
+    cause: `it is ${decoded.error.reason}`,
+    help: 'save it as UTF-8',
+  };
+}

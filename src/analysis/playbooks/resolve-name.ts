@@ -1,0 +1,165 @@
+/**
+ * The one resolver for the names of hosts, groups, roles and files that are written as templates. Of a
+ * name that is not known, it evaluates the parts that it can, and says how far the rest may lead.
+ */
+import type { Cause } from '../templates/causes.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Span } from '../../base/source/source.js';
+import { scanJinja } from '../../formats/jinja/scan-jinja.js';
+import { globalNames } from '../templates/scopes.js';
+import { textOf } from './fields.js';
+import { hasFixedText, isTemplated, replaceTemplates, toPattern } from './name-pattern.js';
+import { templateAt } from './nodes.js';
+import { nodeOf, notSet, optionsOf, type Value, type UnknownValue } from './value.js';
+import type { Variables } from './variables.js';
+
+export interface ResolvedName {
+  /** Has templates only where they could not be evaluated. */
+  readonly text: string;
+  /**
+   * `known`: there are none. `fitting`: each counts as one word, so the files that fit the text are all
+   * that it can name. `open`: it may also name any other.
+   */
+  readonly reach: 'known' | 'fitting' | 'open';
+}
+
+/** The names that a text can be. There are several only if a variable has several options. */
+export function resolveName(
+  variables: Variables,
+  written: string,
+  span: Span,
+): readonly [ResolvedName, ...ResolvedName[]] {
+  if (!isTemplated(written)) return [{ text: written, reach: 'known' }];
+  const [first, ...others] = listTexts(variables.evaluate(templateAt(span, written))).map(
+    (text): ResolvedName => ({ text, reach: 'known' }),
+  );
+  return first === undefined ? [resolveParts(variables, written, span)] : [first, ...others];
+}
+
+/** Like `resolveName`, for a caller that has no use for several names. */
+export function resolveOne(variables: Variables, written: string, span: Span): ResolvedName {
+  const [first, other] = resolveName(variables, written, span);
+  return other === undefined ? first : resolveParts(variables, written, span);
+}
+
+/** Empty unless every option is a plain text. */
+function listTexts(value: Value): readonly string[] {
+  const texts = optionsOf(value).map(textOf);
+  return texts.every((text): text is string => text !== undefined && !isTemplated(text))
+    ? texts
+    : [];
+}
+
+/** The templates of variables that one name is followed through. */
+const maxFollowed = 8;
+
+/** What a part that is not known can be: the name of a system, some other word, or any path. */
+type Part = 'fact' | 'word' | 'path';
+
+function resolveParts(variables: Variables, written: string, span: Span): ResolvedName {
+  const parts = new Set<Part>();
+  let followed = 0;
+  const resolvePart = (code: string, text: string): string => {
+    const value = /^\w+$/.test(code) ? nodeOf(read(variables, code)) : undefined;
+    const isFollowed = value?.kind === 'string' && isTemplated(value.value) && !isSensitive(value);
+    if (isFollowed && ++followed <= maxFollowed) return resolve(value.value);
+    const result = code === '' ? notSet : variables.evaluate(templateAt(span, `{{ ${code} }}`));
+    const [only, other] = listTexts(result);
+    if (only !== undefined && other === undefined) return only;
+    if (code === '') parts.add(classifyStatements(variables, text, span));
+    else parts.add(classify(variables, code, result));
+    return `{{ ${code} }}`;
+  };
+  const resolve = (text: string): string => {
+    const [only, other] =
+      text === written ? [] : listTexts(variables.evaluate(templateAt(span, text)));
+    return only !== undefined && other === undefined
+      ? only
+      : replaceTemplates(text, (code) => resolvePart(code, text));
+  };
+  const text = resolve(written);
+  if (parts.size === 0) return { text, reach: 'known' };
+  const isOpen = parts.has('path') || (parts.has('word') && !isAnchored(variables, text));
+  return { text, reach: isOpen ? 'open' : 'fitting' };
+}
+
+function read(variables: Variables, name: string): Value {
+  return variables.readMagic(name) ?? variables.read(name);
+}
+
+/** Ansible's variables and facts that hold a path, or any text at all. */
+const pathFact =
+  /^ansible_(?:env|local|search_path|\w*_(?:dir|file|paths?)$)|^inventory_(?:dir|file)$/;
+
+const causesOfWords: ReadonlySet<Cause> = new Set([
+  'fact',
+  'run-time',
+  'result',
+  'order',
+  'encrypted',
+  'unsupported',
+] as const);
+
+function mayHoldPath({ cause, subject = '' }: UnknownValue): boolean {
+  return !causesOfWords.has(cause) || pathFact.test(subject);
+}
+
+function classify(variables: Variables, code: string, result: Value): Part {
+  if (readsOnlyFacts(code)) return 'fact';
+  // The evaluation has stopped at the first value that is not known, and others may follow.
+  const mayBePath = (name: string): boolean => {
+    const value = read(variables, name);
+    if (value.kind === 'unknown') return mayHoldPath(value);
+    const isGiven =
+      /^(?:ansible_|inventory_|hostvars$|groups$)/.test(name) || globalNames.has(name);
+    return pathFact.test(name) || (value === notSet && !isGiven);
+  };
+  const texts = listTexts(result);
+  const hasPath =
+    result.kind === 'unknown'
+      ? mayHoldPath(result)
+      : texts.length === 0 || texts.some((text) => text.includes('/'));
+  const names = scanJinja(code, 'expression').filter(({ kind }) => kind === 'variable');
+  return hasPath ||
+    /\/|\b(?:lookup|query|q) *\(/.test(code) ||
+    names.some(({ text }) => mayBePath(text))
+    ? 'path'
+    : 'word';
+}
+
+/**
+ * Whether the fixed text of a name says where its files are. An extension alone does that only in a role,
+ * and a part that is followed by a slash at the very start may be any folder.
+ *
+ *     os/{{ release.id }}.yml    anchored
+ *     {{ release.id }}.yml       anchored in a role
+ *     {{ unpacked.dest }}/a.yml  not anchored
+ */
+function isAnchored(variables: Variables, text: string): boolean {
+  const pattern = toPattern(text);
+  if (pattern[0] === '' && text.includes('/')) return false;
+  const stem = toPattern(text.replace(/\.\w+$/, ''));
+  const isInRole = variables.readMagic('role_path') !== undefined;
+  return hasFixedText(isInRole ? pattern : stem) || text.includes('/');
+}
+
+/** Statements give the words between them, and what is printed there. */
+function classifyStatements(variables: Variables, text: string, span: Span): Part {
+  const statements = text.slice(text.indexOf('{%'), text.lastIndexOf('%}'));
+  const printed = Array.from(statements.matchAll(/\{\{-?([^{}]*?)-?\}\}/g), ([, code = '']) =>
+    classify(variables, code, variables.evaluate(templateAt(span, `{{${code}}}`))),
+  );
+  if (statements.includes('/') || printed.includes('path')) return 'path';
+  return statements.includes('{{') ? 'word' : 'fact';
+}
+
+/** A fact in a name is a word such as `Debian`, and never leads to another folder. */
+export function readsOnlyFacts(code: string): boolean {
+  const tokens = scanJinja(code, 'expression');
+  const names = tokens.filter(({ kind }) => kind === 'variable' || kind === 'function');
+  return (
+    names.length > 0 &&
+    names.every(({ text }) => text.startsWith('ansible_') && !pathFact.test(text)) &&
+    !/~|\+|\bif\b|\bjoin\b|\bformat\b/.test(code)
+  );
+}

@@ -1,0 +1,149 @@
+/** The groups and hosts that the tasks of plays can create, as they are written. */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
+import type { Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { constructedGroup } from '../../inventory/model/safe-name.js';
+import { renamesGroups } from '../../ansible/vars-files/play-settings.js';
+import { itemsOf, stringsIn } from './fields.js';
+import type { Play, Project, TaskScope } from './model.js';
+import {
+  fitsPattern,
+  hasFixedText,
+  isTemplated,
+  replaceTemplates,
+  toPattern,
+  type NamePattern,
+} from './name-pattern.js';
+import { readsOnlyFacts } from './resolve-name.js';
+import { keyOfFiles, listDistinctScopes, listTasks } from './scope-files.js';
+import { inputsOf, type Task } from './tasks.js';
+
+/** A group or host that `group_by` or `add_host` creates. */
+export interface Created {
+  readonly kind: 'group' | 'host';
+  readonly how: 'group_by' | 'add_host';
+  readonly play: Play;
+  readonly span: Span;
+  /** The name if it has fixed text, and otherwise the names in the task's loop and `vars`. */
+  readonly patterns: readonly NamePattern[];
+  /** True if the name has no fixed text, and may therefore be any other too. */
+  readonly isOpen: boolean;
+  /** True if it only reads facts. */
+  readonly isOfFacts: boolean;
+}
+
+export function canCreate({ patterns }: Created, name: string): boolean {
+  return patterns.some((pattern) => fitsPattern(pattern, name));
+}
+
+/** The tasks that may put a host into a group. A host that joins one of its children is in the group too. */
+export function listFillers(
+  project: Project,
+  group: string,
+  listChildren: (group: string) => readonly string[] | undefined,
+): readonly Created[] {
+  const all = listCreated(project).filter(({ kind }) => kind === 'group');
+  if (all.length === 0) return [];
+  const groups = [...reachableFrom([group], listChildren)];
+  return all.filter((created) => created.isOpen || groups.some((name) => canCreate(created, name)));
+}
+
+const createdByPlay = new WeakMap<Play, readonly Created[]>();
+
+const createdInProject = oncePerObject((project: Project) => listCreated(project, project.plays));
+
+export function listCreated(project: Project, plays?: readonly Play[]): readonly Created[] {
+  if (plays === undefined) return createdInProject(project);
+  return plays.flatMap((play) =>
+    memo(createdByPlay, play, () =>
+      listDistinctScopes(project, [play])
+        .flatMap((scope) => creatingTasks(project, scope))
+        .flatMap((task) => readCreated(play, task)),
+    ),
+  );
+}
+
+const creatingByFiles = oncePerObject((_project: Project) => new Map<unknown, readonly Task[]>());
+
+function creatingTasks(project: Project, scope: TaskScope): readonly Task[] {
+  return memo(creatingByFiles(project), keyOfFiles(scope), () =>
+    listTasks(project, scope, mayCreate).filter(({ action }) => mayCreate(action)),
+  );
+}
+
+export function mayCreate(text: string): boolean {
+  return text.includes('group_by') || text.includes('add_host');
+}
+
+/** `text` is one name in the arguments of the task. */
+export function describeCreated(
+  play: Play,
+  task: Task,
+  kind: Created['kind'],
+  text: string,
+): Created {
+  const how = task.action === 'group_by' ? 'group_by' : 'add_host';
+  const isOpen = isTemplated(text) && !hasFixedText(toPattern(text));
+  const literals = Array.from(text.matchAll(/["']([\w.-]+)["']/g), ([, word = '']) => word);
+  const names = isOpen ? [...stringsIn(inputsOf(task), true), ...literals] : [text];
+  // Ansible replaces spaces in the key of `group_by`, and applies `force_valid_group_names`.
+  const spell = (written: string, index: number): string => {
+    const part = written.replaceAll(' ', '-');
+    if (kind !== 'group' || !renamesGroups(play.folder.config)) return part;
+    // Only the first part can begin with the digit that Ansible replaces.
+    return index === 0 ? constructedGroup(part) : constructedGroup(`_${part}`).slice(1);
+  };
+  const patterns = names
+    .map(toPattern)
+    .filter(hasFixedText)
+    .map((parts) => parts.map(spell));
+  const isOfFacts =
+    replaceTemplates(text, (code) => (readsOnlyFacts(code) ? '' : '{{')) ===
+    toPattern(text).join('');
+  return { kind, how, play, span: task.node, patterns, isOpen, isOfFacts };
+}
+
+/** Splits at the commas outside templates. */
+export function splitNames(text: string): readonly string[] {
+  if (!toPattern(text).some((part) => part.includes(','))) return [text.trim()];
+  return replaceTemplates(text, (code) => `{{ ${code.replaceAll(',', '\0')} }}`)
+    .split(',')
+    .map((name) => name.replaceAll('\0', ',').trim());
+}
+
+export function readCreated(play: Play, task: Task): readonly Created[] {
+  const read = (kind: Created['kind'], keys: readonly string[]): readonly Created[] =>
+    keys
+      .flatMap((key) => stringsIn(itemsOf(nodeAt(task.args, key))))
+      .flatMap(splitNames)
+      .map((text) => describeCreated(play, task, kind, text));
+  return task.action === 'group_by'
+    ? read('group', ['key', 'parents'])
+    : [
+        ...read('host', ['name', 'host', 'hostname']),
+        ...read('group', ['groups', 'group', 'groupname']),
+      ];
+}
+
+/** For each play, its position in each run that has it. Named playbooks run one after the other. */
+const positionsOf = oncePerObject(({ playbooks, isNamed }: Project) => {
+  const runs = isNamed
+    ? [playbooks.flatMap(({ plays }) => plays)]
+    : playbooks.map(({ plays }) => plays);
+  const positions = new Map<Play, Map<unknown, { first: number; last: number }>>();
+  for (const run of runs)
+    for (const [index, play] of run.entries()) {
+      const own = memo(positions, play, () => new Map<unknown, { first: number; last: number }>());
+      own.set(run, { first: own.get(run)?.first ?? index, last: index });
+    }
+  return positions;
+});
+
+/** Whether a play can run before another, or before itself because it is imported twice. */
+export function runsBefore(project: Project, earlier: Play, later: Play): boolean {
+  const positions = positionsOf(project);
+  for (const [run, { first }] of positions.get(earlier) ?? [])
+    if (first < (positions.get(later)?.get(run)?.last ?? 0)) return true;
+  return false;
+}

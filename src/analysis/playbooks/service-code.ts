@@ -1,0 +1,73 @@
+/** Finds the roles and the files that the tasks of services use, directly or through each other. */
+import { dirname } from 'node:path';
+import { pathFrom } from '../../base/source/path-from.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Service } from '../../inventory/model/inventory.js';
+import { taskFiles } from '../../inventory/model/service-files.js';
+import { textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { findRoot } from './find-playbooks.js';
+import { locateForTask } from './locate-files.js';
+import type { Project, Role, TaskScope } from './model.js';
+import { openProject } from './project.js';
+import { listTasks } from './scope-files.js';
+import { contentsOf } from './scopes.js';
+import { describeServices } from './service-plays.js';
+import type { Files } from '../../ansible/files/files.js';
+
+export interface ServiceCode {
+  readonly service: Service;
+  readonly roles: readonly (Role & { readonly files: () => readonly string[] })[];
+  /** The files outside roles: task files, and what they render or copy. They need not exist. */
+  readonly files: readonly string[];
+}
+
+export function findServiceCode(
+  all: Files,
+  inventoryPath: string,
+  services: readonly Service[],
+): readonly ServiceCode[] {
+  const withTasks = services.flatMap((service) => {
+    return describeServices(inventoryPath, [service], () => []).map((play) => ({ service, play }));
+  });
+  if (withTasks.length === 0) return [];
+  const folder = all.system.realPath(dirname(inventoryPath));
+  const root = findRoot(all.system, folder, all.config());
+  const project = openProject(all, {
+    inventories: [inventoryPath],
+    services: withTasks.map(({ play }) => play),
+    isSearched: false,
+    root: isWithin(root, folder) ? root : folder,
+  });
+  return withTasks.map(({ service }, index) => {
+    const play = project.plays[index];
+    const scopes = play === undefined ? [] : contentsOf(project, play).scopes;
+    const roles = new Map(
+      scopes.flatMap(({ use }) => (use ? [[use.role.path, use.role] as const] : [])),
+    );
+    const named = [...taskFiles(service.components).values()].map(({ span, value }) =>
+      pathFrom(span.source, value),
+    );
+    return {
+      service,
+      roles: [...roles.values()].map((role) => ({
+        ...role,
+        files: () => project.files.listFiles(role.path),
+      })),
+      files: [...new Set([...named, ...scopes.flatMap((scope) => listOwnFiles(project, scope))])],
+    };
+  });
+}
+
+/** The files of a scope that are not part of a role. */
+export function listOwnFiles(project: Project, scope: TaskScope): readonly string[] {
+  if (scope.use !== undefined) return scope.taskFiles;
+  const sources = listTasks(project, scope, (text) => text.includes('src')).flatMap((task) => {
+    const name = textOf(nodeAt(task.args, 'src'));
+    const part = task.action === 'template' ? 'templates' : 'files';
+    return name !== undefined && /^(?:template|copy)$/.test(task.action)
+      ? locateForTask(task.place, part, name, task).paths
+      : [];
+  });
+  return [...scope.taskFiles, ...sources.filter((path) => project.files.admits(path))];
+}

@@ -1,0 +1,174 @@
+/**
+ * The one guess about where a role is. If Ansible's search path lacks a role, either the machine that deploys has another
+ * path, or Ansible fails. We read the role if it is the only one of that name that the project tracks, and no file of
+ * requirements names it. Roles in tests and in other projects do not count. If there is none, the role that holds the
+ * playbook may be meant, as in a repository that is itself a role.
+ *
+ * A guess is never silent: it leaves a notice, which only a result that names the guess itself may dismiss.
+ */
+import { basename, dirname, isAbsolute, join } from 'node:path';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { createIgnoreTest } from '../../ansible/files/ignored-paths.js';
+import { findEnclosingRole, goesByName } from './enclosing-role.js';
+import { listRoleFolders, nameOfRole, type RoleSearch } from './locations.js';
+import type { PlaybookFolder, Role } from './model.js';
+import { findNeededSetting, linkAsRole, notifyOfGuess } from './needed-setting.js';
+import { hasOwnInventory } from '../../ansible/environments/playbook-owners.js';
+import type { Gap, ProjectFiles } from './project-files.js';
+import { walkProject } from './project-walk.js';
+import { isRequirements, listRequirements, readRequired } from './requirements.js';
+import { looksLikeRole } from '../../ansible/files/role-folder.js';
+
+/** For a name that `findRole` does not find. */
+export function guessRole(files: ProjectFiles, name: string, search: RoleSearch): Role | undefined {
+  const { system } = files;
+  const { folder } = search;
+  const namesRole = (path: string): boolean => {
+    const required = readRequired(files, path);
+    return required.has(name) || required.has(/^\w+\.\w+(?=\.)/.exec(name)?.[0] ?? name);
+  };
+  // Most missing roles are in the nearest requirements, which spares the walk.
+  if (listRequirements(files, folder).some(namesRole)) return undefined;
+  // An empty folder on the search path is a submodule that is not checked out.
+  if (listRoleFolders(system, folder).some((home) => system.kindOf(join(home, name))))
+    return undefined;
+  const [tracked, other] = listTrackedRoles(files, name, search);
+  const role = tracked ?? guessEnclosingRole(files, name, search);
+  if (role?.needs === undefined || other !== undefined) return undefined;
+  const { requirements, isComplete } = indexProject(files, folder.root);
+  if (
+    !isComplete ||
+    requirements.some((path) => namesRole(path) && !isForeign(files, path, folder))
+  )
+    return undefined;
+  notifyOfGuess(system, role.needs);
+  guessesOf(files).set(role, { name, search });
+  return role;
+}
+
+/** A role that depends on one with its own name means another. */
+function guessEnclosingRole(
+  files: ProjectFiles,
+  name: string,
+  { folder, parent }: RoleSearch,
+): Role | undefined {
+  const path = findEnclosingRole(files, folder);
+  if (path === undefined || path === parent?.path) return undefined;
+  const [role] = memo(answers(folder), `\n${name}`, () => {
+    const needs = linkAsRole(files.system, path, name, folder.config);
+    return goesByName(files, path, name) ? [{ name, path, collection: undefined, needs }] : [];
+  });
+  return role;
+}
+
+/** The roles that were guessed so far, each with what was looked for. Some have names that only the interpreter computes. */
+export const guessesOf = oncePerObject(
+  (_files: ProjectFiles) => new Map<Role, { readonly name: string; readonly search: RoleSearch }>(),
+);
+
+/** The roles of the project that a missing one may be. Of a path such as `/srv/ansible/roles/web`, only the end counts. */
+export function listNamesakes(
+  files: ProjectFiles,
+  gap: Gap,
+  folder: PlaybookFolder,
+): readonly Role[] {
+  if (gap.isRole !== true || gap.kind === 'templated') return [];
+  return listTrackedRoles(files, gap.name.replace(/^.*\broles\//, ''), { folder, collections: [] });
+}
+
+/** The roles of the project to which some search path would give this name. */
+function listTrackedRoles(
+  files: ProjectFiles,
+  name: string,
+  { folder, collections, parent }: RoleSearch,
+): readonly Role[] {
+  if (isAbsolute(name) || /(?:^|\/)\.\.?(?:\/|$)/.test(name)) return [];
+  const { root, config } = folder;
+  const { roles, isTracked } = indexProject(files, root);
+  const searches = (collection: string): boolean =>
+    parent === undefined ? collections.includes(collection) : parent.collection === collection;
+  const lastNames = new Set([basename(name), name.slice(name.lastIndexOf('.') + 1)]);
+  return memo(answers(folder), [name, parent?.collection, ...collections].join('\n'), () =>
+    [...lastNames]
+      .flatMap((last) => roles.get(last) ?? [])
+      .flatMap((path): Role | [] => {
+        const needs = findNeededSetting(files.system, path, { name, config, searches });
+        if (needs === undefined || !isWithin(root, needs.folder)) return [];
+        if (!isRole(files, path) || isForeign(files, path, folder) || !isTracked(path)) return [];
+        return { name: nameOfRole(name, path), path, collection: needs.collection, needs };
+      }),
+  );
+}
+
+const answers = oncePerObject((_folder: PlaybookFolder) => new Map<string, readonly Role[]>());
+
+interface Index {
+  /** Maps a name to the folders with that name which have a part of a role. */
+  readonly roles: ReadonlyMap<string, readonly string[]>;
+  readonly requirements: readonly string[];
+  /** False if the walk stopped at its limit, so that any role may have a namesake. */
+  readonly isComplete: boolean;
+  /** True for a folder of `roles` unless Git ignores it. A new role counts before `git add`. */
+  readonly isTracked: (role: string) => boolean;
+}
+
+function indexProject(files: ProjectFiles, root: string): Index {
+  const { all } = files;
+  return all.keep(indexProject, root, () => {
+    const isListed = createIgnoreTest(all, [root]);
+    const isIgnored = (path: string): boolean =>
+      all.revision?.isInstalled?.(path) === true || pathAndParents(path).some(isListed);
+    // A role in `roles/` may have nothing but files, templates or plugins.
+    const contentFolders: string[] = [];
+    const enters = (folder: string): boolean => {
+      if (roleContent.test(folder)) contentFolders.push(folder);
+      return basename(folder) === 'ansible_collections'
+        ? !isIgnored(folder)
+        : !hasName(folder, /^(?:templates|files|tests|molecule)$/);
+    };
+    const walk = walkProject(all, root, enters);
+    const filesOfRoles = groupedBy(
+      [...walk.files.filter((path) => roleFile.test(path)), ...contentFolders],
+      (path) => dirname(roleFile.test(path) ? dirname(path) : path),
+    );
+    return {
+      roles: groupedBy([...filesOfRoles.keys()], (path) => basename(path)),
+      requirements: walk.files.filter(
+        (path) => isRequirements(files, root, path) && !roleFile.test(path),
+      ),
+      isComplete: walk.isComplete,
+      isTracked: (role) => filesOfRoles.get(role)?.some((path) => !isIgnored(path)) === true,
+    };
+  });
+}
+
+const roleFile =
+  /[/\\](?:(?:tasks|defaults|vars|meta|handlers)[/\\][^/\\]+\.ya?ml|(?:library|\w+_plugins)[/\\][^/\\]+)$/;
+const roleContent = /[/\\]roles(?:[/\\][^/\\]+){1,2}[/\\](?:files|templates)$/;
+
+/** A folder in `roles/` is a role, whatever its name. */
+function hasName(folder: string, names: RegExp): boolean {
+  return names.test(basename(folder)) && basename(dirname(folder)) !== 'roles';
+}
+
+/** Each folder in `roles/` is a role, or a group of roles as in `roles/os/base`. */
+function isRole({ system }: ProjectFiles, path: string): boolean {
+  const parent = dirname(path);
+  const isInGroup = basename(dirname(parent)) === 'roles' && !looksLikeRole(system, parent);
+  return basename(parent) === 'roles' || isInGroup || looksLikeRole(system, path);
+}
+
+/** Whether a folder above `path`, but not above the playbook, holds tests, or has settings or an inventory of its own. */
+function isForeign({ all, system }: ProjectFiles, path: string, folder: PlaybookFolder): boolean {
+  const ownFolders = [folder.path, system.realPath(folder.config.start)];
+  const isOther = (parent: string): boolean =>
+    system.kindOf(join(parent, 'ansible.cfg')) === 'file' ||
+    (!folder.inventoryFolders.some((inUse) => isWithin(parent, system.realPath(inUse))) &&
+      (hasName(parent, /^test$/) || hasOwnInventory(all, parent)));
+  return pathAndParents(dirname(path))
+    .filter((parent) => !ownFolders.some((inUse) => isWithin(parent, inUse)))
+    .some((parent) => all.keep(folder, parent, () => isOther(parent)));
+}

@@ -1,0 +1,240 @@
+/**
+ * Evaluates what plays and tasks write as templates, with variables that may be unknown. A template
+ * that reads a variable with several options is evaluated once for each.
+ */
+import { memo } from '../../base/data/memo.js';
+import { nowhere } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Expression } from '../../formats/jinja/expressions.js';
+import type { Controller } from '../templates/controller.js';
+import { containsTemplate, type Path } from '../templates/convert-value.js';
+import { dependsOnTypes, decideCondition } from '../templates/decide-condition.js';
+import { createEvaluator, type Evaluator } from '../templates/evaluator.js';
+import { unknownMembers } from '../templates/members.js';
+import { isOldCoreNote, type ResultNote } from '../templates/notes.js';
+import {
+  type ParsedTemplates,
+  createTemplateReader,
+  findLackingFilter,
+} from '../templates/parse-template.js';
+import type { TemplateScope } from '../templates/scopes.js';
+import { dependsOnGroupOrder, findUnorderedGroup, isOrderNote } from '../templates/result-order.js';
+import type { Evaluation, TemplateInventory } from '../templates/template-inventory.js';
+import { computeItems, computeParts, type Job } from './compute-parts.js';
+import { openChoices, toVariables, type Choices, type Lookups } from './choices.js';
+import { describeRead } from './describe-read.js';
+import { undecidedAt } from './nodes.js';
+import {
+  knownValue,
+  maxOptions,
+  nodeOf,
+  oneOf,
+  unknownValue,
+  verdictOf,
+  type Value,
+  type Verdict,
+  type UnknownValue,
+} from './value.js';
+
+export interface Variables extends Lookups {
+  /** The value with the results of its templates. A result that has read a secret is unknown. */
+  readonly evaluate: (node: Node) => Value;
+  /** Like `evaluate`, for a result that later tasks read. It keeps its origin, and the parts that are known. */
+  readonly compute: (node: Node) => Value;
+  /** Like `compute`, for the items of `with_PLUGIN`, or without a plugin those of `loop`. */
+  readonly computeItems: (plugin: string | undefined, terms: Node) => Value;
+  /** Whether a condition of `when` holds. */
+  readonly decide: (condition: Node, ignoresErrors?: boolean) => Verdict;
+  /** With values that beat all others, such as the item of a loop. */
+  readonly overlay: (read: (name: string) => Value | undefined) => Variables;
+}
+
+export interface TemplateRunner {
+  readonly open: (lookups: Lookups) => Variables;
+  /** How often a template or condition was evaluated. */
+  readonly countEvaluations: () => number;
+}
+
+/** One evaluation, with one option of each value. */
+type Attempt = (job: Job) => Value;
+
+/** What a result may have read, and still count as known. */
+interface Tolerance {
+  readonly acceptsNote: (note: ResultNote) => boolean;
+  readonly acceptsPassword?: boolean;
+  /** True if the origin of the result lists its inputs. */
+  readonly notesReads?: boolean;
+}
+
+/** A variable that nothing sets gets its `default()`, since only `-e` could change that. */
+const forNames: Tolerance = { acceptsNote: ({ kind }) => kind === 'assumption' };
+
+/** A list of tasks takes the hosts of a group in their written order, and says so where it shows a result. */
+const forVisibleNames: Tolerance = {
+  acceptsNote: (note) => forNames.acceptsNote(note) || findUnorderedGroup(note) !== undefined,
+};
+
+/** A condition on a variable that nothing sets is there for `-e`. */
+const forConditions: Tolerance = { acceptsNote: () => false };
+
+/** These notes travel with the value, and are shown with what reads it. */
+const forVisibleValues: Tolerance = {
+  acceptsNote: (note) => forNames.acceptsNote(note) || isOldCoreNote(note) || isOrderNote(note),
+  notesReads: true,
+};
+
+function forVisibleCondition({ node }: Expression): Tolerance {
+  return {
+    acceptsNote(note) {
+      const group = findUnorderedGroup(note);
+      if (group !== undefined) return !dependsOnGroupOrder(node, group);
+      return isOldCoreNote(note) ? !dependsOnTypes(node) : forVisibleValues.acceptsNote(note);
+    },
+    acceptsPassword: true,
+  };
+}
+
+/** With `takesVisible`, a condition on a variable that nothing sets is decided. */
+export function createTemplateRunner(
+  readController?: () => Controller,
+  parsed: ParsedTemplates = { trees: new Map(), paths: new Map() },
+  takesVisible = false,
+): TemplateRunner {
+  const levels = createLevels(readController, parsed);
+  const { parse } = createTemplateReader(parsed);
+  const forValues = takesVisible ? forVisibleValues : forNames;
+  const open = (lookups: Lookups): Variables => {
+    const evaluate = (node: Node, tolerance: Tolerance, attempt: Attempt): Value => {
+      if (node.kind === 'unknown') return unknownValue('result', node);
+      return containsTemplate(node)
+        ? tryAll(levels, lookups, { span: node, tolerance, attempt })
+        : knownValue(node);
+    };
+    const test = (span: Node, expression: Expression): boolean | undefined => {
+      const tolerance = takesVisible ? forVisibleCondition(expression) : forConditions;
+      const attempt: Attempt = (job) =>
+        toValue(job, job.evaluator.evaluateExpression(job.scope, expression, span));
+      const result = nodeOf(tryAll(levels, lookups, { span, tolerance, attempt }));
+      return result?.kind === 'bool' ? result.value : undefined;
+    };
+    return {
+      ...lookups,
+      evaluate: (node) =>
+        evaluate(node, takesVisible ? forVisibleNames : forNames, (job) =>
+          toValue(job, job.evaluator.evaluate(job.scope, node, [''])),
+        ),
+      compute: (node) => evaluate(node, forValues, computeParts),
+      computeItems(plugin, span) {
+        // In `services | own_filter`, the operand may be large, and its value would not help.
+        const lacking = span.kind === 'string' ? findLackingFilter(parse(span.value)) : undefined;
+        if (lacking !== undefined) return unknownValue('unsupported', span, lacking);
+        const question = {
+          span,
+          tolerance: forValues,
+          attempt: (job: Job) => computeItems(job, plugin),
+        };
+        const ofLoop = { ...lookups, readFromKeyword: undefined };
+        const value = tryAll(levels, ofLoop, question);
+        return value.kind === 'several' ? levels.run(openChoices(ofLoop, false), question) : value;
+      },
+      decide: (condition, ignoresErrors) =>
+        verdictOf(
+          decideCondition(condition, (expression) => test(condition, expression), ignoresErrors),
+        ),
+      overlay: (read) => open({ ...lookups, read: (name) => read(name) ?? lookups.read(name) }),
+    };
+  };
+  return { open, countEvaluations: levels.countEvaluations };
+}
+
+interface Question {
+  readonly span: Node;
+  readonly tolerance: Tolerance;
+  readonly attempt: Attempt;
+}
+
+function tryAll({ run }: Levels, lookups: Lookups, question: Question): Value {
+  const choices = openChoices(lookups);
+  const results: Value[] = [];
+  do {
+    if (results.length === maxOptions) return unknownValue('limit', question.span);
+    const result = run(choices, question);
+    // The known parts of a result must hold for all options.
+    if (result.kind === 'unknown')
+      return result.parts && choices.hasOptions()
+        ? run(openChoices(lookups, false), question)
+        : result;
+    results.push(result);
+  } while (choices.advance());
+  return oneOf(results, question.span);
+}
+
+function toValue({ findUnknown }: Job, result: Evaluation): Value {
+  return findUnknown(result) ?? knownValue(result.kind === 'value' ? result.value : undefined);
+}
+
+/** Why the result is not certain, if it is not. */
+function findCause(result: Evaluation, { span, tolerance }: Question): UnknownValue | undefined {
+  if (result.isSecret || (result.hasPassword && tolerance.acceptsPassword !== true))
+    return unknownValue('encrypted', span);
+  if (result.kind === 'unknown')
+    return unknownValue(result.obstacle.kind, span, result.obstacle.subject);
+  const isCertain = result.kind === 'value' && result.notes.every(tolerance.acceptsNote);
+  return isCertain ? undefined : unknownValue('unsupported', span);
+}
+
+interface Levels extends Pick<TemplateRunner, 'countEvaluations'> {
+  readonly run: (choices: Choices, question: Question) => Value;
+}
+
+/** Gives each level of nesting its own evaluator. One cannot be entered twice, and reading a variable may evaluate an earlier task. */
+function createLevels(
+  readController: (() => Controller) | undefined,
+  parsed: ParsedTemplates,
+): Levels {
+  const inventory: TemplateInventory = {
+    get controller() {
+      return readController?.();
+    },
+    files: [],
+    variablesOf: () => ({ get: () => undecidedAt(nowhere) }),
+    read: unknownMembers.read,
+  };
+  const create = (notesReads: boolean): Evaluator => {
+    const noteRead = (node: Node, path: Path, scope?: TemplateScope): void => {
+      const frame = evaluator.parts.stack.at(-1);
+      if (frame) (frame.inputs ??= []).push(describeRead(node, path, scope !== undefined));
+    };
+    const evaluator = createEvaluator(inventory, {
+      parsed,
+      isForNames: true,
+      ...(notesReads && { noteRead }),
+    });
+    return evaluator;
+  };
+  const levels = new Map<string, Evaluator>();
+  let depth = 0;
+  let count = 0;
+  return {
+    countEvaluations: () => count,
+    run(choices, question) {
+      const {
+        span,
+        attempt,
+        tolerance: { notesReads = false },
+      } = question;
+      const evaluator = memo(levels, `${depth++} ${notesReads}`, () => create(notesReads));
+      count++;
+      try {
+        const findUnknown = (result: Evaluation): UnknownValue | undefined => {
+          const unknown = findCause(result, question);
+          return unknown && (choices.findUnknown() ?? unknown);
+        };
+        const scope = evaluator.openScope('', toVariables(choices.lookups, choices.choose));
+        return attempt({ evaluator, scope, written: span, notesReads, findUnknown });
+      } finally {
+        depth--;
+      }
+    },
+  };
+}

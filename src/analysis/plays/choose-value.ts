@@ -1,0 +1,69 @@
+/** The value that some ranks of layers give a variable, if some of the layers only may apply. */
+import { itemAt } from '../../base/data/arrays.js';
+import { nowhere } from '../../base/source/source.js';
+import { findEntry } from '../../formats/yaml/node.js';
+import { foldValue } from '../../ansible/layers/fold.js';
+import {
+  knownValue,
+  notSet,
+  oneOf,
+  unknownValue,
+  alsoUnknown,
+  type Value,
+} from '../playbooks/value.js';
+import type { PlayLayer } from './written-layers.js';
+
+/** Gives the layers of one rank, lowest first. */
+export type Rank<Question> = (question: Question) => readonly PlayLayer[];
+
+/**
+ * `ranks` start with the lowest, and only those down to the winner are asked. A file that cannot be read
+ * makes the value unknown only if nothing else sets it. The answer names such files in any case.
+ */
+export function chooseValue<Question>(
+  ranks: readonly Rank<Question>[],
+  question: Question,
+  name: string,
+): Value {
+  const options: Value[] = [];
+  const maps: PlayLayer[] = [];
+  let unread: PlayLayer | undefined;
+  for (let index = ranks.length - 1; index >= 0; index--) {
+    const layers = itemAt(ranks, index)(question);
+    for (let at = layers.length - 1; at >= 0; at--) {
+      const layer = itemAt(layers, at);
+      const result = layer.isUnread === true ? undefined : take(layer, name, options, maps);
+      if (result !== undefined) return result;
+      if (layer.isUnread === true) unread = layer;
+    }
+  }
+  if (maps.length > 0) return fold(maps, name);
+  return unread ? unknownValue('input', unread.vars) : oneOf([...options, notSet], nowhere);
+}
+
+/** Gives the value if this layer decides it. Otherwise it joins the possible values above it, or the maps to be merged. */
+function take(
+  layer: PlayLayer,
+  name: string,
+  options: Value[],
+  maps: PlayLayer[],
+): Value | undefined {
+  const node = findEntry(layer.vars, name)?.value;
+  const value = layer.result ?? knownValue(node);
+  const isMerged = layer.combines === 'merge' && node?.kind === 'map';
+  const isCertain = layer.condition === undefined || layer.hidesLower === true;
+  const isAlone = (isCertain || layer.kind === 'loop_var') && options.length + maps.length === 0;
+  if (value.kind === 'unknown')
+    return isAlone && layer.combines !== 'merge' ? value : alsoUnknown(value);
+  if (isMerged && (layer.condition !== undefined || options.length > 0))
+    return unknownValue('order', node);
+  if (isMerged) maps.push(layer);
+  else if (maps.length > 0) return isCertain ? fold(maps, name) : unknownValue('order', layer.vars);
+  else if (isCertain) return options.length === 0 ? value : oneOf([...options, value], layer.vars);
+  else options.push(value);
+  return undefined;
+}
+
+function fold(highestFirst: readonly PlayLayer[], name: string): Value {
+  return knownValue(foldValue(highestFirst.toReversed(), name));
+}

@@ -1,0 +1,204 @@
+/**
+ * Finds the files that a task names, for one host. A name that is not known has candidates, and a gap
+ * beside them unless they are all that it can name.
+ */
+import { dirname, join } from 'node:path';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Entry, Node } from '../../formats/yaml/node.js';
+import { flagOf, itemsOf, stringsIn, textOf } from '../playbooks/fields.js';
+import {
+  locateResolved,
+  noteUnlocated,
+  type Found,
+  type Place,
+} from '../playbooks/locate-files.js';
+import { templateAt } from '../playbooks/nodes.js';
+import { resolveName, resolveOne, type ResolvedName } from '../playbooks/resolve-name.js';
+import type { Task } from '../playbooks/tasks.js';
+import { nodeOf } from '../playbooks/value.js';
+import type { Variables } from '../playbooks/variables.js';
+import type { Step } from './trace.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
+
+export function placeOf({ run, play, use, parents, node }: Step): Place {
+  const { project } = run.interpreter;
+  return { project, folder: play.folder, role: use?.role, parents, file: node.source.path };
+}
+
+/** The folder in which Ansible first looks for what the task of a step names. */
+function subfolderOf({ run, task, node }: Step): string {
+  if (task?.action === 'include_vars') return 'vars';
+  if (task?.action === 'template') return 'templates';
+  if (task?.action === 'copy') return 'files';
+  return liesIn(run.interpreter.project, node.source.path, 'handlers') ? 'handlers' : 'tasks';
+}
+
+/** A task that runs again in the same roles is not looked up again. */
+function locateAt(step: Step, subfolder: string, name: ResolvedName, task?: Task): Found {
+  const { run, play, use, parents, node } = step;
+  const roles = [use, ...parents].map((one) => one?.role.path);
+  const key = [subfolder, name.reach, name.text, task === undefined, play.folder.path, ...roles];
+  return run.interpreter.keep(node, key.join('\n'), () =>
+    locateResolved(placeOf(step), subfolder, name, task),
+  );
+}
+
+function joinFound(all: readonly Found[]): Found {
+  const paths = [...new Set(all.flatMap((one) => one.paths))];
+  const isKnown = all.every((one) => one.isKnown && one.paths.length === paths.length);
+  return { paths, isKnown, gap: all.find(({ gap }) => gap)?.gap };
+}
+
+/** `written` is the file of an include, of `template` or of `copy`. */
+export function findNamed(step: Step, variables: Variables, written: string): Found {
+  const terms = readLookup(step, variables, written);
+  if (terms !== undefined) return searchAsLookup(step, variables, terms);
+  const { project } = step.run.interpreter;
+  return joinFound(
+    resolveName(variables, written, step.node).map((name) => {
+      const located = locateAt(step, subfolderOf(step), name, step.task);
+      return { ...located, gap: noteUnlocated(project, located, { ...name, written }, step.node) };
+    }),
+  );
+}
+
+/** The terms and the files of a text that is one call of `first_found`. Undefined if it is not, or may find others. */
+export function findSearch(
+  step: Step,
+  variables: Variables,
+  written: string,
+): { readonly terms: readonly Node[]; readonly paths: readonly string[] } | undefined {
+  const terms = readLookup(step, variables, written);
+  if (terms === undefined) return undefined;
+  const { paths, gap } = searchAsLookup(step, variables, terms);
+  return gap ? undefined : { terms, paths };
+}
+
+/** The files of a loop over `first_found`; undefined for any other loop. */
+export function findFirst(step: Step, variables: Variables, loop: Entry): Found | undefined {
+  if (/^with_(?:ansible\.builtin\.)?first_found$/.test(loop.key)) {
+    const terms = itemsOf(follow(variables, loop.value));
+    return searchTerms(step, variables, terms, subfolderOfSearch(step));
+  }
+  const terms = readLookup(step, variables, textOf(loop.value) ?? '');
+  return terms && searchAsLookup(step, variables, terms);
+}
+
+function subfolderOfSearch(step: Step): string {
+  return /^(?:include_vars|template)$/.test(step.task?.action ?? '') ? subfolderOf(step) : 'files';
+}
+
+/** In a template, older versions search `files` whatever the action is. */
+function searchAsLookup(step: Step, variables: Variables, terms: readonly Node[]): Found {
+  const results = [...new Set([subfolderOfSearch(step), 'files'])].map((subfolder) =>
+    searchTerms(step, variables, terms, subfolder),
+  );
+  const { paths, gap } = joinFound(results);
+  return { paths, gap, isKnown: paths.length <= 1 && results.every(({ isKnown }) => isKnown) };
+}
+
+const lookupCall =
+  /^\s*\{\{\s*(?:lookup|query|q)\s*\(\s*["'](?:ansible\.builtin\.)?first_found["']\s*,(.*)\)\s*\}\}\s*$/s;
+
+/** The terms of a text that is one call of `first_found`. Those of a variable stay as they are written. */
+function readLookup(
+  { node }: Step,
+  variables: Variables,
+  text: string,
+): readonly Node[] | undefined {
+  const call = text.includes('{{') ? textOf(follow(variables, templateAt(node, text))) : undefined;
+  const code = lookupCall.exec(call ?? '')?.[1]?.replace(/,\s*(?:errors|skip)\s*=[^,]*/g, '');
+  if (code === undefined) return undefined;
+  const written = templateAt(node, /^\s*\w+\s*$/.test(code) ? `{{${code}}}` : `{{ [${code}] }}`);
+  const terms = follow(variables, written);
+  const value = terms.kind === 'string' ? nodeOf(variables.evaluate(written)) : terms;
+  return value && itemsOf(value).flatMap(itemsOf);
+}
+
+const maxFollowed = 8;
+
+/** What `{{ name }}` stands for as it is written, if that is a list, a map or a template. Otherwise the node itself. */
+export function follow(variables: Variables, node: Node, depth = 0): Node {
+  const name = /^\{\{\s*(\w+)\s*\}\}$/.exec(node.kind === 'string' ? node.value : '')?.[1];
+  const isFollowed = name !== undefined && depth < maxFollowed && !variables.readMagic(name);
+  const value = isFollowed ? nodeOf(variables.read(name)) : undefined;
+  if (value === undefined || isSensitive(value)) return node;
+  if (value.kind === 'list' || value.kind === 'map') return value;
+  return value.kind === 'string' && value.value.includes('{{')
+    ? follow(variables, value, depth + 1)
+    : node;
+}
+
+function listNames(variables: Variables, terms: readonly Node[]): readonly string[] {
+  const listTexts = (node: Node | undefined): readonly string[] =>
+    stringsIn(itemsOf(node && follow(variables, node)));
+  return terms.flatMap((given) => {
+    const term = follow(variables, given);
+    if (term.kind !== 'map') return listTexts(term);
+    const [files, folders] = [listTexts(nodeAt(term, 'files')), listTexts(nodeAt(term, 'paths'))];
+    return folders.length === 0
+      ? files
+      : folders.flatMap((folder) => files.map((file) => `${folder.replace(/\/$/, '')}/${file}`));
+  });
+}
+
+function searchTerms(
+  step: Step,
+  variables: Variables,
+  terms: readonly Node[],
+  subfolder: string,
+): Found {
+  const { project } = step.run.interpreter;
+  const names = listNames(variables, terms);
+  const paths = new Set<string>();
+  let [isKnown, gap]: [boolean, Found['gap']] = [true, undefined];
+  for (const written of names) {
+    const name = resolveOne(variables, written, step.node);
+    const located = locateAt(step, subfolder, name);
+    const files = located.paths.filter((path) => project.files.system.kindOf(path) === 'file');
+    for (const path of files) paths.add(path);
+    isKnown &&= files.length === 0 ? name.reach !== 'open' : name.reach === 'known';
+    isKnown &&= paths.size <= 1;
+    if (name.reach === 'open' || located.isOutside === true)
+      gap ??= noteUnlocated(project, { ...located, paths: [] }, { ...name, written }, step.node);
+    if (name.reach === 'known' && files.length > 0) break;
+  }
+  const skips = terms.some((term) => flagOf(nodeAt(follow(variables, term), 'skip')) === true);
+  if (!skips && names.length === 0) gap = noteOpenName(step, 'first_found');
+  return { paths: [...paths], isKnown, gap };
+}
+
+/** The gap of a name that may lead anywhere. */
+export function noteOpenName({ run, node }: Step, written: string): Found['gap'] {
+  const name = { text: written, written, reach: 'open' } as const;
+  return noteUnlocated(run.interpreter.project, { paths: [] }, name, node);
+}
+
+/** The files of `include_vars` with `dir`, in the order in which Ansible loads them. */
+export function findInFolder(step: Step, variables: Variables, written: string): Found {
+  const { project } = step.run.interpreter;
+  const { files } = project;
+  const name = resolveOne(variables, written, step.node);
+  const role = step.use?.role.path;
+  const base =
+    role === undefined
+      ? dirname(step.node.source.path)
+      : join(role, name.text.split('/')[0] === 'vars' ? '' : 'vars');
+  const text =
+    name.reach === 'known' && !name.text.startsWith('/') ? join(base, name.text) : name.text;
+  const located = locateAt(step, 'vars', { ...name, text });
+  const sortKey = (path: string): string => `${dirname(path)}\0${path}`;
+  const paths = located.paths
+    .filter((path) => files.system.kindOf(path) === 'folder')
+    .flatMap((folder) =>
+      files.listFiles(folder).toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)),
+    );
+  const filters = ['depth', 'files_matching', 'ignore_files', 'extensions'];
+  const isFiltered = filters.some((key) => nodeAt(step.task?.args, key) !== undefined);
+  return {
+    paths: paths.filter((path) => isFiltered || /\.(?:ya?ml|json)$/.test(path)),
+    isKnown: located.isKnown && !isFiltered,
+    gap: noteUnlocated(project, located, { ...name, written }, step.node),
+  };
+}

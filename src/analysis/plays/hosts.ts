@@ -1,0 +1,292 @@
+/** The inventory as the interpreter reads it: its hosts and groups, and their values after any joins. */
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { nowhere } from '../../base/source/source.js';
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { listInventoryPaths, type OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { findSpellings } from '../../ansible/layers/spellings.js';
+import { carrierNames } from '../../ansible/output/host-carriers.js';
+import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
+import type { PlaybookFolder } from '../playbooks/model.js';
+import { keyOfValue, listAt, mapAt } from '../playbooks/nodes.js';
+import { knownValue, oneOf, unknownValue, type Value } from '../playbooks/value.js';
+import { containsTemplate } from '../templates/convert-value.js';
+import { unknownMembers } from '../templates/members.js';
+import type { ResultNote } from '../templates/notes.js';
+import { addLinks, rankGroups } from '../../ansible/vars-files/precedence.js';
+import type { FolderViews, SeenHost } from './host-views.js';
+import { listJoinable, listJoinings, viewJoinable, type JoinableView } from './joinable-layers.js';
+import type { Joined, Membership } from './joins.js';
+import { openMatcher, type Matcher } from './match-hosts.js';
+import { listRivalLayers, openWorld, type OpenWorld } from './open-world.js';
+import type { PlayLayer } from './written-layers.js';
+
+/** Stands for the hosts that the inventory lacks, such as the implicit `localhost`. Its variables are unknown. */
+export const otherHost = '';
+
+/** Stands for Ansible while it loads a play, when it has neither a host nor the results of tasks. */
+export const noHost = '\0';
+
+export interface Hosts {
+  readonly read: () => ReadInventory;
+  /** Whether Ansible also gets groups that carry shared values, which `read` leaves out. */
+  readonly hasCarriers: () => boolean;
+  /** The paths of the files that Ansible reads as inventories. */
+  readonly files: readonly string[];
+  readonly matcher: () => Matcher;
+  /** The implicit `localhost`, if its variables are known. It then takes the place of the other host. */
+  readonly implicit?: string | undefined;
+  /** The hosts of the inventory, and the implicit one. */
+  readonly listAll: () => readonly string[];
+  /** False if a source of the inventory was not read. */
+  readonly isComplete: boolean;
+  /** Set if stand-ins take the place of such a source. */
+  readonly world?: OpenWorld | undefined;
+  /** The groups of a host in the inventory, without `all`. */
+  readonly listGroups: (host: string) => readonly string[];
+  readonly see: (folder: PlaybookFolder, host: string, membership: Membership) => HostView;
+}
+
+/** One host with the `group_vars` and `host_vars` of a play. */
+export interface HostView {
+  /** The value in the inventory as a layer, and above it those of the groups that the host may join. Equal values give one list. */
+  readonly listLayers: (name: string) => readonly PlayLayer[];
+  /** The value without the groups that the host only may join. */
+  readonly get: (name: string) => Node | undefined;
+  /** Notes on its variables files that cannot be read. */
+  readonly listNotes: (name: string) => readonly ResultNote[];
+  readonly readGroupNames: () => Value;
+  /** Whether its value in the inventory takes the place of Ansible's, as for `inventory_dir`. */
+  readonly replacesMagic: (name: string) => boolean;
+  readonly viewJoinable: () => JoinableView | undefined;
+  readonly hasInHostVars: (name: string) => boolean;
+  /** The paths of its variables files that cannot be read, each on a line. */
+  readonly listUnread: () => string;
+  /** The names of its variables that start with `ansible_`, with spaces between them. */
+  readonly listAnsibleNames: () => string;
+  /** The names of its variables to which any layer gives a template. */
+  readonly listTemplatedNames: () => readonly string[];
+}
+
+const unknown = unknownValue('input', nowhere);
+
+const unknownLayers: readonly PlayLayer[] = [
+  { kind: 'host', name: undefined, order: undefined, vars: mapAt(nowhere, []), result: unknown },
+];
+
+const noLayers: readonly PlayLayer[] = [];
+
+const unknownView: HostView = {
+  listLayers: () => unknownLayers,
+  get: () => undefined,
+  listNotes: () => [],
+  readGroupNames: () => unknown,
+  replacesMagic: () => false,
+  viewJoinable: () => undefined,
+  hasInHostVars: () => false,
+  listUnread: () => '',
+  listAnsibleNames: () => '',
+  listTemplatedNames: () => [],
+};
+
+/** For a project without an inventory. Its plays run for the other host alone, which has no variables. */
+export function openNoHosts(): Hosts {
+  const { read } = unknownMembers;
+  return {
+    read,
+    hasCarriers: () => false,
+    files: [],
+    matcher: once(() => openMatcher(read())),
+    listAll: () => [],
+    isComplete: false,
+    listGroups: () => [],
+    see: () => unknownView,
+  };
+}
+
+export function openHosts(
+  inventory: OpenInventory,
+  folders: FolderViews,
+  takesVisible: boolean,
+): Hosts {
+  const read = once(() => readBack(inventory.select(everything).value));
+  const groupsOf = once(() => rankGroups(inventory.listGroups()));
+  const toLayers = layerMaker(inventory, takesVisible);
+  const toValue = groupNameLister(inventory, (host) => hosts.listGroups(host));
+  const world = inventory.unknownHosts && openWorld(inventory.unknownHosts);
+  const views = oncePerObject((_folder: PlaybookFolder) =>
+    oncePerObject((_membership: Membership) => new Map<string, HostView>()),
+  );
+  const openView = (folder: PlaybookFolder, host: string, membership: Membership): HostView => {
+    const seen = once(() => folders.see(folder, host, membership.joined));
+    const joinable = once(() =>
+      findJoinable(hosts, folders, folder, { ...membership, name: host }),
+    );
+    const mayChange = (name: string): boolean =>
+      membership.possible.length > 0 && folders.isOfGroups(folder, host, name);
+    const layers = new Map<string, readonly PlayLayer[]>();
+    const findLayers = (name: string): readonly PlayLayer[] => {
+      const { get, hasUnreadFiles } = seen().variables;
+      const value = get(name);
+      if (value === undefined && hasUnreadFiles === true && !takesVisible) return unknownLayers;
+      const ofJoins = mayChange(name) ? joinable() : undefined;
+      const rivals = world?.isStandIn(host) ? listRivalLayers(world, read(), seen(), name) : [];
+      return rivals === undefined ? unknownLayers : toLayers(name, value, ofJoins, rivals);
+    };
+    return {
+      viewJoinable: joinable,
+      listNotes: (name) => seen().variables.listNotes?.(name) ?? [],
+      get: (name) => seen().variables.get(name),
+      listLayers: (name) => memo(layers, name, findLayers),
+      readGroupNames: once(() => (world?.isStandIn(host) ? unknown : toValue(host, membership))),
+      replacesMagic: (name) => seen().variables.replacesMagic?.(name) === true,
+      hasInHostVars: (name) => hasInHostVars(seen(), name),
+      listUnread: once(() => listUnread(seen(), joinable())),
+      listAnsibleNames: once(() => listAnsibleNames(seen(), joinable())),
+      listTemplatedNames: () => listTemplatedNames(seen()),
+    };
+  };
+  const hosts: Hosts = {
+    read,
+    hasCarriers: once(() => carrierNames(inventory.select(everything).value).length > 0),
+    files: world ? [] : listInventoryPaths(inventory),
+    matcher: once(() => openMatcher(read())),
+    implicit: inventory.implicitHost,
+    listAll: once(() => [...read().hosts, ...(hosts.implicit ? [hosts.implicit] : [])]),
+    isComplete: inventory.unreadSources.length === 0 && world === undefined,
+    world,
+    listGroups: (host) => groupsOf()(host).map(({ name }) => name),
+    see: (folder, host, membership) =>
+      host === otherHost
+        ? unknownView
+        : memo(views(folder)(membership), host, () => openView(folder, host, membership)),
+  };
+  return hosts;
+}
+
+function findJoinable(
+  hosts: Hosts,
+  folders: FolderViews,
+  folder: PlaybookFolder,
+  host: Membership & { readonly name: string },
+): JoinableView | undefined {
+  if (host.possible.length === 0) return undefined;
+  return viewJoinable(
+    folders,
+    folder,
+    { ...host, groups: hosts.listGroups(host.name) },
+    {
+      fits: hosts.matcher().fits,
+      listChildren: (group) => hosts.read().groups.get(group)?.children ?? [],
+    },
+  );
+}
+
+function hasInHostVars({ listLayers }: SeenHost, name: string): boolean {
+  return listLayers().some(({ kind, vars }) => kind === 'host_vars' && findEntry(vars, name));
+}
+
+function listUnread({ listLayers }: SeenHost, joinable: JoinableView | undefined): string {
+  const layers = (joinable?.layers ?? listLayers()).filter(({ isUnread }) => isUnread);
+  return layers.map(({ vars }) => vars.source.path).join('\n');
+}
+
+function listAnsibleNames({ listLayers }: SeenHost, joinable: JoinableView | undefined): string {
+  const names = (joinable?.layers ?? listLayers()).flatMap(({ vars }) => ansibleNamesIn(vars));
+  return [...new Set(names)].sort().join(' ');
+}
+
+export const ansibleNamesIn = oncePerObject(({ entries }: MapNode) =>
+  entries.map(({ key }) => key).filter((key) => /^ansible_\w+$/.test(key)),
+);
+
+function listTemplatedNames({ listLayers }: SeenHost): readonly string[] {
+  return [...new Set(listLayers().flatMap(({ vars }) => templatedNamesIn(vars)))];
+}
+
+const templatedNamesIn = oncePerObject(({ entries }: MapNode) =>
+  entries.filter(({ value }) => containsTemplate(value)).map(({ key }) => key),
+);
+
+/** The layers of the groups in `joinable`, and those in `contenders`, may beat the value. Each result keeps the name of its group. */
+type LayerMaker = (
+  name: string,
+  value: Node | undefined,
+  joinable: JoinableView | undefined,
+  contenders?: readonly Layer[],
+) => readonly PlayLayer[];
+
+function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker {
+  const { mergesMaps } = inventory.readSettings(undefined);
+  // The layers spell a variable as a typed inventory does.
+  const spell = (name: string): string =>
+    inventory.loaded ? findSpellings(inventory.loaded.inventory).nameInInventory(name) : name;
+  const combines = mergesMaps ? 'merge' : 'replace';
+  const [lists, numbers] = [new Map<string, Map<unknown, PlayLayer[]>>(), new Map<Node, number>()];
+  const identify = (node: Node): unknown =>
+    /^(?:string|int|bool)$/.test(node.kind) && !containsTemplate(node) && !('pythonType' in node)
+      ? keyOfValue(node)
+      : node;
+  return (name, value, joinable, contenders = []) => {
+    const isMerged = mergesMaps && value?.kind === 'map';
+    const rivals = joinable
+      ? [...contenders, ...listJoinable(joinable, isMerged ? undefined : spell(name))]
+      : contenders;
+    if (!takesVisible && rivals.some(({ isUnread }) => isUnread)) return unknownLayers;
+    const others = rivals.flatMap(({ name: group, vars }) => {
+      const node = findEntry(vars, spell(name))?.value;
+      return node === undefined ? [] : { group, node };
+    });
+    if (value === undefined && others.length === 0) return noLayers;
+    const number = (node: Node): number => memo(numbers, node, () => numbers.size);
+    const key =
+      value !== undefined && others.length === 0
+        ? identify(value)
+        : [
+            value && number(value),
+            ...others.flatMap(({ group, node }) => [group, number(node)]),
+          ].join();
+    const toLayer = (node: Node, group?: string, condition?: string): PlayLayer => {
+      const vars = mapAt(node, [[name, node]]);
+      return { kind: 'host', name: group, order: undefined, combines, vars, condition };
+    };
+    return memo(
+      memo(lists, name, () => new Map()),
+      key,
+      () => [
+        ...(value ? [toLayer(value)] : []),
+        ...others.map(({ group, node }) => toLayer(node, group, '')),
+      ],
+    );
+  };
+}
+
+/** Returns a function that gives `group_names`. Equal lists are one value. */
+function groupNameLister(
+  inventory: OpenInventory,
+  listGroups: Hosts['listGroups'],
+): (host: string, membership: Membership) => Value {
+  const links = once(() => inventory.listGroups().map((group) => ({ ...group, hosts: [] })));
+  const listAfter = (listed: readonly string[], joined: Joined): readonly string[] => {
+    if (joined.groups.length === 0) return listed;
+    const direct = [...listed.filter((name) => name !== 'ungrouped'), ...joined.groups];
+    return rankGroups(addLinks(links(), joined.links), () => direct)('').map(({ name }) => name);
+  };
+  const values = oncePerObject((_membership: Membership) => new Map<string, Value>());
+  return (host, membership) => {
+    const listed = listGroups(host);
+    return memo(values(membership), listed.join('\n'), () => {
+      const certain = listAfter(listed, membership.joined);
+      const isCertain = membership.possible.every(({ group = '', parents }) =>
+        [group, ...parents].every((name) => certain.includes(name)),
+      );
+      const lists = isCertain
+        ? [certain]
+        : listJoinings(membership).map((joined) => listAfter(listed, joined));
+      const options = lists.map((list) => knownValue(listAt(nowhere, list.toSorted(byCodePoint))));
+      return options.length === 0 ? unknownValue('fact', nowhere) : oneOf(options, nowhere);
+    });
+  };
+}

@@ -1,0 +1,195 @@
+/** The groups of a host at a step, and the hosts of a group. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
+import type { ReadInventory } from '../../ansible/output/read-back.js';
+import type { NamePattern } from '../playbooks/name-pattern.js';
+import { canCreate, type Created } from '../playbooks/run-time.js';
+import { unknownMembers } from '../templates/members.js';
+import type { Members } from '../templates/template-inventory.js';
+import type { ByHost } from './by-host.js';
+import type { HostView } from './hosts.js';
+import { keyOfJoin, noMembership, toJoined, type Join, type Membership } from './joins.js';
+import { countWrites, listOutOfOrder, visitChanges } from './state.js';
+import type { Interpreter, PlayRun, Step, Viewpoint } from './trace.js';
+
+/** Steps that see the same joins in the same way get the same function. */
+export function membershipAt({ step, isTesting }: Omit<Viewpoint, 'host'>): ByHost<Membership> {
+  const { run, scope, time, until } = step;
+  const count = countWrites(run.joins, until);
+  const last = run.joins[count - 1]?.step;
+  const isOutOfOrder = scope.conditions.some(
+    ({ stretch }) => stretch && stretch.order !== 'linear',
+  );
+  if (last === undefined && !isOutOfOrder) return run.joinedBefore;
+  // The conditions that were entered after the last join cannot be among its doubts.
+  const innermost = scope.conditions.findLast(
+    (condition, depth) =>
+      last?.scope.conditions[depth] === condition ||
+      (condition.stretch !== undefined &&
+        (condition.stretch.order !== 'linear' || condition.stretch.start <= (last?.time ?? 0))),
+  );
+  const { keep, sharing } = run.interpreter;
+  const key = `joins ${countWrites(run.joins, time)} ${count} ${isTesting === true}`;
+  return keep(innermost ?? run, key, () =>
+    sharing.share((host) =>
+      extend(run.joinedBefore(host), { step, host, isTesting: isTesting === true }),
+    ),
+  );
+}
+
+/** Asks the inventory about the host, with the groups that it has at the step. */
+export function askView<T>(viewpoint: Viewpoint, question: (view: HostView) => T): T {
+  const { run, play } = viewpoint.step;
+  const { hosts, sharing } = run.interpreter;
+  const membership = membershipAt(viewpoint);
+  return sharing.ask(
+    (host) => question(hosts.see(play.folder, host, membership(host))),
+    viewpoint.host,
+  );
+}
+
+/** What a host has joined once a play has ended, for a reader in a later play. `before` is without this play. */
+export function membershipAfter(run: PlayRun, before: ByHost<Membership>): ByHost<Membership> {
+  const end = run.steps.at(-1);
+  if (end === undefined || run.joins.length === 0) return before;
+  const step: Step = { ...end, scope: { ...end.scope, conditions: [] } };
+  return run.interpreter.sharing.share((host) => extend(before(host), { step, host }));
+}
+
+const asPossible = oncePerObject((join: Join): Join => ({ ...join, isCertain: false }));
+
+function extend(before: Membership, viewpoint: Viewpoint): Membership {
+  const { run } = viewpoint.step;
+  const joins: Join[] = [];
+  visitChanges(run.joins, viewpoint, (join, isCertain) => {
+    joins.push(isCertain || !join.isCertain ? join : asPossible(join));
+    return false;
+  });
+  const own = [...before.joins, ...joins.reverse()];
+  const all = [...own, ...listSharedLinks(own, viewpoint.step)];
+  return all.length === before.joins.length
+    ? before
+    : toMembership(run.interpreter, all, before.joined.groups);
+}
+
+/** A parent belongs to the group, so a host may get the parents that other hosts have given to its groups. */
+function listSharedLinks(own: readonly Join[], { run, until }: Step): readonly Join[] {
+  if (own.length === 0) return [];
+  const writes = run.state.joins.slice(0, countWrites(run.state.joins, until));
+  const finders = writes.flatMap(({ listLinks }) => (listLinks ? finderIn(listLinks()) : []));
+  if (finders.length === 0) return [];
+  const { fits } = run.interpreter.hosts.matcher();
+  const leadsTo = (join: Join, link: Join): boolean => {
+    if (link.group !== undefined) return fits(join, link.group);
+    return join.group === undefined
+      ? keyOfJoin({ ...join, parents: link.parents }) === keyOf(link)
+      : fits({ ...link, parents: [] }, join.group);
+  };
+  const keys = new Set(own.map(keyOf));
+  const isNew = (link: Join): boolean => !keys.has(keyOf(link));
+  const reached = reachableFrom(own, (join) =>
+    finders.flatMap((find) => find(join)).filter((link) => isNew(link) && leadsTo(join, link)),
+  );
+  return [...reached].filter(isNew).map(asPossible);
+}
+
+/** Returns a function that gives the links which a join may lead to. A task can have a link for each host. */
+const finderIn = oncePerObject((links: readonly Join[]): ((join: Join) => readonly Join[]) => {
+  const named = groupedBy(links, ({ group }) => group);
+  const unnamed = links.filter(({ group }) => group === undefined);
+  return ({ group, parents }) =>
+    group === undefined
+      ? links
+      : [...[group, ...parents].flatMap((name) => named.get(name) ?? []), ...unnamed];
+});
+
+const keyOf = oncePerObject(keyOfJoin);
+
+/** Of the joins with the same effect, the first certain one stays, or else the first. */
+export function toMembership(
+  { keep, sharing }: Interpreter,
+  all: readonly Join[],
+  required: readonly string[],
+): Membership {
+  if (all.length + required.length === 0) return noMembership;
+  const byKey = new Map<string, Join>();
+  for (const join of all)
+    if (!memo(byKey, keyOf(join), () => join).isCertain && join.isCertain)
+      byKey.set(keyOf(join), join);
+  const joins = [...byKey.values()];
+  const certain = joins.filter(({ isCertain }) => isCertain);
+  const joined = toJoined(certain, required);
+  return keep(toMembership, [...joins.map(sharing.numberOf), ...joined.groups].join(), () => ({
+    joins,
+    joined,
+    possible: joins.filter(({ isCertain }) => !isCertain),
+  }));
+}
+
+/** What `groups` and `hostvars` have at a step. */
+export function membersAt(step: Step): Members {
+  const { hosts, takesVisible } = step.run.interpreter;
+  if (hosts.world) return { ...unknownMembers, read: hosts.read };
+  return {
+    read: hosts.read,
+    mayHaveGained: (group) => mayHaveGained(step, group),
+    mayHaveMore(kind) {
+      if (!hosts.isComplete && !takesVisible) return true;
+      if (kind === 'host') return mayHaveGained(step, 'all');
+      return (
+        hosts.hasCarriers() ||
+        mayHaveCreated(step, 'new group', (created) => mayBeNewGroup(created, hosts.read()))
+      );
+    },
+  };
+}
+
+function mayBeNewGroup({ kind, isOpen, patterns }: Created, { groups }: ReadInventory): boolean {
+  const isNew = ([name = '', ...rest]: NamePattern): boolean =>
+    rest.length > 0 || !groups.has(name);
+  return kind === 'group' && (isOpen || patterns.some(isNew));
+}
+
+/** Whether an earlier task may have changed the hosts of a group. */
+function mayHaveGained(step: Step, group: string): boolean {
+  const { keep, hosts } = step.run.interpreter;
+  const read = hosts.read();
+  const mayName = (created: Created, name: string): boolean =>
+    created.isOpen
+      ? !created.isOfFacts ||
+        hosts.matcher().fits({ ...created, parents: [], isCertain: false }, name)
+      : canCreate(created, name);
+  return mayHaveCreated(step, `changed ${group}`, (created) => {
+    if (group === 'all') return created.kind === 'host';
+    if (group === 'ungrouped') return true;
+    const below = keep(read, `below ${group}`, () => [
+      ...reachableFrom([group], (name) => read.groups.get(name)?.children),
+    ]);
+    return created.kind === 'group' && below.some((name) => mayName(created, name));
+  });
+}
+
+/** Whether a task before the step may have created a host or group that passes the test. `key` names the test. */
+function mayHaveCreated(
+  { run, scope, time }: Step,
+  key: string,
+  test: (created: Created) => boolean,
+): boolean {
+  const { joins } = run.state;
+  if (joins.length === 0) return false;
+  const count = countWrites(joins, time);
+  const end = listOutOfOrder(scope.conditions)[0]?.end ?? 0;
+  const early = joins.slice(count, countWrites(joins, end));
+  return (
+    early.some(({ written }) => written.some(test)) ||
+    run.interpreter.keep(run.state, `${count} ${key}`, () =>
+      joins.slice(0, count).some(({ listCreated }) => listCreated().some(test)),
+    )
+  );
+}
+
+/** Whether a task may add a host to a group while the tasks run for which the start of a play or role stands. */
+export function hasJoinsWithin({ run: { joins }, time, until }: Step): boolean {
+  return countWrites(joins, until) > countWrites(joins, time);
+}

@@ -1,0 +1,72 @@
+/** What the interpreter may not take for granted about a host that only stands in for unknown ones. */
+import { oncePerObject } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
+import { findEntry } from '../../formats/yaml/node.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { isOwnName } from '../../ansible/layers/own-names.js';
+import type { StandInHost, UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
+import type { ReadInventory } from '../../ansible/output/read-back.js';
+import { findRunTimeObstacle } from '../templates/run-time-names.js';
+import { globalNames } from '../templates/scopes.js';
+import type { SeenHost } from './host-views.js';
+import type { PatternTerms } from './match-hosts.js';
+
+export interface OpenWorld {
+  /** Undefined for a host of a source that was read. */
+  readonly findStandIn: (host: string) => StandInHost | undefined;
+  readonly isStandIn: (host: string) => boolean;
+  readonly switches: ReadonlySet<string>;
+}
+
+export const openWorld = oncePerObject(({ standIns, switches }: UnknownHosts): OpenWorld => {
+  const byName = new Map(standIns.map((standIn) => [standIn.name, standIn]));
+  return {
+    findStandIn: (host) => byName.get(host),
+    isStandIn: (host) => byName.has(host),
+    switches: new Set(switches),
+  };
+});
+
+/** The groups that make a host one of a play's: the first of the pattern, and those after `&`. */
+export function listImpliedGroups({ added, required }: PatternTerms): readonly string[] {
+  return [...added.slice(0, 1), ...required].filter((term) => term !== 'all' && term !== '*');
+}
+
+/** False for facts, and for the other names that Ansible or Jinja gives. */
+export function isUsersName(name: string): boolean {
+  return (
+    !name.startsWith('ansible_') &&
+    !globalNames.has(name) &&
+    findRunTimeObstacle(name, undefined) === undefined
+  );
+}
+
+/** Whether an unseen inventory is likely to set a name that nothing visible sets. */
+export function mayComeFromInventory(name: string): boolean {
+  return (isUsersName(name) && !isOwnName(name)) || /^ansible_(?:user|port|host)$/.test(name);
+}
+
+/**
+ * The layers of a stand-in that would win if their group were deeper, which only the unseen inventory knows. A known
+ * parent of the winner is never deeper, and the variables of a host beat those of all groups. Undefined for a switch
+ * that neither its groups nor the host itself set, since that may have any value.
+ */
+export function listRivalLayers(
+  { switches }: OpenWorld,
+  { groups }: ReadInventory,
+  { variables, listLayers }: SeenHost,
+  name: string,
+): readonly Layer[] | undefined {
+  const specific = (variables.get(name) === undefined ? [] : listLayers()).filter(
+    (layer) => layer.name !== 'all' && findEntry(layer.vars, name),
+  );
+  if (specific.length === 0 && switches.has(name)) return undefined;
+  const winner = specific.at(-1);
+  if (!winner?.kind.startsWith('group')) return [];
+  const lastOfGroup = new Map(specific.map((layer) => [layer.name ?? '', layer]));
+  return [...lastOfGroup].flatMap(([group, layer]) =>
+    reachableFrom([group], (parent) => groups.get(parent)?.children).has(winner.name ?? '')
+      ? []
+      : layer,
+  );
+}

@@ -1,0 +1,153 @@
+/** The variables that a play has from its start: `vars`, prompts, `vars_files`, and those of `-e`. */
+import { pushAll } from '../../base/data/arrays.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { isReplaceable } from '../../ansible/layers/own-names.js';
+import { itemsOf, mapsOf, textOf } from '../playbooks/fields.js';
+import { locateResolved, noteUnlocated } from '../playbooks/locate-files.js';
+import { mapAt, undecidedAt } from '../playbooks/nodes.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { resolveName } from '../playbooks/resolve-name.js';
+import { dropRepeats, type VarsSource } from '../playbooks/role-order.js';
+import { unknownValue } from '../playbooks/value.js';
+import type { Variables } from '../playbooks/variables.js';
+import { nameOfFact } from '../templates/fact-keys.js';
+import { isFact } from '../templates/run-time-names.js';
+import { findExtraValue, listExtraVars } from '../../ansible/vars-files/extra-vars.js';
+import { chooseValue, type Rank } from './choose-value.js';
+import { noHost } from './hosts.js';
+import { askView, membershipAt } from './membership.js';
+import { readAnsibleValue } from './situation.js';
+import type { PlayRun, Step, Viewpoint } from './trace.js';
+import { setsAny, type Names, type PlayLayer, type Stack } from './written-layers.js';
+
+export function listPlayVars({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
+  return interpreter.keep(play, listPlayVars, () =>
+    interpreter.layers.stack([
+      ...mapsOf(nodeAt(play.node, 'vars')).map((from): VarsSource => ({ kind: 'play_vars', from })),
+      ...play.importVars.map((from): VarsSource => ({ kind: 'import_vars', from })),
+    ]),
+  )(names);
+}
+
+export function listPrompts({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
+  const toLayer = (prompt: Node): PlayLayer => ({
+    kind: 'vars_prompt',
+    name: undefined,
+    order: undefined,
+    combines: interpreter.layers.combines,
+    vars: mapAt(prompt, [[textOf(nodeAt(prompt, 'name')) ?? '', undecidedAt(prompt)]]),
+    condition: '',
+    result: unknownValue('input', prompt),
+  });
+  return interpreter
+    .keep(play, listPrompts, () => mapsOf(nodeAt(play.node, 'vars_prompt')).map(toLayer))
+    .filter(({ vars }) => setsAny(vars, names));
+}
+
+export function listGivenVars({ interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
+  const { project, layers, keep } = interpreter;
+  const extraVars = listExtraVars(project.files.all);
+  if (extraVars.length === 0) return [];
+  return keep(project, listGivenVars, () =>
+    layers.stack(extraVars.map((from) => ({ kind: 'extra_vars', from }))),
+  )(names);
+}
+
+/** The facts in `-e`, in either spelling: `ansible_os_family`, or `os_family` in `ansible_facts`. */
+export function listGivenFacts({ run }: Step): ReadonlyMap<string, Node> {
+  const { project, keep } = run.interpreter;
+  return keep(project, listGivenFacts, () => {
+    const entries = listExtraVars(project.files.all).flatMap((vars) =>
+      typeof vars === 'string' ? [] : vars.entries,
+    );
+    const named = entries.flatMap(({ key, value }) =>
+      key === 'ansible_facts'
+        ? mapsOf(value).flatMap((map) =>
+            map.entries.map((fact) => [nameOfFact(fact.key), fact.value] as const),
+          )
+        : [[key, value] as const],
+    );
+    return new Map(named.filter(([name]) => isFact(name) && name !== 'ansible_facts'));
+  });
+}
+
+/** Ansible evaluates their names again at each task, so a group that the host joins can change them. */
+export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly PlayLayer[] {
+  const { step, host } = viewpoint;
+  const { run, play } = step;
+  if (nodeAt(play.node, 'vars_files') === undefined) return [];
+  const { keep, sharing, layers } = run.interpreter;
+  const find = (one: string): Stack => {
+    const sources = findVarsFiles({ ...viewpoint, step: { ...step, use: undefined }, host: one });
+    const key = JSON.stringify(
+      sources.map(({ from, gap, condition }) => [gap?.message ?? from, condition]),
+    );
+    return keep(play, key, () => layers.stack(sources));
+  };
+  const stack =
+    host === noHost
+      ? keep(run, listVarsFiles, () => find(host))
+      : keep(membershipAt(viewpoint), run, () => sharing.share(find))(host);
+  return stack(names);
+}
+
+function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
+  const { step, host } = viewpoint;
+  const { run, play } = step;
+  const { project, templates, layers } = run.interpreter;
+  const sources: VarsSource[] = [];
+  const ranks: readonly Rank<string>[] = [
+    (name) => run.exposed().defaults([name]),
+    (name) => (host === noHost ? [] : askView(viewpoint, (view) => view.listLayers(name))),
+    (name) => listPlayVars(run, [name]),
+    (name) => listPrompts(run, [name]),
+    (name) => layers.load(sources, [name]).filter(({ isUnread }) => isUnread !== true),
+    (name) => listGivenVars(run, [name]),
+  ];
+  const variables = templates.open({
+    read: (name) => chooseValue(ranks, name, name),
+    readMagic: (name) =>
+      isReplaceable(name) && findExtraValue(project.files.all, name)
+        ? undefined
+        : readAnsibleValue(viewpoint, name),
+    facts: listGivenFacts(step),
+  });
+  for (const entry of itemsOf(nodeAt(play.node, 'vars_files')))
+    pushAll(sources, findFirstOf(run, variables, itemsOf(entry)));
+  // While it loads a play, Ansible skips the files whose names need a host.
+  const gaps = sources.filter(({ gap }) => gap && (host !== noHost || gap.kind !== 'templated'));
+  return [...dropRepeats(sources.filter(({ gap }) => !gap)), ...gaps];
+}
+
+/** Of a nested list, Ansible loads the first file that exists. */
+function findFirstOf(
+  { play, interpreter: { project, keep } }: PlayRun,
+  variables: Variables,
+  nodes: readonly Node[],
+): readonly VarsSource[] {
+  const place = { project, folder: play.folder, file: play.node.source.path };
+  const sources: VarsSource[] = [];
+  let condition: string | undefined;
+  const gaps: { open?: Gap | undefined; last?: Gap | undefined } = {};
+  for (const node of nodes) {
+    const written = textOf(node) ?? '';
+    const names = resolveName(variables, written, node);
+    const results = names.map((name) => {
+      const located = keep(play, `${name.reach} ${name.text}`, () =>
+        locateResolved(place, 'vars', name),
+      );
+      gaps.last = noteUnlocated(project, located, { ...name, written }, node);
+      if (name.reach === 'open') gaps.open ??= gaps.last;
+      return located;
+    });
+    if (names.length > 1 || results.some(({ isKnown }) => !isKnown))
+      condition ??= `depending on \`${written}\``;
+    for (const from of results.flatMap(({ paths }) => paths))
+      sources.push({ kind: 'vars_files', from, condition });
+    if (results.every((one) => one.isKnown && (one.paths.length > 0 || one.isOutside === true)))
+      break;
+  }
+  const gap = gaps.open ?? gaps.last;
+  return gap === undefined ? sources : [...sources, { kind: 'vars_files', from: play.node, gap }];
+}

@@ -1,0 +1,316 @@
+/** The layers that a play puts below and above those of the inventory, in Ansible's order of precedence. */
+import { pushAll } from '../../base/data/arrays.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { nowhere } from '../../base/source/source.js';
+import { isReplaceable } from '../../ansible/layers/own-names.js';
+import { lineOf, type RoleUse } from '../playbooks/model.js';
+import { mayBe } from '../playbooks/name-pattern.js';
+import { mapAt, undecidedAt } from '../playbooks/nodes.js';
+import {
+  maySkipInOldest,
+  onCondition,
+  type RoleSources,
+  type VarsSource,
+} from '../playbooks/role-order.js';
+import { isInclude, listLoopVariables } from '../playbooks/tasks.js';
+import { notSet, unknownValue, type Value } from '../playbooks/value.js';
+import { chooseValue, type Rank } from './choose-value.js';
+import { noHost } from './hosts.js';
+import { askView } from './membership.js';
+import { mayComeFromInventory } from './open-world.js';
+import { listGivenVars, listPlayVars, listPrompts, listVarsFiles } from './play-vars.js';
+import { readAnsibleValue } from './situation.js';
+import { visitChanges } from './state.js';
+import type { Exposure, Log, PlayRun, Step, Viewpoint, Write } from './trace.js';
+import { keyOfNames, setsAny, type Names, type PlayLayer, type Stack } from './written-layers.js';
+
+export interface Question extends Viewpoint {
+  readonly names: Names;
+  /**
+   * - `value`: only what decides it. `options`: all that may win, even below a value that is not known.
+   * - `layers`: also the values that it replaces.
+   * - `certain`: it may leave out what only may apply. `written`: nothing that a task writes.
+   */
+  readonly wants: 'value' | 'options' | 'layers' | 'certain' | 'written';
+}
+
+/** `include_vars`, and above it `set_fact` and `register`. */
+const ofTasks: readonly Rank<Question>[] = [
+  (question) => listLoaded(findLoads(question, 'variables'), question),
+  (question) => replacing(listWritten(question.step.run.state.facts, question)),
+];
+
+const ofLoadedFacts: Rank<Question> = (question) =>
+  listLoaded(findLoads(question, 'facts'), question);
+
+/** Lowest first. */
+export const belowInventory: readonly Rank<Question>[] = [
+  (question) => listExposed(question, 'defaults'),
+  ({ step, names }) => step.scope.role().defaults(names),
+];
+
+export const aboveInventory: readonly Rank<Question>[] = [
+  listAdded,
+  ofLoadedFacts,
+  ({ step, names }) => replacing(listPlayVars(step.run, names)),
+  ({ step, names }) => listPrompts(step.run, names),
+  (question) => listVarsFiles(question, question.names),
+  (question) => listExposed(question, 'vars'),
+  ({ step, names }) => step.scope.role().vars(names),
+  ({ step, names }) => replacing(step.run.interpreter.layers.load(listTaskVars(step), names)),
+  (question) => (question.wants === 'layers' ? listUnread(question) : []),
+  ...ofTasks,
+  ({ step, names }) => step.scope.role().params(names),
+  (question) => replacing(listParams(question)),
+  ({ step, names }) => listGivenVars(step.run, names),
+];
+
+/** The ranks that `hostvars` has above the inventory. It has nothing of a play or a role. */
+export const aboveInHostvars: readonly Rank<Question>[] = [
+  listAdded,
+  ofLoadedFacts,
+  ...ofTasks,
+  ({ step, names }) => listGivenVars(step.run, names),
+];
+
+export const inHostvars: readonly Rank<Question>[] = [listUnread, askInventory, ...aboveInHostvars];
+
+const withoutUnread = oncePerObject((ranks: readonly Rank<Question>[]) =>
+  ranks.map(
+    (rank) => (question: Question) => rank(question).filter(({ isUnread }) => isUnread !== true),
+  ),
+);
+
+/** The value that some ranks give a variable. */
+export function readRanks(
+  ranks: readonly Rank<Question>[],
+  { step, host, isTesting = false }: Viewpoint,
+  name: string,
+): Value {
+  step.run.namesRead.add(name);
+  const asked = step.run.interpreter.takesVisible ? withoutUnread(ranks) : ranks;
+  const value = chooseValue(asked, { step, host, isTesting, names: [name], wants: 'value' }, name);
+  const { hosts, sharing } = step.run.interpreter;
+  const isHole =
+    value === notSet &&
+    hosts.world !== undefined &&
+    mayComeFromInventory(name) &&
+    sharing.ask(hosts.world.isStandIn, host);
+  return isHole ? ofUnseenInventory : value;
+}
+
+const ofUnseenInventory = unknownValue('input', nowhere);
+
+/** One of Ansible's own variables. Undefined if the host's own value, or a layer of the ranks `above` it, may replace it. */
+export function readMagic(
+  viewpoint: Viewpoint,
+  name: string,
+  above = aboveInventory,
+): Value | undefined {
+  if (!isReplaceable(name)) return readAnsibleValue(viewpoint, name);
+  const question: Question = { ...viewpoint, names: [name], wants: 'layers' };
+  const isReplaced =
+    above.some((rank) => rank(question).some(({ vars }) => setsAny(vars, [name]))) ||
+    (viewpoint.host !== noHost && askView(viewpoint, (view) => view.replacesMagic(name)));
+  return isReplaced ? undefined : readAnsibleValue(viewpoint, name);
+}
+
+export function askInventory(question: Question): readonly PlayLayer[] {
+  const [name = ''] = question.names ?? [];
+  return question.host === noHost ? [] : askView(question, (view) => view.listLayers(name));
+}
+
+/** The `vars` of the blocks and includes around a step, and of its task. */
+export function listTaskVars({ scope, task }: Step): readonly VarsSource[] {
+  return task === undefined || task.vars.length === 0
+    ? scope.vars
+    : [...scope.vars, ...task.vars.map((from): VarsSource => ({ kind: 'task vars', from }))];
+}
+
+function listParams({ step, host, names, wants }: Question): readonly PlayLayer[] {
+  const { scope, run } = step;
+  const sources = scope.params.flatMap((param) => {
+    if (!('sourceOf' in param)) return param;
+    const isWanted = host !== noHost && (names?.some((name) => param.names.includes(name)) ?? true);
+    return (isWanted ? param.sourceOf(host) : undefined) ?? [];
+  });
+  const all = wants === 'value' ? sources : [...sources, ...listOwnItems(step)];
+  return run.interpreter.layers.load(all, names);
+}
+
+/** A task with a loop is one step. What it evaluates gets each item in turn, but its layers only have their name. */
+export function listOwnItems({ task }: Step): readonly VarsSource[] {
+  return task === undefined || isInclude(task) ? [] : itemSources(task);
+}
+
+const itemSources = oncePerObject((task: NonNullable<Step['task']>): readonly VarsSource[] =>
+  listLoopVariables(task).map((name) => ({
+    kind: 'loop_var',
+    from: mapAt(task.node, [[name, undecidedAt(task.node)]]),
+    condition: 'only there',
+  })),
+);
+
+/**
+ * The roles that are added while the play runs come after those that are loaded with it. A repeated import
+ * only may come that late, but it applies in any case, so it is also the lowest layer.
+ */
+function listExposed(question: Question, part: keyof RoleSources): readonly PlayLayer[] {
+  const { run } = question.step;
+  const loaded = run.exposed()[part](question.names);
+  if (run.exposures.length === 0 || question.host === noHost) return loaded;
+  const load = (sources: readonly VarsSource[]): readonly PlayLayer[] =>
+    run.interpreter.layers.load(sources, question.names).toReversed();
+  const added: PlayLayer[] = [];
+  const repeated = new Set<PlayLayer>();
+  const later = new Set<RoleUse>();
+  visitChanges(findExposures(run, question.names), question, (exposure, isCertain) => {
+    // Of the repeats of one import, only the last counts.
+    if (exposure.isRepeated === true && later.has(exposure.use)) return false;
+    if (isCertain) later.add(exposure.use);
+    const sources = isCertain ? exposure[part] : asUnexposed(exposure)[part];
+    const isRepeated = isCertain && exposure.isRepeated === true;
+    if (isRepeated) for (const layer of load(sources)) repeated.add(layer);
+    const layers = load(isRepeated ? maySkipInOldest(sources) : sources);
+    pushAll(added, layers);
+    return question.wants === 'value' && layers.some(isWinner);
+  });
+  if (added.length === 0) return loaded;
+  const layers = [...loaded, ...added.reverse()];
+  if (repeated.size === 0) return layers;
+  for (const layer of layers) repeated.delete(layer);
+  return [...[...repeated].reverse(), ...layers];
+}
+
+const asUnexposed = oncePerObject(({ use, defaults, vars }: Exposure): RoleSources => {
+  const condition = `after the task at ${lineOf(use.node)}`;
+  return { defaults: onCondition(defaults, condition), vars: onCondition(vars, condition) };
+});
+
+/** Those whose roles set one of the names. */
+export function findExposures(run: PlayRun, names: Names): readonly Write<Exposure>[] {
+  const { keep, layers } = run.interpreter;
+  const list = keep(run.exposures, keyOfNames(names), () => ({
+    writes: [] as Write<Exposure>[],
+    taken: 0,
+  }));
+  const sets = ({ defaults, vars }: Exposure): boolean =>
+    layers.load([...defaults, ...vars], names).length > 0;
+  for (const write of run.exposures.slice(list.taken))
+    if (write.guesses(noHost).some(sets)) list.writes.push(write);
+  list.taken = run.exposures.length;
+  return list.writes;
+}
+
+export function isWinner({ condition, hidesLower, combines }: PlayLayer): boolean {
+  return combines === 'replace' && (condition === undefined || hidesLower === true);
+}
+
+/** The variables of `add_host` are the host's own in the inventory, so its `host_vars` beat them. */
+function listAdded(question: Question): readonly PlayLayer[] {
+  return listWritten(question.step.run.state.added, question).filter(
+    ({ vars }) =>
+      !askView(question, (view) => vars.entries.some(({ key }) => view.hasInHostVars(key))),
+  );
+}
+
+/** An answer lists no more of the writes of one variable. */
+const maxWrites = 32;
+
+const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({
+  ...layer,
+  condition: layer.condition ?? '',
+  hidesLower: false,
+}));
+
+/** For a value, these count only if nothing sets the variable. */
+export function listUnread(question: Question): readonly PlayLayer[] {
+  return listLoaded(question.step.run.state.unread, question);
+}
+
+/** The tasks that load a file with one of the names, either as variables or as facts. */
+function findLoads({ step, names }: Question, as: 'variables' | 'facts'): readonly Write<Stack>[] {
+  const { loaded, loadedAsFacts } = step.run.state;
+  if (loadedAsFacts.size === 0) return as === 'facts' ? [] : loaded.find(names);
+  return loaded.find(names).filter((write) => loadedAsFacts.has(write) === (as === 'facts'));
+}
+
+function listLoaded(writes: readonly Write<Stack>[], question: Question): readonly PlayLayer[] {
+  const { names, host, wants, step } = question;
+  if (writes.length === 0 || host === noHost || wants === 'written') return [];
+  const isUnread = writes === step.run.state.unread;
+  const layers = new Set<PlayLayer>();
+  const seen = new Set<Stack>();
+  const endsAtWinner = wants === 'value' || wants === 'options';
+  visitChanges(writes, question, (stack, isCertain) => {
+    if (!isCertain && seen.size === seen.add(stack).size) return false;
+    const unknown = endsAtWinner ? stack.giveUp?.(names?.[0] ?? '') : undefined;
+    if (unknown !== undefined) return layers.add(unknown).size > 0;
+    const own = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));
+    for (const layer of own.toReversed()) layers.add(layer);
+    if (endsAtWinner) return isUnread || own.some((layer) => isWinner(layer) && !layer.isUnread);
+    return names?.length === 1 && !isUnread && layers.size >= maxWrites;
+  });
+  return [...layers].reverse();
+}
+
+function listWritten(log: Log, question: Question): readonly PlayLayer[] {
+  const { names, host, wants } = question;
+  const writes = host === noHost || wants === 'written' ? [] : log.find(names);
+  if (writes.length === 0) return [];
+  const layers = new Set<PlayLayer>();
+  const settled = new Set<string>();
+  const isOne = names?.length === 1;
+  const visit = (layer: PlayLayer, isCertain: boolean): boolean => {
+    if (!maySet(layer, names)) return false;
+    const seen = isCertain ? layer : asPossible(layer);
+    layers.add(seen);
+    if (!isOne) {
+      if ((isWinner(seen) && seen.condition === undefined) || seen.kind === 'register')
+        for (const { key } of seen.vars.entries) settled.add(key);
+      return false;
+    }
+    if (wants === 'value') return isWinner(seen) || seen.result?.kind === 'unknown';
+    return wants === 'options' ? isWinner(seen) : layers.size >= maxWrites;
+  };
+  // An answer about many variables does without the values that they replace.
+  const isSettled = (write: Write<PlayLayer>): boolean => {
+    if (wants === 'certain' && isOfOtherGuess(write, question)) return true;
+    const own = log.namesOf(write);
+    return typeof own === 'object' && own.every((name) => settled.has(name));
+  };
+  visitChanges(writes, question, visit, isOne ? undefined : isSettled);
+  return [...layers].reverse();
+}
+
+function isOfOtherGuess({ step: { scope } }: Write<unknown>, { step }: Question): boolean {
+  return scope.conditions.some((one) => one.isGuess && step.scope.conditions[one.depth] !== one);
+}
+
+function maySet({ vars, result }: PlayLayer, names: Names): boolean {
+  if (setsAny(vars, names)) return true;
+  const key = result && vars.entries[0]?.key;
+  return key !== undefined && names?.some((name) => mayBe(key, name)) === true;
+}
+
+const reduced = oncePerObject((_layer: PlayLayer) => new Map<string, PlayLayer>());
+
+/** Within some ranks, a map replaces an earlier one even where Ansible merges maps. */
+export function replacing(layers: readonly PlayLayer[]): readonly PlayLayer[] {
+  if (layers.length < 2 || layers[0]?.combines !== 'merge') return layers;
+  const later = new Set<string>();
+  return layers
+    .toReversed()
+    .flatMap((layer) => {
+      const { vars, condition } = layer;
+      const entries = vars.entries.filter(({ key }) => !later.has(key));
+      for (const { key, value } of condition === undefined ? entries : [])
+        if (value.kind === 'map') later.add(key);
+      if (entries.length === vars.entries.length) return layer;
+      const key = entries.map((entry) => entry.key).join('\n');
+      return key === ''
+        ? []
+        : memo(reduced(layer), key, () => ({ ...layer, vars: { ...vars, entries } }));
+    })
+    .reverse();
+}

@@ -1,0 +1,156 @@
+/** What a host sees at a step: the value of one variable for a template, or the layers for an explanation. */
+import { memo } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { PlayLayers } from '../../ansible/layers/play-view.js';
+import { dropRepeatsOf } from '../playbooks/role-order.js';
+import { knownValue, notSet, nodeOf, unknownValue, type Value } from '../playbooks/value.js';
+import type { Variables } from '../playbooks/variables.js';
+import type { Rank } from './choose-value.js';
+import { mayBeComputed } from './computed-names.js';
+import { noHost } from './hosts.js';
+import { lookupsOfHost } from './hostvars.js';
+import { findKeyword, keywordVariables } from './keyword-variables.js';
+import { membersAt } from './membership.js';
+import { listGivenFacts } from './play-vars.js';
+import {
+  aboveInHostvars,
+  aboveInventory,
+  askInventory,
+  belowInventory,
+  isWinner,
+  listUnread,
+  readMagic,
+  readRanks,
+  type Question,
+} from './ranks.js';
+import { readAnsibleValue } from './situation.js';
+import { finderAt } from './sources.js';
+import type { Interpreter, Step, Viewpoint } from './trace.js';
+import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
+
+const allRanks = [listUnread, ...belowInventory, askInventory, ...aboveInventory];
+
+/** The value as it is written, so it may be a template. Those of `set_fact` are evaluated. */
+export function read(viewpoint: Viewpoint, name: string): Value {
+  const value = readRanks(allRanks, viewpoint, name);
+  return value === notSet && mayBeComputed(viewpoint.step, name)
+    ? unknownValue('input', viewpoint.step.node)
+    : value;
+}
+
+/** The layers that may give a variable its value, lowest first. Files that were not read are left out. */
+export function listPossibleLayers({ step, host }: Viewpoint, name: string): readonly PlayLayer[] {
+  step.run.namesRead.add(name);
+  const layers = allRanks
+    .flatMap((rank) => rank({ step, host, names: [name], wants: 'options' }))
+    .filter(({ isUnread }) => isUnread !== true);
+  return layers.slice(Math.max(layers.findLastIndex(isWinner), 0));
+}
+
+/** What Ansible gives a name that nothing sets. Undefined if that is not known, as for the address of a delegated task. */
+export function readDefault(viewpoint: Viewpoint, name: string): Node | undefined {
+  if (
+    name !== 'ansible_host' ||
+    isDelegated(viewpoint.step) ||
+    read(viewpoint, 'ansible_ssh_host') !== notSet
+  )
+    return undefined;
+  return nodeOf(readAnsibleValue(viewpoint, 'inventory_hostname') ?? notSet);
+}
+
+function isDelegated({ scope, node }: Step): boolean {
+  return [...scope.keywords, node].some(
+    (owner) => nodeAt(owner, 'delegate_to') ?? nodeAt(owner, 'local_action'),
+  );
+}
+
+/** What a keyword such as `remote_user` gives a name that nothing sets. Undefined if no keyword does. */
+export function readFromKeyword(viewpoint: Viewpoint, name: string): Value | undefined {
+  const { step } = viewpoint;
+  const { keyword, alias } = keywordVariables.get(name) ?? {};
+  const written =
+    keyword === undefined || viewpoint.ignoresKeywords ? undefined : findKeyword(step, keyword);
+  if (written === undefined || (alias !== undefined && read(viewpoint, alias) !== notSet))
+    return undefined;
+  // The variables of the host that a task is delegated to beat the keyword.
+  const value = isDelegated(step)
+    ? undefined
+    : nodeOf(variablesAt({ ...viewpoint, ignoresKeywords: true }).evaluate(written));
+  return value?.kind === 'string' ? knownValue(value) : unknownValue('run-time', written, name);
+}
+
+/** Use it within one computation for one host, since it remembers what it has read. */
+export function variablesAt(viewpoint: Viewpoint): Variables {
+  const values = new Map<string, Value>();
+  return viewpoint.step.run.interpreter.templates.open({
+    read: (name) => memo(values, name, () => read(viewpoint, name)),
+    readMagic: (name) => readMagic(viewpoint, name),
+    members: membersAt(viewpoint.step),
+    readDefault: (name) => readDefault(viewpoint, name),
+    // The start of a play reads `vars_files`, before any task has keywords.
+    readFromKeyword:
+      viewpoint.step.kind === 'play' ? undefined : (name) => readFromKeyword(viewpoint, name),
+    facts: listGivenFacts(viewpoint.step),
+    openFinder: finderAt(viewpoint.step),
+    lookupsOf: viewpoint.host === noHost ? undefined : (host) => lookupsOfHost(viewpoint, host),
+  });
+}
+
+/** The certain layers, to be folded with those of the inventory. */
+export interface ScopeLayers extends PlayLayers {
+  /** The same, with those that only may apply in their places. */
+  readonly possible: Readonly<Record<keyof PlayLayers, readonly PlayLayer[]>>;
+}
+
+/** Steps and hosts with the same layers get the same object. */
+export function listLayers(step: Step, host: string, names: Names): ScopeLayers {
+  const { keep, sharing } = step.run.interpreter;
+  const list = (one: string): ScopeLayers => collect({ step, host: one, names, wants: 'layers' });
+  return step.isLoading
+    ? list(noHost)
+    : keep(step, keyOfNames(names), () => sharing.share(list))(host);
+}
+
+/** The layers of all variables that certainly apply. */
+export function listCertainLayers(step: Step, host: string): PlayLayers {
+  const { keep, sharing } = step.run.interpreter;
+  return keep(step, listCertainLayers, () =>
+    sharing.share((one) => collect({ step, host: one, names: undefined, wants: 'certain' })),
+  )(step.isLoading ? noHost : host);
+}
+
+/** Like `listLayers`, but without what tasks have written. */
+export function listWrittenLayers(step: Step, host: string, names?: Names): ScopeLayers {
+  const { keep, sharing } = step.run.interpreter;
+  return keep(step, `written ${names?.join() ?? '*'}`, () =>
+    sharing.share((one) => collect({ step, host: one, names, wants: 'written' })),
+  )(host);
+}
+
+/** Like `listLayers`, but only those that `hostvars` has. */
+export function listHostvarsLayers(step: Step, host: string, names: Names): ScopeLayers {
+  return collect({ step, host, names, wants: 'layers' }, [], aboveInHostvars);
+}
+
+function collect(question: Question, below = belowInventory, above = aboveInventory): ScopeLayers {
+  const ask = (ranks: readonly Rank<Question>[]): readonly PlayLayer[] => {
+    const layers = ranks.flatMap((rank) => rank(question));
+    return layers.length < 2 ? layers : dropRepeatsOf(layers, ({ vars }) => vars);
+  };
+  return toScopeLayers(question.step.run.interpreter, ask(below), ask(above));
+}
+
+export function toScopeLayers(
+  { keep, sharing }: Interpreter,
+  below: readonly PlayLayer[],
+  above: readonly PlayLayer[],
+): ScopeLayers {
+  const isCertain = ({ condition }: PlayLayer): boolean => condition === undefined;
+  const key = `${below.map(sharing.numberOf).join()} ${above.map(sharing.numberOf).join()}`;
+  return keep(toScopeLayers, key, () => ({
+    below: below.filter(isCertain),
+    above: above.filter(isCertain),
+    possible: { below, above },
+  }));
+}

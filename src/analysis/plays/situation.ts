@@ -1,0 +1,97 @@
+/** Describes a step to the table of Ansible's own variables, `../templates/magic-variables.ts`. */
+import { basename } from 'node:path';
+import { nowhere } from '../../base/source/source.js';
+import { isStandInName } from '../../base/text/stand-in-names.js';
+import { isReplaceable } from '../../ansible/layers/own-names.js';
+import type { Role } from '../playbooks/model.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
+import { textAt, listAt } from '../playbooks/nodes.js';
+import { knownValue, notSet, unknownValue, type Value } from '../playbooks/value.js';
+import {
+  magicVariables,
+  type PlaySituation,
+  type Situation,
+} from '../templates/magic-variables.js';
+import { noHost, otherHost } from './hosts.js';
+import { askView } from './membership.js';
+import type { Viewpoint, Step } from './trace.js';
+
+/**
+ * The value that Ansible gives a name, even if the project replaces it. Undefined for any other name, and
+ * for an unknown value that is not set everywhere, such as `role_name`.
+ */
+export function readAnsibleValue(viewpoint: Viewpoint, name: string): Value | undefined {
+  const value = magicVariables.get(name)?.(situationAt(viewpoint));
+  if (value === undefined)
+    return isReplaceable(name) ? unknownValue('run-time', nowhere, name) : undefined;
+  if (value === null) return notSet;
+  if (typeof value === 'string') return knownValue(textAt(nowhere, value));
+  if (typeof value === 'boolean') return knownValue({ ...nowhere, kind: 'bool', value });
+  return 'kind' in value ? value : knownValue(listAt(nowhere, value));
+}
+
+function situationAt(viewpoint: Viewpoint): Situation<Value> {
+  const { step, host } = viewpoint;
+  const { project, hosts, sharing, flags } = step.run.interpreter;
+  const role = step.use?.role;
+  return {
+    host() {
+      if (hosts.world && sharing.ask(isStandInName, host)) return undefined;
+      // The answer is the host itself, so no other host shares the result.
+      return [noHost, otherHost].includes(sharing.ask(String, host)) ? undefined : host;
+    },
+    groupNames: () =>
+      host === noHost ? undefined : askView(viewpoint, (view) => view.readGroupNames()),
+    inventoryFiles: hosts.files,
+    inventoryFolders: hosts.files.length === 0 ? project.inventoryFolders : undefined,
+    playbookDir: step.play.folder.path,
+    role: role && {
+      path: role.path,
+      name: role.collection === undefined ? role.name : basename(role.path),
+      collection: role.collection,
+    },
+    play: step.isLoading || step.play.service ? undefined : describePlay(step),
+    flags,
+  };
+}
+
+function describePlay(step: Step): PlaySituation<Value> {
+  const { play, use, parents, run } = step;
+  const { keep, sharing } = run.interpreter;
+  return {
+    name: () => (isTemplated(play.name ?? '') ? undefined : play.name),
+    role: () => use && qualifyName(use.role),
+    parentRoles() {
+      if (use === undefined || parents.length === 0) return undefined;
+      // Ansible lists the roles that include or import, and leaves out those that only depend.
+      const areCalls = [...parents.slice(1), use].every(({ how }) => how.endsWith('_role'));
+      return areCalls
+        ? parents.map(({ role }) => ({ name: qualifyName(role), path: role.path })).reverse()
+        : undefined;
+    },
+    hosts: () =>
+      step.hasEnded === undefined
+        ? keep(run, readPlayHosts, () => sharing.apart(() => readPlayHosts(step)))
+        : undefined,
+  };
+}
+
+/** It assumes that no host has failed. */
+function readPlayHosts({ run }: Step): Value | undefined {
+  const { hosts, takesVisible } = run.interpreter;
+  const first = run.listHosts().size === 1 ? run.listInOrder() : run.listFirstHosts();
+  const mayHaveMore =
+    hosts.world !== undefined ||
+    !(hosts.isComplete || takesVisible) ||
+    run.state.joins.some(
+      ({ step, written }) =>
+        step.run.index < run.index && written.some(({ kind }) => kind === 'host'),
+    );
+  const areAll =
+    first.length === run.listHosts().size && first.every((host) => run.appliesTo(host) === 'yes');
+  return areAll && !mayHaveMore ? knownValue(listAt(nowhere, first)) : undefined;
+}
+
+function qualifyName({ name, path, collection }: Role): string {
+  return collection === undefined ? name : `${collection}.${basename(path)}`;
+}

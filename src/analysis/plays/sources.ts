@@ -1,0 +1,264 @@
+/**
+ * Finds and reads the templates and files of a task. It reads nothing outside the project, nothing of
+ * Git's own, and nothing that Git ignores, where a vault password often lies.
+ */
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { readBytes } from '../../base/platform/read-bytes.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { byteOrderMark } from '../../base/source/decode.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { nowhere } from '../../base/source/source.js';
+import { dictOf, stopAt, type Raw, type Unknown } from '../../formats/jinja/expressions.js';
+import {
+  anything,
+  decisive,
+  type Finder,
+  type Inputs,
+} from '../../formats/jinja/template-files.js';
+import { createIgnoreTest } from '../../ansible/files/ignored-paths.js';
+import { matchHosts } from '../../ansible/output/host-pattern.js';
+import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
+import { unknownFor } from '../templates/convert-value.js';
+import type { HostVariables } from '../templates/template-inventory.js';
+import { countWrites } from './state.js';
+import type { Interpreter, Step } from './trace.js';
+import type { Hosts } from './hosts.js';
+import { placeOf } from './find-files.js';
+import { wildcard } from '../playbooks/name-pattern.js';
+import { expandPattern, locate, listBases } from '../playbooks/locate-files.js';
+import { maxLength, type ProjectFiles } from '../playbooks/project-files.js';
+import type { SecretOptions } from '../templates/read-secret.js';
+
+export interface Access extends SecretOptions {
+  readonly files: ProjectFiles;
+  /** Inputs name files from here, so that two copies of a project have the same. */
+  readonly root: string;
+  /** The hosts for the lookup `inventory_hostnames`. */
+  readonly hosts: Hosts;
+  readonly isIgnored: (path: string) => boolean;
+}
+
+/** Where a task or a config looks for files. */
+export interface Search {
+  /** The first file or folder with that name. */
+  readonly locate: (subfolder: 'templates' | 'files', name: string) => string | undefined;
+  /** The folders that are searched for a pattern without a folder, until one has a match. */
+  readonly listFolders?: () => readonly string[];
+  /** The folder of its role. An installed role may read its own files, although Git ignores them. */
+  readonly home: string | undefined;
+  /** True if earlier tasks may have changed the groups. */
+  readonly mayHaveJoins?: boolean;
+}
+
+export function accessOf({ project, hosts }: Interpreter, secrets: SecretOptions = {}): Access {
+  const { files, root, inventoryFolders } = project;
+  const isIgnored = files.all.keep(project, 'ignored', () =>
+    createIgnoreTest(files.all, [root, ...inventoryFolders]),
+  );
+  return { ...secrets, files, root, hosts, isIgnored };
+}
+
+export function searchAt(step: Step): Search {
+  const place = placeOf(step);
+  return {
+    home: place.role?.path,
+    listFolders: () => listBases(place, 'files'),
+    locate: (subfolder, name) => locate(place, subfolder, name).paths[0],
+    mayHaveJoins: countWrites(step.run.state.joins, step.until) > 0,
+  };
+}
+
+/** A template in `hostvars` finds only the files of the playbook. */
+export function outsideRoles(step: Step): Step {
+  return { ...step, use: undefined, parents: [], node: step.play.node };
+}
+
+const withoutSecrets = oncePerObject((interpreter: Interpreter) => accessOf(interpreter));
+
+/** For the lookups in the variables of a step. */
+export function finderAt(step: Step, access?: Access): NonNullable<HostVariables['openFinder']> {
+  return (note) =>
+    openSources(access ?? withoutSecrets(step.run.interpreter), searchAt(step), note);
+}
+
+export type FileContent = { readonly inputs: Inputs } & (
+  | { readonly text: string; readonly unknown?: undefined }
+  | { readonly unknown: Unknown }
+);
+
+export interface Sources extends Finder {
+  readonly used: ReadonlySet<string>;
+  readonly mayRead: (path: string) => boolean;
+  readonly read: (path: string) => FileContent;
+  /** The files below a folder. */
+  readonly listBelow: (folder: string) => readonly string[];
+  /** Names the template whose folder is searched last. */
+  readonly enter: (path: string) => void;
+}
+
+export const notReadable = 'it is missing, outside the project or ignored by Git';
+
+export function openSources(
+  access: Access,
+  search: Search,
+  note: (inputs: Inputs) => void,
+): Sources {
+  const { system } = access.files;
+  const used = new Set<string>();
+  let folders: readonly string[] = [];
+  const mayRead = (path: string): boolean => isReadable(access, path, search.home);
+  const read = (path: string): FileContent => {
+    const content = memo(contents(access), path, () => readContent(access, path));
+    if (content.inputs.length > 0) used.add(system.realPath(path));
+    return content;
+  };
+  return {
+    used,
+    mayRead,
+    read,
+    enter(path) {
+      folders = [join(dirname(path), 'templates'), dirname(path)];
+    },
+    load(use, name) {
+      if (use === 'include' && name.split('/').includes('..')) return undefined;
+      const below = use === 'include' ? name.replace(/^\/+/, '') : name;
+      const beside = use === 'include' ? folders.map((folder) => join(folder, below)) : [];
+      const path = [search.locate(use === 'file' ? 'files' : 'templates', below) ?? [], beside]
+        .flat()
+        .find((one) => system.kindOf(one) === 'file');
+      if (path === undefined && use === 'include') return undefined;
+      if (path === undefined || !mayRead(path)) return stop(notReadable);
+      const content = read(path);
+      if (use !== 'include' || content.unknown) note(content.inputs);
+      if (use !== 'file' && content.unknown) note([anything]);
+      return content.unknown ? stopAt(content.unknown) : { name: path, text: content.text };
+    },
+    list(plugin, term) {
+      if (plugin === 'inventory_hostnames') return listHosts(access, search, term);
+      return plugin === 'fileglob'
+        ? listGlob(access, search, term)
+        : listTree(access, search, term);
+    },
+    listBelow: (folder) =>
+      listBelow(access, search, folder).filter((path) => system.kindOf(path) === 'file'),
+  };
+}
+
+function stop(reason: string): never {
+  return stopAt(unknownFor('unsupported', reason));
+}
+
+function listGlob(access: Access, search: Search, pattern: string): readonly string[] {
+  const mayRead = (path: string): boolean => isReadable(access, path, search.home);
+  if (/[?[]/.test(pattern) || dirname(pattern).includes('*'))
+    return stop('this pattern is not supported');
+  const folder = search.locate('files', dirname(pattern));
+  if (folder === undefined ? /^[/~]/.test(pattern) : !mayRead(folder)) return stop(notReadable);
+  const name = basename(pattern);
+  const folders =
+    (name === pattern ? search.listFolders?.() : undefined) ?? (folder ? [folder] : []);
+  const matches = folders.map((one) =>
+    expandPattern(access.files, one, name.replaceAll('*', wildcard))
+      .filter((path) => name.startsWith('.') || !basename(path).startsWith('.'))
+      .filter((path) => access.files.system.kindOf(path) === 'file' && mayRead(path)),
+  );
+  return matches.find(({ length }) => length > 0)?.toSorted(byCodePoint) ?? [];
+}
+
+/** The files and folders that may be read, also hidden ones. Links to folders are not followed. */
+function listBelow(access: Access, search: Search, folder: string): readonly string[] {
+  const { system } = access.files;
+  const paths = (system.listFolder(folder) ?? [])
+    .map((name) => join(folder, name))
+    .filter((path) => isReadable(access, path, search.home));
+  const isFolder = (path: string): boolean =>
+    system.kindOf(path) === 'folder' && !isLink(access, path);
+  const folders = paths.filter(isFolder);
+  const others = paths.filter((path) => !isFolder(path));
+  return [...folders, ...others, ...folders.flatMap((path) => listBelow(access, search, path))];
+}
+
+function isLink({ files: { system } }: Access, path: string): boolean {
+  return system.realPath(path) !== join(system.realPath(dirname(path)), basename(path));
+}
+
+/** The items of `filetree`. Git keeps neither owners nor times, so these are not known. */
+function listTree(access: Access, search: Search, term: string): readonly Raw[] {
+  const root = search.locate('files', term);
+  if (root === undefined || !isReadable(access, root, search.home)) return stop(notReadable);
+  const ofDisk = unknownFor('run-time', 'it depends on the disk of the controller');
+  return listBelow(access, search, root).map((path) => {
+    const isFile = access.files.system.kindOf(path) === 'file';
+    const plain = isFile ? { state: 'file', src: path } : { state: 'directory' };
+    const fields = {
+      root: root + (term.endsWith('/') ? '/' : ''),
+      path: relative(root, path),
+      ...(isLink(access, path) ? { state: 'link', src: ofDisk } : plain),
+    };
+    const others = 'uid gid owner group mode size mtime ctime'
+      .split(' ')
+      .map((key) => [key, ofDisk] as const);
+    return dictOf([...Object.entries<Raw>(fields), ...others]);
+  });
+}
+
+function listHosts(
+  { hosts }: Access,
+  { mayHaveJoins }: Search,
+  pattern: string,
+): readonly string[] {
+  if (mayHaveJoins === true || !hosts.isComplete)
+    return stopAt(unknownFor('run-time', 'only a run knows the hosts of the groups'));
+  const { value, diagnostics } = matchHosts(
+    hosts.read(),
+    splitPattern({ value: pattern, span: nowhere }),
+  );
+  return diagnostics.some(({ severity }) => severity === 'error') || pattern === ''
+    ? stop('this pattern is not supported')
+    : value;
+}
+
+const contents = oncePerObject((_access: Access) => new Map<string, FileContent>());
+
+function isReadable({ files, isIgnored }: Access, path: string, home: string | undefined): boolean {
+  if (!files.admits(path)) return false;
+  const own = new Set(
+    home === undefined
+      ? []
+      : [home, files.system.realPath(home)].flatMap((one) => pathAndParents(one)),
+  );
+  return [path, files.system.realPath(path)].every(
+    (one) =>
+      !one.split(sep).includes('.git') &&
+      !pathAndParents(one).some((parent) => !own.has(parent) && isIgnored(parent)),
+  );
+}
+
+function readContent({ files, root, decrypt, reveals }: Access, path: string): FileContent {
+  const name = relativePath(root, path);
+  const read = files.all.read(path, maxLength);
+  const raw = readBytes(files.system, path);
+  const bytes = Buffer.from(raw.ok ? raw.value : []);
+  if (!read.ok && !raw.ok)
+    return { unknown: unknownFor('unsupported', 'it cannot be read'), inputs: [] };
+  if (!read.ok) {
+    const text = bytes.toString('latin1');
+    const inputs = [decisive(name, text), { kind: 'file', name, text } as const];
+    return { unknown: unknownFor('unsupported', 'it is binary or too large'), inputs };
+  }
+  // Ansible keeps a byte-order mark.
+  const text =
+    (bytes.toString('utf8', 0, 3) === byteOrderMark ? byteOrderMark : '') + read.value.text;
+  const file = { kind: 'file', name, text } as const;
+  const isUnlocked = files.all.isUnlocked(path);
+  if (!isVaultText(text) && !isUnlocked) return { text, inputs: [file] };
+  const open = isUnlocked ? (): string => text : decrypt;
+  const plain = reveals === true ? open?.(text) : undefined;
+  const inputs = [file, decisive(name, text), { kind: 'secret', name, text: '' } as const];
+  return typeof plain === 'string'
+    ? { text: plain, inputs }
+    : { unknown: unknownFor('encrypted', 'it is encrypted'), inputs };
+}

@@ -1,0 +1,156 @@
+/**
+ * Lists the texts that a template may give, although only a run can evaluate it. Each of these has two:
+ *
+ *     {{ 'deb.j2' if ansible_os_family == 'Debian' else 'rpm.j2' }}
+ *     {{ {'Debian': 'deb.j2', 'RedHat': 'rpm.j2'}[ansible_os_family] }}
+ *     {{ config | basename }}.j2     # if the files of two systems set `config`, or two tasks with conditions
+ *
+ * A variable that stays undefined gives no text, since the task then fails.
+ */
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { shortName, type ExpressionNode, type Statement } from '../../formats/jinja/expressions.js';
+import { parseVariable } from '../../formats/jinja/template-files.js';
+import { textOf } from '../playbooks/fields.js';
+import { isTemplated } from '../playbooks/name-pattern.js';
+import { templateAt, textAt } from '../playbooks/nodes.js';
+import { readsOnlyFacts } from '../playbooks/resolve-name.js';
+import { knownValue, nodeOf } from '../playbooks/value.js';
+import type { Variables } from '../playbooks/variables.js';
+import { listPossibleValues, type PossibleValue } from './possible-values.js';
+import { variablesAt } from './read.js';
+import type { Viewpoint } from './trace.js';
+
+/** The texts that a template may give, in which a fact stays a template. Undefined if they cannot be listed. */
+export type Spellings = readonly string[] | undefined;
+
+/** The most expressions that are followed for one name, and the most texts that it may give. */
+const maxWork = 100;
+
+interface Template extends Viewpoint {
+  readonly text: string;
+  readonly variables: Variables;
+  readonly work: { left: number };
+}
+
+export function spellTemplate(template: Omit<Template, 'work'>): Spellings {
+  return spellText({ ...template, work: { left: maxWork } });
+}
+
+function spellText(template: Template): Spellings {
+  const parsed = parseVariable(template.text);
+  if (!('template' in parsed)) return undefined;
+  const spellBody = (body: readonly Statement[]): Spellings =>
+    inSequence(
+      body.map((statement): Spellings => {
+        if (statement.type === 'text') return [statement.text];
+        if (statement.type === 'output')
+          return spell({ ...template, text: parsed.template.text }, statement.value);
+        if (statement.type !== 'if') return undefined;
+        const { branches } = statement;
+        const withoutElse = branches.every(({ test }) => test !== undefined) ? [''] : [];
+        return anyOf([...branches.map((branch) => spellBody(branch.body)), withoutElse]);
+      }),
+    );
+  return spellBody(parsed.template.statements);
+}
+
+function spell(template: Template, node: ExpressionNode): Spellings {
+  if (template.work.left-- <= 0) return undefined;
+  const result = textOf(evaluate(template, node));
+  if (result !== undefined) return [result];
+  const spellAll = (parts: readonly ExpressionNode[]): readonly Spellings[] =>
+    parts.map((part) => spell(template, part));
+  if (node.type === 'conditional')
+    return node.otherwise && anyOf(spellAll([node.then, node.otherwise]));
+  if (node.type === 'concat') return inSequence(spellAll(node.parts));
+  if (node.type === 'filter' && ['d', 'default'].includes(shortName(node.name))) {
+    const [fallback] = node.args.positional;
+    const given = textOf(evaluate(template, node.value));
+    if (given) return [given];
+    return fallback && anyOf(spellAll([node.value, fallback]));
+  }
+  if (node.type === 'binary' && node.operator === '+' && [node.left, node.right].some(isText))
+    return inSequence(spellAll([node.left, node.right]));
+  const filtered = node.type === 'filter' ? spellFiltered(template, node) : undefined;
+  if (filtered !== undefined) return filtered;
+  const values = listValues(template, node);
+  if (values !== undefined) return anyOf(values.map((value) => spellValue(template, value)));
+  return readsOnlyFacts(codeOf(template, node)) ? ['{{ fact }}'] : undefined;
+}
+
+function isText(node: ExpressionNode): boolean {
+  return node.type === 'constant' && typeof node.value === 'string';
+}
+
+/** These filters take any value as a text. */
+const textFilters = ['basename', 'lower', 'upper', 'trim', 'string', 'replace', 'regex_replace'];
+
+/** Applies a filter to each text that its operand may be. */
+function spellFiltered(
+  template: Template,
+  { name, value, nameSpan, end }: Extract<ExpressionNode, { type: 'filter' | 'test' }>,
+): Spellings {
+  const operands = textFilters.includes(shortName(name)) ? spell(template, value) : undefined;
+  if (operands === undefined || operands.some(isTemplated)) return undefined;
+  const { step, text, variables } = template;
+  const code = templateAt(step.node, `{{ _operand | ${text.slice(nameSpan.start, end)} }}`);
+  const results = operands.map((operand) => {
+    const given = knownValue(textAt(step.node, operand));
+    const withOperand = variables.overlay((asked) => (asked === '_operand' ? given : undefined));
+    return textOf(nodeOf(withOperand.evaluate(code)));
+  });
+  return results.every((result) => result !== undefined) ? results : undefined;
+}
+
+function spellValue(outer: Template, { node, step }: PossibleValue): Spellings {
+  const text = isSensitive(node) ? undefined : textOf(node);
+  const variables = step === outer.step ? outer.variables : variablesAt({ step, host: outer.host });
+  return text === undefined ? undefined : spellText({ ...outer, step, variables, text });
+}
+
+/** The values of a variable or of a key in it. With a key that is not known, these are the values of all keys. */
+function listValues(
+  template: Template,
+  node: ExpressionNode,
+): readonly PossibleValue[] | undefined {
+  if (node.type === 'name')
+    return template.variables.readMagic(node.name)
+      ? undefined
+      : listPossibleValues(template, node.name);
+  if (node.type !== 'attribute' && node.type !== 'item') return undefined;
+  const key = node.type === 'attribute' ? node.name : textOf(evaluate(template, node.key));
+  const result = evaluate(template, node.object);
+  const owners = result
+    ? [{ node: result, step: template.step }]
+    : listValues(template, node.object);
+  const values: PossibleValue[] = [];
+  for (const { node: owner, step } of owners ?? []) {
+    if (owner.kind !== 'map') return undefined;
+    for (const entry of key === undefined ? owner.entries : [findEntry(owner, key)])
+      if (entry) values.push({ node: entry.value, step });
+  }
+  return owners && values;
+}
+
+function codeOf({ text }: Template, { start, end }: ExpressionNode): string {
+  return text.slice(start, end);
+}
+
+function evaluate(template: Template, node: ExpressionNode): Node | undefined {
+  const { variables, step } = template;
+  return nodeOf(variables.evaluate(templateAt(step.node, `{{ ${codeOf(template, node)} }}`)));
+}
+
+export function anyOf(choices: readonly Spellings[]): Spellings {
+  return choices.every((texts) => texts !== undefined) ? [...new Set(choices.flat())] : undefined;
+}
+
+function inSequence(parts: readonly Spellings[]): Spellings {
+  let starts = [''];
+  for (const texts of parts) {
+    if (texts === undefined || starts.length * texts.length > maxWork) return undefined;
+    starts = starts.flatMap((start) => texts.map((text) => start + text));
+  }
+  return starts;
+}

@@ -1,0 +1,214 @@
+/**
+ * Where a variable is set in the whole project, whichever plays and hosts reach the place. Which of
+ * these values a host gets is a question for its layers.
+ * A YAML file that no play loads, such as one for `-e`, is listed only if something reads the variable.
+ */
+import { basename, dirname, join, sep } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { findKind, hasIniForm } from '../../ansible/files/file-kind.js';
+import { listRoles } from '../playbooks/all-files.js';
+import {
+  computesDefinitions,
+  definitionsIn,
+  definitionsInIni,
+  definitionsInInventory,
+  definitionsInMeta,
+  type Definition,
+  type Definitions,
+} from '../playbooks/file-definitions.js';
+import { listNamedFiles } from '../playbooks/loaded-files.js';
+import type { Project } from '../playbooks/model.js';
+import { distinctGaps, type Gap } from '../playbooks/project-files.js';
+import { outlineProject } from '../playbooks/project-walk.js';
+import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { indexNames } from './name-index.js';
+import { listMissing } from './project-gaps.js';
+import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
+
+export type { Definition };
+
+export interface ProjectDefinitions {
+  /** In the order of the files. A file with several names counts once. */
+  readonly definitions: readonly Definition[];
+  /** What could not be read, and may set the variable. */
+  readonly gaps: readonly Gap[];
+}
+
+/**
+ * Without a name, it parses all files and lists every variable. `inventory` has the files of the
+ * inventory, which count also if they are outside the project.
+ */
+export function findDefinitions(
+  project: Project,
+  name: string | undefined,
+  inventory: readonly Source[] = [],
+): ProjectDefinitions {
+  const { system } = project.files;
+  const loaded = listLoaded(project);
+  const paths = new Map<string, string>();
+  const index = indexNames(project);
+  for (const path of name === undefined ? index.paths : index.list(name, computesDefinitions))
+    if (!paths.has(system.realPath(path)) || system.realPath(path) === path)
+      paths.set(system.realPath(path), path);
+  // A play can also load a file that no walk finds, such as a hidden one.
+  for (const path of loaded.kinds.keys()) memo(paths, path, () => path);
+  for (const { path } of inventory) paths.delete(system.realPath(path));
+  const inFiles = [...paths.values()].map((path) => searchFile(project, path, name));
+  return {
+    definitions: [
+      ...inventory.flatMap((source) => readInventory(project, source)(name)),
+      ...inFiles.flatMap(({ definitions }) => definitions),
+    ],
+    gaps: distinctGaps([
+      ...listMissing(project),
+      ...loaded.gaps,
+      ...inFiles.flatMap(({ gaps }) => gaps),
+    ]),
+  };
+}
+
+/**
+ * The keys in the maps of variables that may be meant for a host, whether or not anything loads them.
+ * Roles and the files of other hosts, of which there may be thousands, are not read.
+ */
+export function findSetFor({ files, root }: Project, name: string, host: string): readonly Span[] {
+  const { files: walked, varsParents } = outlineProject(files.all, root);
+  const inVarsFolders = varsParents
+    .flatMap((folder) => varsKinds.map((kind) => join(folder, kind)))
+    .filter((folder) => files.system.kindOf(folder) === 'folder' && files.admits(folder))
+    .flatMap((folder) =>
+      files
+        .listFiles(folder)
+        .filter((path) => basename(folder) === 'group_vars' || path.startsWith(join(folder, host))),
+    );
+  const setsName = (text: string): boolean =>
+    text.startsWith(`${name}:`) || text.includes(`\n${name}:`);
+  const others = walked.filter(
+    (path) => /\.ya?ml$/.test(path) && !isTemplateFile({ files, root }, path),
+  );
+  return [...inVarsFolders, ...others].flatMap((path) => {
+    const map = files.readIf(path, setsName) && files.parseIf(path).root;
+    return map?.kind === 'map' ? definitionsIn(map)(name).flatMap(({ key }) => key ?? []) : [];
+  });
+}
+
+const nothing: ProjectDefinitions = { definitions: [], gaps: [] };
+
+const purposes = oncePerObject((_project: Project) => new Map<string, Purpose | undefined>());
+
+const mayComputeNames = oncePerObject(({ text }: Source) => computesDefinitions(text));
+
+function searchFile(project: Project, path: string, name: string | undefined): ProjectDefinitions {
+  const { files } = project;
+  const purpose = memo(purposes(project), path, () => findPurpose(project, path));
+  if (purpose === undefined) return nothing;
+  const source = files.readIf(path, (text) => !isVaultText(text));
+  if (source && !mayComputeNames(source) && !source.text.includes(name ?? '')) return nothing;
+  const inInventory = source && purpose.kind === 'file' && searchInventory(project, source, name);
+  if (inInventory) return { definitions: inInventory, gaps: [] };
+  if (purpose.kind === 'file' && !/\.ya?ml(?:\.sample)?$/.test(path)) return nothing;
+  const { root, gap } = files.parseIf(path);
+  if (root === undefined) return { definitions: [], gaps: gap ? [gap] : [] };
+  const definitions = (purpose.kind === 'role_params' ? definitionsInMeta : definitionsIn)(root);
+  return {
+    definitions: definitions(name).map((own) =>
+      own.kind === 'file' ? { ...own, ...purpose } : own,
+    ),
+    gaps: [],
+  };
+}
+
+/** Undefined if the file is not an inventory. */
+function searchInventory(
+  project: Project,
+  source: Source,
+  name: string | undefined,
+): readonly Definition[] | undefined {
+  const kind = findKind(source);
+  if (kind !== 'typed' && kind !== 'static' && kind !== 'dynamic') return undefined;
+  const own = readInventory(project, source)(name);
+  // A map of variables may look like an inventory, because one of its values has the key `hosts`.
+  return own.length > 0 || kind !== 'static' ? own : undefined;
+}
+
+function readInventory({ files }: Project, source: Source): Definitions {
+  if (findKind(source) === 'static' && hasIniForm(source.path, source.text))
+    return definitionsInIni(source);
+  const { root } = files.all.texts.parseTyped(source).value;
+  return root === undefined ? () => [] : definitionsInInventory(root);
+}
+
+type Purpose = Pick<Definition, 'kind' | 'owner'>;
+
+const partsOfRoles: Readonly<Record<string, Definition['kind']>> = {
+  defaults: 'role_defaults',
+  vars: 'role_vars',
+  meta: 'role_params',
+  tasks: 'file',
+  handlers: 'file',
+};
+
+/** What the keys of a map in this file are. Undefined if the file cannot set variables. */
+function findPurpose(project: Project, path: string): Purpose | undefined {
+  const loadedAs = listLoaded(project).kinds.get(project.files.system.realPath(path));
+  const { kind: folderKind, inner } = classifyPath(project, path);
+  const names = inner.split(sep);
+  const isYaml = /^[^.]+$|\.(?:ya?ml|json)$/.test(basename(path));
+  const isInVarsFolder = folderKind === 'group_vars' || folderKind === 'host_vars';
+  if (isInVarsFolder && (isYaml || names.length === 1) && !path.endsWith('~')) {
+    return { kind: folderKind, owner: names[0]?.replace(/\.(?:ya?ml|json)$/, '') };
+  }
+  const [role, part = ''] = findRolePart(project, path) ?? [];
+  const kind = partsOfRoles[part];
+  if (isYaml && (kind === 'role_defaults' || kind === 'role_vars')) return { kind, owner: role };
+  if (loadedAs !== undefined) return { kind: loadedAs };
+  if (role !== undefined) return isYaml && kind !== undefined ? { kind } : undefined;
+  return path.endsWith('.j2') || folderKind === 'templates' ? undefined : { kind: 'file' };
+}
+
+const rolesByPath = oncePerObject(
+  (project: Project) => new Map(listRoles(project).installed.map(({ path, name }) => [path, name])),
+);
+
+/** The innermost role around a file, and its folder that has the file. A role need not be in use. */
+function findRolePart(project: Project, path: string): readonly [string, string] | undefined {
+  const { system } = project.files;
+  const { role, isInRoles } = classifyPath(project, path);
+  for (let part = dirname(path); part !== dirname(part); part = dirname(part)) {
+    if (part === project.root) break;
+    const home = dirname(part);
+    const name = rolesByPath(project).get(home) ?? rolesByPath(project).get(system.realPath(home));
+    if (name !== undefined) return [name, basename(part)];
+    if (home === role && (isInRoles || !project.plays.some((play) => play.folder.path === role)))
+      return [basename(role), basename(part)];
+  }
+  return undefined;
+}
+
+/** The real paths of the files of `vars_files` and `include_vars`, and the names that lead to none. */
+const listLoaded = oncePerObject((project: Project) => {
+  const { files } = project;
+  const kinds = new Map<string, Definition['kind']>();
+  const gaps: Gap[] = [];
+  const references = listNamedFiles(project);
+  // Of several names, as with `first_found` or a list in `vars_files`, only one is needed.
+  const served = new Set(references.flatMap(({ paths, span }) => (paths.length > 0 ? span : [])));
+  for (const { how, paths, span, text, isTemplated } of references) {
+    const admitted = paths.filter((path) => files.admits(path));
+    for (const path of admitted)
+      if (!isTemplated || /\.(?:ya?ml|json)$/.test(path))
+        memo(kinds, path, () => (how === 'vars_files' ? how : 'include_vars'));
+    if (admitted.length > 0 || (paths.length === 0 && served.has(span))) continue;
+    const [kind, reason]: readonly [Gap['kind'], string] = isTemplated
+      ? ['templated', 'is a name that only a run decides']
+      : ['missing-file', 'does not exist'];
+    gaps.push(
+      paths.length > 0
+        ? files.note('outside', text, span, `\`${text}\` is outside the project`)
+        : files.note(kind, text, span, `\`${text}\` ${reason}`),
+    );
+  }
+  return { kinds, gaps };
+});

@@ -1,0 +1,35 @@
+/** The other paths that the symbolic links of a project give a file. */
+import { join } from 'node:path';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import type { Files } from '../../ansible/files/files.js';
+import { maxEntries } from '../playbooks/project-files.js';
+
+interface Link {
+  readonly path: string;
+  readonly target: string;
+}
+
+/** `path` is a real path. A folder, such as a submodule, also has the links that lead into it. */
+export function listLinkedPaths(all: Files, root: string, path: string): readonly string[] {
+  return all
+    .keep(listLinks, root, () => listLinks(all, root))
+    .flatMap((link) => {
+      if (isWithin(link.target, path)) return join(link.path, relativePath(link.target, path));
+      return isWithin(path, link.target) ? link.path : [];
+    });
+}
+
+/** A link to a folder around it, as in the tests of a role, would give every file another path. */
+function listLinks(all: Files, root: string): readonly Link[] {
+  const { system } = all;
+  const folders = [root];
+  const skipsFolder = (folder: string): boolean => {
+    folders.push(folder);
+    return false;
+  };
+  all.walk([root], { maxEntries, skipsFolder });
+  return folders
+    .flatMap((folder) => (system.listFolder(folder) ?? []).map((name) => join(folder, name)))
+    .map((path) => ({ path, target: system.realPath(path) }))
+    .filter(({ path, target }) => path !== target && !isWithin(target, path));
+}

@@ -1,0 +1,56 @@
+/** Finds the files of a project whose text has a name, so that only these need to be parsed. */
+import { basename } from 'node:path';
+import { oncePerObject } from '../../base/data/memo.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { listProjectFiles } from '../playbooks/all-files.js';
+import { listNamedFiles } from '../playbooks/loaded-files.js';
+import type { Project } from '../playbooks/model.js';
+import { maxLength, type TextTest } from '../playbooks/project-files.js';
+import { listFilesOfPlays } from '../playbooks/reads.js';
+import { wordSearcher } from '../playbooks/word-search.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
+
+export interface NameIndex {
+  /** All files that it searches. */
+  readonly paths: readonly string[];
+  /**
+   * The files that have the name, or whose text passes `test`, or that cannot be searched. It may find
+   * too many, but never too few. Documentation does not count.
+   */
+  list(name: string, test: TextTest): readonly string[];
+  /** Every word of those files. */
+  listWords(): Iterable<string>;
+}
+
+const documentation = /^(?:README|LICENSE|CHANGELOG)(?:\.txt)?$|\.(?:md|rst|adoc)$/;
+
+export const indexNames = oncePerObject((project: Project): NameIndex => {
+  // No walk finds a hidden file, but a play may name one.
+  const hidden = [
+    ...listFilesOfPlays(project),
+    ...listNamedFiles(project).flatMap((named) => named.paths),
+  ].filter(
+    (path) =>
+      /(?:^|\/)\.[^./]/.test(relativePath(project.root, path)) && project.files.admits(path),
+  );
+  const paths = [...new Set([...listProjectFiles(project), ...hidden])].filter(
+    (path) => !documentation.test(basename(path)) || liesIn(project, path, 'templates'),
+  );
+  const texts = paths.map((path) => {
+    const source = project.files.all.read(path, maxLength);
+    return source.ok && !isVaultText(source.value.text) ? source.value.text : undefined;
+  });
+  const { search, listWords } = wordSearcher(texts.map((text) => text ?? ''));
+  const passing = oncePerObject((test: TextTest) =>
+    texts.flatMap((text, index) => (text === undefined || test(text) ? index : [])),
+  );
+  return {
+    paths,
+    listWords,
+    list: (name, test) =>
+      [...new Set([...search(name), ...passing(test)])]
+        .sort((a, b) => a - b)
+        .flatMap((index) => paths[index] ?? []),
+  };
+});

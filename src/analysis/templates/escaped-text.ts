@@ -1,0 +1,80 @@
+/**
+ * Filters such as `escape` and `tojson` return Python's `Markup`, which the engine treats as plain text.
+ * The two differ only in a few operations: `+` escapes the other operand, for example. This finds the
+ * templates that may apply one of them to escaped text. It may find too many.
+ */
+import {
+  expressionsOf,
+  bodiesOf,
+  partsOf,
+  shortName,
+  type ExpressionNode,
+  type Statement,
+} from '../../formats/jinja/expressions.js';
+
+export interface EscapedUse {
+  /** True if the result depends on whether some text is escaped. */
+  readonly matters: boolean;
+  /** True if the result may be escaped text, or contain some. */
+  readonly isReturned: boolean;
+  /** True if escaped text occurs anywhere. */
+  readonly occurs: boolean;
+}
+
+const escaping = new Set(['e', 'escape', 'forceescape', 'safe', 'tojson']);
+const sensitive = new Set(
+  'e escape escaped format sum truncate type_debug wordwrap xmlattr'.split(' '),
+);
+/** The most common filters whose result is never escaped text. */
+const plain = new Set(
+  'b64encode bool float from_json from_yaml hash int join length quote replace to_json'.split(' '),
+);
+/** These take the name of another filter or test. */
+const applying = new Set(['map', 'select', 'reject', 'selectattr', 'rejectattr']);
+
+/** With `inVariables`, any variable may hold escaped text. */
+export function findEscapedUse(statements: readonly Statement[], inVariables: boolean): EscapedUse {
+  let [matters, occurs, inNames] = [false, inVariables, inVariables];
+  const mayBeEscaped = (node: ExpressionNode): boolean => {
+    const parts = partsOf(node).map(mayBeEscaped);
+    const isInParts = parts.includes(true);
+    const names = listPlugins(node);
+    matters ||= isInParts && (isSensitiveOperation(node) || names.some((n) => sensitive.has(n)));
+    if (names.some((name) => escaping.has(name))) return (occurs = true);
+    if (node.type === 'name') return inNames;
+    if (node.type === 'concat' || node.type === 'compare' || node.type === 'test') return false;
+    return isInParts && !plain.has(names[0] ?? '');
+  };
+  const visit = (body: readonly Statement[]): boolean => {
+    const outputs = body.map((statement) => {
+      const isEscaped = expressionsOf(statement).map(mayBeEscaped).includes(true);
+      if (statement.type === 'output') return isEscaped;
+      inNames ||= isEscaped && statement.type !== 'if';
+      const isInBody = visit(bodiesOf(statement));
+      inNames ||= isInBody && statement.type === 'set block';
+      return isInBody;
+    });
+    return outputs.includes(true);
+  };
+  const isReturned = visit(statements) && !statements.some(({ type }) => type === 'text');
+  return { matters, isReturned, occurs };
+}
+
+function isSensitiveOperation(node: ExpressionNode): boolean {
+  return node.type === 'call' || (node.type === 'binary' && /[+%]/.test(node.operator));
+}
+
+/** The filter or test of a node, followed by the one that it may apply to each item. */
+function listPlugins(node: ExpressionNode): readonly string[] {
+  if (node.type !== 'filter' && node.type !== 'test') return [];
+  const name = shortName(node.name);
+  const applied = applying.has(name)
+    ? node.args.positional[name.endsWith('attr') ? 1 : 0]
+    : undefined;
+  return applied?.type === 'constant' ? [name, shortName(String(applied.value))] : [name];
+}
+
+/** Whether a text may include a printed list or map, in which Python writes `Markup('…')`. */
+export function mayPrintContainer(text: string): boolean {
+  return /[[({]'|[,:] '/.test(text);
+}

@@ -1,0 +1,385 @@
+/**
+ * Evaluates the templates in variables as ansible-core 2.19 and later do, without running anything.
+ * A template is evaluated once for each host. If the next host gives it the same values, the result
+ * is reused. One evaluator serves a whole command, which therefore shares the engine's limits.
+ */
+import { asSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Node, StringNode } from '../../formats/yaml/node.js';
+import { nodeOfResult } from '../../inventory/expr/convert.js';
+import { stopAt, type Expression, type Raw, type Value } from '../../formats/jinja/expressions.js';
+import { createFileInterpreter, type FileInterpreter } from '../../formats/jinja/template-files.js';
+import {
+  createConverter,
+  deferred,
+  isTemplate,
+  unknownBecause,
+  createPasswordTest,
+  type Converter,
+  type Path,
+} from './convert-value.js';
+import { assess } from './assess.js';
+import type { OldCore } from './controller.js';
+import { finderOf } from './finder.js';
+import { addOldCoreNote, isNumberOrNull, type LookedUp } from './old-cores.js';
+import { setOrderNote } from './result-order.js';
+import { createTrial } from './trial.js';
+import {
+  addNotes,
+  createFrame,
+  inherit,
+  inheritOrigin,
+  hasSameMarks,
+  type Frame,
+} from './frames.js';
+import {
+  describeCycle,
+  describeFailure,
+  findEndlessValue,
+  hideValues,
+  tooDeep,
+  allowForUnread,
+} from './obstacles.js';
+import type { Span } from '../../base/source/source.js';
+import { createSecretReader, type SecretOptions } from './read-secret.js';
+import { createScopes, findHidden, type TemplateScope, type Scopes, type Trial } from './scopes.js';
+import {
+  createTemplateReader,
+  type NamedPaths,
+  type ParsedTemplate,
+  type ParsedTemplates,
+} from './parse-template.js';
+import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
+import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
+
+export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
+  readonly inventory: TemplateInventory;
+  /** Evaluates a value of a host with all its templates. `path` names it in the chain of a cycle. */
+  readonly evaluate: (scope: TemplateScope, node: Node, path: Path) => Evaluation;
+  /** Evaluates an expression, such as a condition. Its result gets the position `span`.
+   * With `asksInventory`, a name such as `environment` is the host's variable even though Ansible would hide it. */
+  readonly evaluateExpression: (
+    scope: TemplateScope,
+    expression: Expression,
+    span: Span,
+    asksInventory?: boolean,
+  ) => Evaluation;
+  /** What a template has looked up when it was evaluated in this scope, in order. */
+  readonly listLookups: (scope: TemplateScope, node: StringNode) => readonly Lookup[];
+  readonly listPaths: (text: string) => NamedPaths;
+  /** Whether a name is written in a template that was evaluated, and so not computed from a value. */
+  readonly isWritten: (name: string) => boolean;
+  readonly parts: EvaluatorParts;
+}
+
+/** For a caller that drives the interpreter itself, as the renderer of files does. */
+export interface EvaluatorParts
+  extends Pick<State, 'stack' | 'parse' | 'interpreter'>, Pick<Scopes, 'lookUp'> {
+  readonly convert: Converter;
+  /** Runs the action as one evaluation, whose result gets the position `span`. The others work only during it. */
+  readonly finish: (span: Span, action: () => Raw) => Evaluation;
+}
+
+export interface EvaluatorOptions extends SecretOptions {
+  /** Pass the same one to evaluators that are to share their limits. */
+  readonly interpreter?: FileInterpreter | undefined;
+  /** Pass the same to evaluators that read the same templates. */
+  readonly parsed?: ParsedTemplates | undefined;
+  /** True if only results matter, and not whether an old core fails on a part of a variable that is not read. */
+  readonly isForNames?: boolean;
+  /** Learns of each value and template that is read. With it, no result is reused for another scope. */
+  readonly noteRead?: (node: Node, path: Path, scope?: TemplateScope) => void;
+}
+
+interface State {
+  readonly interpreter: FileInterpreter;
+  readonly parse: (text: string) => ParsedTemplate;
+  readonly scopes: Scopes;
+  readonly isWritten: (name: string) => boolean;
+  readonly isPasswordName: (path: Path) => boolean;
+  readonly readSecret: () => void;
+  readonly oldCore: OldCore | undefined;
+  readonly trial: Trial | undefined;
+  /** The first frame stands for the caller. */
+  readonly stack: Frame[];
+  /** The last evaluation of each template, on any host. */
+  readonly latest: Map<Node, Frame> | undefined;
+}
+
+export function createEvaluator(
+  inventory: TemplateInventory,
+  options: EvaluatorOptions = {},
+): Evaluator {
+  const parsed = options.parsed ?? { trees: new Map(), paths: new Map() };
+  const trial = createTrial(inventory, (own) => openEvaluator(own, { parsed }, undefined));
+  const own = options.isForNames === true ? { ...trial, failsAsWhole: () => false } : trial;
+  return openEvaluator(inventory, { ...options, parsed }, own);
+}
+
+function openEvaluator(
+  inventory: TemplateInventory,
+  {
+    interpreter = createFileInterpreter(),
+    parsed,
+    noteRead,
+    ...options
+  }: EvaluatorOptions & { readonly parsed: ParsedTemplates },
+  trial: Trial | undefined,
+): Evaluator {
+  const stack: Frame[] = [];
+  const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
+  const isPasswordName = createPasswordTest();
+  const { readSecret, ...marks } = createSecretReader(current, options);
+  const convert = createConverter({
+    isPasswordName,
+    ...marks,
+    noteRead,
+    noteOrigin: (origin) => {
+      inheritOrigin(current(), origin);
+    },
+  });
+  const scopes = createScopes(inventory, {
+    current,
+    convert,
+    trial,
+    spend: interpreter.spend,
+    resolve: (scope, node, path) => {
+      noteRead?.(node, path, scope);
+      return readResult(state, scope, node, path);
+    },
+  });
+  const { parse, listPaths, noteWritten, isWritten } = createTemplateReader(parsed);
+  const state: State = {
+    interpreter,
+    parse,
+    isWritten,
+    scopes,
+    isPasswordName,
+    readSecret,
+    oldCore: inventory.controller?.oldCore,
+    trial,
+    stack,
+    latest: noteRead ? undefined : new Map(),
+  };
+
+  const parts = { stack, parse, convert, interpreter, lookUp: scopes.lookUp };
+  return present(inventory, state, parts, { listPaths, noteWritten });
+}
+
+function present(
+  inventory: TemplateInventory,
+  state: State,
+  parts: Omit<EvaluatorParts, 'finish'>,
+  {
+    listPaths,
+    noteWritten,
+  }: Pick<ReturnType<typeof createTemplateReader>, 'listPaths' | 'noteWritten'>,
+): Evaluator {
+  const { scopes, isWritten, interpreter } = state;
+  const { convert } = parts;
+  return {
+    inventory,
+    openScope: scopes.openScope,
+    scopeInHostvars: scopes.scopeInHostvars,
+    listPaths,
+    isWritten,
+    parts: { ...parts, finish: (span, action) => finish(state, span, action) },
+    listLookups: (scope, node) => {
+      const { lookups = [], indirect = [] } = scope.frames.get(node) ?? {};
+      return [...lookups, ...indirect];
+    },
+    evaluate: (scope, node, path) => {
+      const evaluation = isTemplate(node)
+        ? evaluateTemplate(state, scope, node, path)
+        : finish(state, node, () => convert(node, path, scope));
+      return complete(state, evaluation, { scope, node, path });
+    },
+    evaluateExpression: (scope, { text, node }, span, asksInventory = false) => {
+      noteWritten(text);
+      return finish(state, span, () =>
+        interpreter.render(
+          { text, statements: [{ type: 'output', value: node }] },
+          {
+            lookUp: (name) =>
+              scopes.lookUp(scope, name, asksInventory ? findHidden(scope, name) : undefined),
+            finder: finderOf(state.stack, scope),
+          },
+        ),
+      );
+    },
+  };
+}
+
+/** Adds what only shows in the whole variable. An old core evaluates all of it to read any part. */
+function complete(
+  { oldCore, trial }: State,
+  evaluation: Evaluation,
+  {
+    scope,
+    node,
+    path,
+  }: { readonly scope: TemplateScope; readonly node: Node; readonly path: Path },
+): Evaluation {
+  if (evaluation.kind === 'unknown')
+    return evaluation.obstacle === tooDeep
+      ? { ...evaluation, obstacle: findEndlessValue(scope, node, path) ?? tooDeep }
+      : evaluation;
+  return oldCore !== undefined && trial?.failsAsWhole(scope, String(path[0])) === true
+    ? { ...evaluation, notes: addOldCoreNote(evaluation.notes, oldCore) }
+    : evaluation;
+}
+
+function evaluateTemplate(
+  state: State,
+  scope: TemplateScope,
+  node: StringNode,
+  path: Path,
+): Evaluation {
+  let frame: Frame | undefined;
+  const evaluation = finish(state, node, () =>
+    deferred(() => {
+      const value = resolve(state, scope, node, path);
+      frame = scope.frames.get(node);
+      return frame?.evaluation === undefined ? value : null;
+    }),
+  );
+  if (frame === undefined) return evaluation;
+  const isLimited = evaluation.kind === 'unknown' && evaluation.obstacle.kind === 'limit';
+  return isLimited ? evaluation : (frame.evaluation ??= evaluation);
+}
+
+function finish(
+  { interpreter, stack, isWritten, oldCore }: State,
+  span: Span,
+  start: () => Raw,
+): Evaluation {
+  const caller = createFrame([], undefined);
+  while (stack.length > 0) stack.pop();
+  stack.push(caller);
+  const result = interpreter.finish(start);
+  const { isSecret, hasPassword, readsDiffering } = caller;
+  const secrecy = { isSecret, hasPassword, readsHidden: hasPassword || caller.readsHidden };
+  const notes = oldCore && readsDiffering ? addOldCoreNote(caller.notes, oldCore) : caller.notes;
+  if (result.kind === 'omit') return { kind: 'omit', ...secrecy, notes };
+  const node = result.kind === 'value' ? nodeOfResult(result.value, span, true) : undefined;
+  if (node === undefined) {
+    const failure = describeFailure(result);
+    const obstacle = allowForUnread(
+      secrecy.readsHidden ? hideValues(failure, isWritten) : failure,
+      caller.hasUnreadFiles,
+    );
+    return { kind: 'unknown', obstacle, ...secrecy, notes };
+  }
+  const value = isSecret ? asSensitive(node) : node;
+  return {
+    kind: 'value',
+    value,
+    ...secrecy,
+    notes,
+    ...(caller.inputs && { inputs: caller.inputs }),
+  };
+}
+
+/** Evaluates a template for the innermost frame. Templates inside its value stay placeholders. */
+function resolve(state: State, scope: TemplateScope, node: StringNode, path: Path): Value {
+  const { stack } = state;
+  const reader = stack.at(-1) ?? createFrame([], undefined);
+  let frame = scope.frames.get(node);
+  if (frame === undefined || (frame.value === undefined && !stack.includes(frame)))
+    frame = evaluateFrame(state, scope, node, { path, reader });
+  else if (frame.value === undefined) {
+    const chain = stack.slice(stack.indexOf(frame));
+    reader.isSecret ||= chain.some(({ isSecret }) => isSecret);
+    return stopAt(unknownBecause(describeCycle(chain)));
+  }
+  inherit(reader, frame);
+  const { value = null, unknown } = frame;
+  if ((typeof value === 'string' || typeof value === 'bigint') && state.isPasswordName(path))
+    reader.hasPassword ||= isPlainSecret(String(path.at(-1)), {
+      kind: 'unsafe',
+      value: String(value),
+    });
+  return unknown === undefined ? value : stopAt(unknown);
+}
+
+/** For a template that another reads. Its name may make its result a secret, and so may the text around its outputs. */
+function readResult(state: State, scope: TemplateScope, node: StringNode, path: Path): Value {
+  const value = resolve(state, scope, node, path);
+  const [reader, frame] = [state.stack.at(-1), scope.frames.get(node)];
+  if (typeof value !== 'string' || reader === undefined || frame === undefined) return value;
+  const result = { kind: 'unsafe', value, source: node.source, start: node.start, end: node.end };
+  reader.readsHidden ||= frame.isHidden ??= hidePlainSecrets(result, path) !== result;
+  return value;
+}
+
+/** After an exceeded limit the frame has no value, and is evaluated again when it is next read. */
+function evaluateFrame(
+  state: State,
+  scope: TemplateScope,
+  node: StringNode,
+  { path, reader }: { readonly path: Path; readonly reader: Frame },
+): Frame {
+  const { interpreter, stack, latest } = state;
+  const frame = createFrame(path, scope.isTask ? undefined : scope.host);
+  scope.frames.set(node, frame);
+  const depth = stack.push(frame) - 1;
+  try {
+    if (isSensitive(node)) state.readSecret();
+    const earlier = latest?.get(node);
+    if (earlier !== undefined && hasSameInput(state, scope, frame, earlier)) {
+      scope.frames.set(node, earlier);
+      return earlier;
+    }
+    frame.lookups = [];
+    frame.indirect = undefined;
+    frame.value = render(state, scope, node, frame);
+    if (!frame.isSecret && !frame.hasSearched) latest?.set(node, frame);
+  } catch (error) {
+    frame.unknown = interpreter.unknownOf(error);
+    inherit(reader, frame);
+    if (frame.unknown === undefined) throw error;
+    frame.value = null;
+  } finally {
+    while (stack.length > depth) stack.pop();
+  }
+  return frame;
+}
+
+/** Repeats the lookups of an earlier evaluation, until one gives another value. */
+function hasSameInput(
+  { scopes, oldCore }: State,
+  scope: TemplateScope,
+  frame: Frame,
+  earlier: Frame,
+): boolean {
+  // For an old core, it matters whether a copied number or null is written or comes from a template.
+  if (oldCore !== undefined && earlier.lookups.length === 1 && isNumberOrNull(earlier.value))
+    return false;
+  for (const { name, value } of earlier.lookups)
+    if (scopes.lookUp(scope, name) !== value) return false;
+  return !frame.isSecret && hasSameMarks(frame, earlier);
+}
+
+function render(state: State, scope: TemplateScope, node: StringNode, frame: Frame): Value {
+  const parsed = state.parse(node.value);
+  if (parsed.obstacle !== undefined) return stopAt(unknownBecause(parsed.obstacle));
+  if (parsed.usesSets) addNotes(frame, [setOrderNote]);
+  frame.ignoresGroupOrder = parsed.ignoresGroupOrder;
+  const lookUp = (name: string): Raw | undefined =>
+    state.scopes.lookUp(scope, name, node.variables?.get(name));
+  const asked: LookedUp[] = [];
+  const readVariable = (name: string, hasDefault: boolean): Raw | undefined => {
+    const raw = lookUp(name);
+    asked.push({ value: raw, hasDefault });
+    return raw;
+  };
+  const value = state.interpreter.render(parsed.template, {
+    lookUp,
+    readVariable,
+    finder: finderOf(state.stack, scope),
+  });
+  if (parsed.inspectsTypes && frame.hasOpaqueType)
+    stopAt(unknownBecause({ kind: 'unsupported', message: 'only Ansible knows this type' }));
+  assess(frame, { scope, node, template: parsed.template, value, asked }, state.oldCore);
+  return value;
+}

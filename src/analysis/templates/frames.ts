@@ -1,0 +1,117 @@
+/**
+ * The templates that are being evaluated, innermost last. Each frame collects what its template
+ * reads, and passes its secrecy and its notes on to the template that reads it.
+ */
+import type { Input, Inputs, Raw, Unknown, Value } from '../../formats/jinja/expressions.js';
+import type { Path } from './convert-value.js';
+import type { Origin } from './origin.js';
+import type { Evaluation, Lookup } from './template-inventory.js';
+import { distinctNotes, includesNote, isOldCoreNote, type ResultNote } from './notes.js';
+
+/** The evaluation of one template on one host, or on all hosts that give it the same values. */
+export interface Frame {
+  readonly path: Path;
+  /** Set if the template is evaluated for `hostvars`. */
+  readonly host: string | undefined;
+  /** The names that it has read, with their values. Together they decide the result. */
+  lookups: { readonly name: string; readonly value: Raw | undefined }[];
+  /** What it has read from `hostvars`, `groups` and `vars`. */
+  indirect: Lookup[] | undefined;
+  /** Only for template files: all that it has read, also through other templates. */
+  inputs: (Input | Inputs)[] | undefined;
+  isSecret: boolean;
+  hasPassword: boolean;
+  readsHidden: boolean;
+  /** Whether its own result looks like a secret. Undefined until another template reads it. */
+  isHidden: boolean | undefined;
+  /** True if it has read a variable of a host whose files were not all read. */
+  hasUnreadFiles: boolean;
+  /** True if a lookup in it has searched for files, so that it may give another result in another role. */
+  hasSearched: boolean;
+  /** True if it has read a value whose Python type this program does not model. */
+  hasOpaqueType: boolean;
+  /** True if its own text only sorts or counts the hosts of groups. */
+  ignoresGroupOrder: boolean;
+  /** Whether a template that it has read may return escaped text, and whether it may itself. */
+  readsEscaped: boolean;
+  isEscaped: boolean;
+  /** Whether the installed old core may evaluate what it has read differently, or the template itself. */
+  readsDiffering: boolean;
+  differs: boolean;
+  notes: readonly ResultNote[];
+  /** Undefined until the template is evaluated. Templates inside the value are still placeholders. */
+  value: Value | undefined;
+  unknown: Unknown | undefined;
+  /** The complete result, once it was asked for. */
+  evaluation: Evaluation | undefined;
+}
+
+const noNotes: readonly ResultNote[] = [];
+
+/** More notes than this help nobody, and would make `hostvars` of many hosts quadratic. */
+const maxNotes = 20;
+
+export function createFrame(path: Path, host: string | undefined): Frame {
+  return {
+    path,
+    host,
+    lookups: [],
+    indirect: undefined,
+    inputs: undefined,
+    isSecret: false,
+    hasPassword: false,
+    readsHidden: false,
+    isHidden: undefined,
+    hasUnreadFiles: false,
+    hasSearched: false,
+    hasOpaqueType: false,
+    ignoresGroupOrder: false,
+    readsEscaped: false,
+    isEscaped: false,
+    readsDiffering: false,
+    differs: false,
+    notes: noNotes,
+    value: undefined,
+    unknown: undefined,
+    evaluation: undefined,
+  };
+}
+
+export function addNotes(frame: Frame, notes: readonly ResultNote[]): void {
+  if (notes.length === 0 || notes === frame.notes) return;
+  if (frame.notes.length === 0) frame.notes = notes;
+  else if (frame.notes.length < maxNotes && notes.some((note) => !includesNote(frame.notes, note)))
+    frame.notes = distinctNotes([...frame.notes, ...notes]);
+}
+
+export function inherit(reader: Frame, read: Frame): void {
+  reader.isSecret ||= read.isSecret;
+  reader.hasPassword ||= read.hasPassword;
+  reader.readsHidden ||= read.readsHidden;
+  reader.hasUnreadFiles ||= read.hasUnreadFiles;
+  reader.hasOpaqueType ||= read.hasOpaqueType;
+  reader.readsEscaped ||= read.isEscaped;
+  reader.readsDiffering ||= read.readsDiffering || read.differs;
+  addNotes(reader, read.notes);
+  if (read.inputs !== undefined) (reader.inputs ??= []).push(read.inputs);
+}
+
+/** Reading a computed value counts as reading what it was made from. */
+export function inheritOrigin(reader: Frame, { inputs, readsHidden, notes }: Origin): void {
+  reader.readsHidden ||= readsHidden;
+  reader.readsDiffering ||= notes.some(isOldCoreNote);
+  addNotes(reader, notes);
+  if (inputs !== undefined) (reader.inputs ??= []).push(inputs);
+}
+
+/** Whether two evaluations pass the same secrecy and notes on to their readers. */
+export function hasSameMarks(frame: Frame, earlier: Frame): boolean {
+  return (
+    frame.hasPassword === earlier.hasPassword &&
+    frame.readsHidden === earlier.readsHidden &&
+    frame.readsEscaped === earlier.readsEscaped &&
+    frame.readsDiffering === earlier.readsDiffering &&
+    frame.notes.length === earlier.notes.length &&
+    frame.notes.every((note) => includesNote(earlier.notes, note))
+  );
+}

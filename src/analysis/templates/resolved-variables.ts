@@ -1,0 +1,125 @@
+/** Presents resolved hosts to the evaluator. */
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { listFiles, type HostFiles } from '../../inventory/resolve/host-files.js';
+import { findVariable } from '../../inventory/resolve/host-scope.js';
+import { ownValues } from '../../inventory/resolve/received-values.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { Variable } from '../../inventory/resolve/variables.js';
+import { foldValue } from '../../ansible/layers/fold.js';
+import { layersOf } from '../../ansible/layers/host-layers.js';
+import { isHiddenByAnsible } from '../../ansible/layers/own-names.js';
+import { carrierNames } from '../../ansible/output/host-carriers.js';
+import { readBack } from '../../ansible/output/read-back.js';
+import type { HostVariables, TemplateInventory } from './template-inventory.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { adviseToOpen } from '../../ansible/vars-files/read-vars-file.js';
+import type { ResultNote } from './notes.js';
+
+/** Sentences about what a play may do to a variable, whose `value` is that of the host. */
+export type ListPlayNotes = (name: string, value: Node | undefined) => readonly ResultNote[];
+
+const rankNames = /* @__PURE__ */ oncePerObject(
+  (names: readonly string[]) => new Map(names.map((name, rank) => [name, rank])),
+);
+
+/** The variables of a host of `resolved`. They are merged when the first one is read. */
+export function variablesOfHost(
+  resolved: Pick<ResolvedInventory, 'names' | 'inventory'>,
+  host: ResolvedHost,
+  listPlayNotes?: ListPlayNotes,
+): HostVariables {
+  const { inventory } = resolved;
+  let merged: readonly Variable[] | undefined;
+  let own: ReadonlyMap<string, Node> | undefined;
+  let generated: Map<string, Node | undefined> | undefined;
+  let layers: readonly Layer[] | undefined;
+  const listLayers = (): readonly Layer[] => (layers ??= layersOf(host, inventory));
+  const findMerged = (name: string): Node | undefined => {
+    const rank = rankNames(resolved.names).get(name);
+    return rank === undefined
+      ? undefined
+      : findVariable((merged ??= host.variables()), rank)?.value;
+  };
+  const get = (name: string): Node | undefined => {
+    if (host.composed.length > 0 || name.startsWith('ansible_')) {
+      const value = (own ??= ownValues(host)).get(name);
+      if (value !== undefined) return value;
+    }
+    const value = (host.variables.find ?? findMerged)(name);
+    if (value !== undefined || !name.startsWith('inventory_')) return value;
+    generated ??= new Map();
+    return memo(generated, name, () => foldValue(listLayers(), name));
+  };
+  const unread = host.files === undefined ? [] : describeUnread(host.files.sources);
+  const listNotes = (name: string): readonly ResultNote[] => {
+    const ofFiles = name === 'groups' || name === 'group_names' ? [] : unread;
+    const ofPlays = listPlayNotes?.(name, get(name)) ?? [];
+    return ofPlays.length === 0 ? ofFiles : [...ofFiles, ...ofPlays];
+  };
+  return {
+    get,
+    listLayers,
+    replacesMagic: (name) =>
+      hasName(resolved, host, name) && !isHiddenByAnsible(name, 'task', listLayers),
+    hasUnreadFiles: unread.length > 0,
+    listNotes: unread.length > 0 || listPlayNotes !== undefined ? listNotes : undefined,
+  };
+}
+
+/** Whether any host of `resolved` may have the variable, or at least this one. */
+export function hasName(
+  resolved: Pick<ResolvedInventory, 'names'>,
+  { variables, files }: ResolvedHost,
+  name: string,
+): boolean {
+  return variables.find && files ? files.names.has(name) : rankNames(resolved.names).has(name);
+}
+
+const describeUnread = /* @__PURE__ */ oncePerObject(
+  (sources: HostFiles['sources']): ResultNote[] =>
+    listFiles({ sources })
+      .filter(({ unread }) => unread !== undefined)
+      .map(({ vars: { source }, isEncrypted }) => ({
+        kind: 'unread-file',
+        subject: source.name,
+        text: isEncrypted
+          ? `\`${source.name}\` is encrypted, and may set other values; ${adviseToOpen(source)}`
+          : `\`${source.name}\` cannot be read, and may set other values`,
+      })),
+);
+
+/** Each function is called at most once, and only if a template needs it. */
+export interface WholeInventory extends Pick<
+  TemplateInventory,
+  'files' | 'playbookDir' | 'controller'
+> {
+  /** All hosts, with or without their variables files. */
+  readonly listAll: () => ResolvedInventory;
+  /** All hosts with their variables files, but without the layers of a play. */
+  readonly viewAll: () => ResolvedInventory;
+}
+
+export function toTemplateInventory(
+  { listAll, viewAll, files, playbookDir, controller }: WholeInventory,
+  listPlayNotes?: ListPlayNotes,
+): TemplateInventory {
+  const view = once(viewAll);
+  const hosts = once(() => new Map(view().hosts.map((host) => [host.host.name, host])));
+  return {
+    files,
+    playbookDir,
+    controller,
+    read: once(() => {
+      const all = listAll();
+      const listed = all.listed ?? all;
+      return readBack(listed, carrierNames(listed));
+    }),
+    variablesOf: (name) => {
+      const host = hosts().get(name);
+      return host === undefined
+        ? { get: () => undefined }
+        : variablesOfHost(view(), host, listPlayNotes);
+    },
+  };
+}

@@ -1,0 +1,277 @@
+/**
+ * The names that a template can read on a host: its variables, and Ansible's own, such as `groups`
+ * and `hostvars`. Each lookup is recorded in the frame of the template that makes it.
+ */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Node, StringNode } from '../../formats/yaml/node.js';
+import { lazyDict, list, stopAt, type Raw, type Value } from '../../formats/jinja/expressions.js';
+import { anything, decisive } from '../../formats/jinja/template-files.js';
+import { isConnectionVariable } from '../../inventory/model/connection.js';
+import { controlPathVariable, isDerivedPath } from '../../inventory/resolve/control-path.js';
+import { isOwnName, isSetOnTop } from '../../ansible/layers/own-names.js';
+import {
+  isTemplate,
+  unknownBecause,
+  type Converter,
+  type Path,
+  type Templates,
+} from './convert-value.js';
+import { addNotes, type Frame } from './frames.js';
+import { findMagicValue } from './magic-variables.js';
+import { createGroups, createHostvars, membersBeforePlays, stopAtRunTime } from './members.js';
+import { nameOfFact } from './fact-keys.js';
+import { findRunTimeObstacle, hasAlias, isCommonFact, isInjectedFact } from './run-time-names.js';
+import type {
+  HostVariables,
+  Members,
+  Obstacle,
+  TemplateInventory,
+  OtherVariables,
+} from './template-inventory.js';
+import { assumption } from './notes.js';
+
+/** One host, as a task or `hostvars` sees it. */
+export interface TemplateScope extends Templates {
+  readonly host: string;
+  readonly variables: HostVariables;
+
+  readonly frames: Map<Node, Frame>;
+  /** For each variable that it gets from a setting of Ansible, the key of that setting. */
+  readonly fromSettings: ReadonlyMap<string, string> | undefined;
+  /** False if facts are only in `ansible_facts`. */
+  readonly injectsFacts: boolean;
+  /** Its lists and maps, and the dict of all its variables under the empty name. */
+  converted: Map<string, Raw> | undefined;
+}
+
+export interface Scopes {
+  /** The scope of a task. */
+  readonly openScope: (host: string, variables: HostVariables) => TemplateScope;
+  /** With `reader`, the host is as that task sees it. */
+  readonly scopeInHostvars: (host: string, reader?: TemplateScope) => TemplateScope;
+  /** Only during an evaluation. `embedded` takes the place of the host's variable. */
+  readonly lookUp: (scope: TemplateScope, name: string, embedded?: Node) => Raw | undefined;
+}
+
+/** Answers that leave no trace in the evaluation that asks. They are false if they are not known. */
+export interface Trial {
+  readonly fails: (scope: TemplateScope, node: Node, path: Path) => boolean;
+  /** Whether a variable is a list or map that reads itself, or of which any template fails. */
+  readonly failsAsWhole: (scope: TemplateScope, name: string) => boolean;
+}
+
+/** What the evaluator provides. */
+interface Machinery {
+  readonly current: () => Frame;
+  readonly convert: Converter;
+  readonly spend: (steps: number) => void;
+  readonly resolve: (scope: TemplateScope, node: StringNode, path: Path) => Value;
+  /** Undefined in the evaluator that makes the trials. */
+  readonly trial: Trial | undefined;
+}
+
+interface Context extends Machinery {
+  readonly inventory: TemplateInventory;
+  readonly groupsOf: (reader: TemplateScope) => Raw;
+  readonly hostvarsOf: (reader: TemplateScope) => Raw;
+}
+
+/** Jinja and Ansible define these for every template. */
+export const globalNames: ReadonlySet<string> = new Set(
+  'range dict undef lookup query q now lipsum cycler joiner namespace omit'.split(' '),
+);
+
+export function createScopes(inventory: TemplateInventory, machinery: Machinery): Scopes {
+  const open = (host: string, variables: HostVariables, isTask: boolean): TemplateScope => {
+    const scope: TemplateScope = {
+      host,
+      variables,
+      isTask,
+      frames: new Map(),
+      resolve: (node, path) => machinery.resolve(scope, node, path),
+      mayFail: (node, path) => machinery.trial?.fails(scope, node, path) ?? true,
+      fromSettings: isTask ? inventory.controller?.connectionDefaults : undefined,
+      injectsFacts: inventory.controller?.injectsFacts !== false,
+      converted: undefined,
+    };
+    return scope;
+  };
+  const openHostvars = oncePerObject(({ variablesOf, members }: OtherVariables) => {
+    const scopes = new Map<string, TemplateScope>();
+    const scopeOf = (host: string): TemplateScope =>
+      memo(scopes, host, () => open(host, variablesOf(host), false));
+    const entryOf = (host: string): Raw => allVariables(context, scopeOf(host));
+    return { scopeOf, dict: createHostvars(members, machinery, entryOf) };
+  });
+  const openGroups = oncePerObject((members: Members) => createGroups(members, machinery));
+  const beforePlays: OtherVariables = {
+    variablesOf: inventory.variablesOf,
+    members: membersBeforePlays(inventory.read),
+  };
+  const seenBy = (reader: TemplateScope | undefined): ReturnType<typeof openHostvars> =>
+    openHostvars(reader?.variables.openOthers?.() ?? beforePlays);
+  const context: Context = {
+    ...machinery,
+    inventory,
+    groupsOf: (reader) => openGroups(reader.variables.members ?? beforePlays.members),
+    hostvarsOf: (reader) => seenBy(reader).dict,
+  };
+  return {
+    openScope: (host, variables) => open(host, variables, true),
+    scopeInHostvars: (host, reader) => seenBy(reader).scopeOf(host),
+    lookUp: (scope, name, embedded) => {
+      // The name is recorded first, because evaluating its template may end the evaluation.
+      const lookup: { name: string; value: Raw | undefined } = { name, value: undefined };
+      machinery.current().lookups.push(lookup);
+      machinery.spend(1);
+      return (lookup.value =
+        embedded === undefined
+          ? find(context, scope, name, true)
+          : machinery.convert(embedded, [name], scope));
+    },
+  };
+}
+
+/** The variables that Ansible adds, which no variable of the user can replace. */
+function findMagic(context: Context, scope: TemplateScope, name: string): Raw | undefined {
+  const given = scope.variables.getMagic?.(name);
+  if (given !== undefined) return context.convert(given, [name], scope);
+  if (name === 'groups' || name === 'group_names')
+    addNotes(context.current(), scope.variables.listNotes?.(name) ?? []);
+  if (name === 'groups') return context.groupsOf(scope);
+  if (scope.isTask && (name === 'hostvars' || name === 'vars')) {
+    context.current().hasOpaqueType = true;
+    return name === 'vars' ? allVariables(context, scope) : context.hostvarsOf(scope);
+  }
+  const magic = isMagic(scope, name)
+    ? findMagicValue(context.inventory, scope.host, name)
+    : undefined;
+  return typeof magic === 'object' ? list(magic) : magic;
+}
+
+/** A given fact has both its spellings, unless `inject_facts_as_vars` is off. The other entries of `ansible_facts` stay unknown. */
+function findGivenFact(context: Context, scope: TemplateScope, name: string): Raw | undefined {
+  const { facts } = scope.variables;
+  if (facts === undefined || facts.size === 0) return undefined;
+  const convert = (fact: string): Raw | undefined => {
+    const node = facts.get(fact);
+    return node && context.convert(node, [fact], scope);
+  };
+  if (name !== 'ansible_facts') return scope.injectsFacts ? convert(name) : undefined;
+  const stop = (): never =>
+    stopAt(unknownBecause({ kind: 'fact', message: `\`${name}\` is a fact`, subject: name }));
+  return lazyDict((key) => (facts.has(nameOfFact(key)) ? convert(nameOfFact(key)) : stop()), stop);
+}
+
+/** Whether a template gets Ansible's value of a name, whatever the host's variables say. */
+export function isMagic({ isTask, variables }: TemplateScope, name: string): boolean {
+  if (!isOwnName(name)) return false;
+  if (isSetOnTop(name, 'role')) return isSetOnTop(name, isTask ? 'task' : 'hostvars');
+  return variables.replacesMagic?.(name) !== true;
+}
+
+/** The host's value of a name that Ansible only sets for a task, such as `environment`. */
+export function findHidden({ variables }: TemplateScope, name: string): Node | undefined {
+  return isSetOnTop(name, 'task') && !isSetOnTop(name, 'hostvars')
+    ? variables.get(name)
+    : undefined;
+}
+
+/** With `isEager`, a variable that is a template is evaluated at once. */
+function find(
+  context: Context,
+  scope: TemplateScope,
+  name: string,
+  isEager: boolean,
+): Raw | undefined {
+  const raw = scope.variables.getRaw?.(name);
+  const given = raw === undefined ? findGivenFact(context, scope, name) : raw;
+  const magic = given === undefined ? findMagic(context, scope, name) : given;
+  if (magic !== undefined) return magic;
+  const frame = context.current();
+  const { get, listNotes } = scope.variables;
+  const node = isMagic(scope, name) ? undefined : get(name);
+  if (node === undefined && globalNames.has(name)) return undefined;
+  frame.hasUnreadFiles ||= scope.variables.hasUnreadFiles === true;
+  if (node === undefined) return findUnset(scope, name, frame);
+  if (listNotes !== undefined) addNotes(frame, listNotes(name));
+  noteReplacements(scope, name, frame);
+  if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
+  if (node.kind !== 'map' && node.kind !== 'list') return context.convert(node, [name], scope);
+  if (context.inventory.controller?.oldCore !== undefined)
+    frame.readsDiffering ||= context.trial?.failsAsWhole(scope, name) === true;
+  return memo((scope.converted ??= new Map<string, Raw>()), name, () =>
+    context.convert(node, [name], scope),
+  );
+}
+
+/** Notes where Ansible replaces a variable that is set. */
+function noteReplacements(scope: TemplateScope, name: string, frame: Frame): void {
+  if (scope.injectsFacts && isCommonFact(name))
+    addNotes(frame, [{ kind: 'run-time', text: `gathering facts replaces \`${name}\`` }]);
+  if (scope.isTask && isSetOnTop(name, 'role'))
+    addNotes(frame, [{ kind: 'run-time', text: `inside a role, Ansible replaces \`${name}\`` }]);
+  frame.readsDiffering ||= name === 'omit';
+}
+
+function findUnset(scope: TemplateScope, name: string, frame: Frame): string | undefined {
+  // The path of a socket is for the connection, which Ansible sets up before it fills in the settings that a host lacks.
+  const isForSocket =
+    frame.path[0] === controlPathVariable &&
+    isDerivedPath(scope.variables.get(controlPathVariable));
+  if (isForSocket && isConnectionVariable(name)) return undefined;
+  const value = describeUnset(scope, name);
+  if (typeof value === 'object') stopAt(unknownBecause(value));
+  addNotes(frame, scope.variables.listNotes?.(name) ?? []);
+  if (value === undefined) addNotes(frame, [assumption(name, `\`${name}\` is not defined`)]);
+  return value;
+}
+
+/** What a name that is not among a host's variables gives: a default of Ansible, an obstacle, or nothing. */
+export function describeUnset(
+  { host, variables, isTask, fromSettings, injectsFacts }: TemplateScope,
+  name: string,
+): string | Obstacle | undefined {
+  if (variables.lacks?.(name) === true) return undefined;
+  if (!injectsFacts && isInjectedFact(name)) return undefined;
+  // `hostvars` lacks what Ansible sets for a task.
+  if (!isTask && isSetOnTop(name, 'role') && !isSetOnTop(name, 'hostvars')) return undefined;
+  if (isSetOnTop(name, 'task') && (name === 'environment' || variables.get(name) !== undefined))
+    return {
+      kind: 'run-time',
+      message: `\`${name}\` is set by Ansible while a play runs, whatever the project says`,
+      subject: name,
+    };
+  const key = fromSettings?.get(name);
+  if (key !== undefined && !hasAlias(name, variables))
+    return {
+      kind: 'run-time',
+      message: `\`${name}\` is only set while a play runs, by default from the setting \`${key}\``,
+    };
+  return isTask && name === 'ansible_host' && !hasAlias(name, variables)
+    ? host
+    : findRunTimeObstacle(name, isTask ? variables : undefined);
+}
+
+/** Maps each entry of `hostvars` to its host. */
+export const hostsOfEntries = /* @__PURE__ */ new WeakMap<object, string>();
+
+/** `vars`, or the entry of a host in `hostvars`. Its keys include facts, so it cannot be listed. */
+function allVariables(context: Context, scope: TemplateScope): Raw {
+  const host = scope.isTask ? undefined : scope.host;
+  return memo((scope.converted ??= new Map<string, Raw>()), '', () => {
+    const variables = lazyDict(
+      (name) => {
+        (context.current().indirect ??= []).push({ name, host });
+        return find(context, scope, name, false);
+      },
+      () => {
+        if (host !== undefined)
+          (context.current().inputs ??= []).push(anything, decisive('', host));
+        return stopAtRunTime('the list of all variables of a host includes its facts');
+      },
+    );
+    if (host !== undefined) hostsOfEntries.set(variables, host);
+    return variables;
+  });
+}

@@ -1,0 +1,75 @@
+/**
+ * Which words the installed ansible-core has. There are tables of the oldest and the newest version. Between them,
+ * or if the version is not known, a word counts if either table has it.
+ */
+import { memo, once } from '../../base/data/memo.js';
+import { minorOf } from '../../ansible/plugin-setup/python-packages.js';
+import type { CoreTable, NameKind } from './model.js';
+import { newestWords } from './newest-words.js';
+import { oldestWords } from './oldest-words.js';
+import { redirectedNames } from './redirected-names.js';
+
+/** Maps each argument to its choices, or to `undefined` if it takes any value. */
+export type ArgumentSpec = ReadonlyMap<string, readonly string[] | undefined>;
+
+export interface Words {
+  readonly names: (kind: NameKind) => ReadonlySet<string>;
+  /** Undefined if the module takes any argument, or does not exist. */
+  readonly arguments: (module: string) => ArgumentSpec | undefined;
+}
+
+export interface CoreWords extends Words {
+  /** Where the installed version stands. Outside the tables, it may have words that we do not know. */
+  readonly age: 'older' | 'tabled' | 'newer';
+}
+
+export const oldest: Words = joinTables([oldestWords]);
+export const newest: Words = joinTables([newestWords]);
+const either: Words = joinTables([oldestWords, newestWords]);
+
+/** `version` is such as `2.18.6`, and empty if it is not known. */
+export function findCoreWords(version: string | undefined): CoreWords {
+  if (!version) return { ...either, age: 'tabled' };
+  const minor = minorOf(version);
+  if (minor < oldestWords.minor) return { ...oldest, age: 'older' };
+  if (minor === oldestWords.minor) return { ...oldest, age: 'tabled' };
+  if (minor < newestWords.minor) return { ...either, age: 'tabled' };
+  return { ...newest, age: minor === newestWords.minor ? 'tabled' : 'newer' };
+}
+
+const redirected = new Map<NameKind, ReadonlySet<string>>();
+
+/** Whether ansible-core hands this name on to a collection, as it does with `ini_file`. */
+export function isRedirected(kind: NameKind, name: string): boolean {
+  return memo(redirected, kind, () => new Set(splitWords(redirectedNames[kind]))).has(name);
+}
+
+function joinTables(tables: readonly CoreTable[]): Words {
+  const names = new Map<NameKind, ReadonlySet<string>>();
+  const listChecked = once(() => new Set(tables.flatMap((table) => Object.keys(table.arguments))));
+  const specs = new Map<string, ArgumentSpec>();
+  return {
+    names: (kind) =>
+      memo(names, kind, () => new Set(tables.flatMap((table) => splitWords(table.names[kind])))),
+    arguments: (module) =>
+      listChecked().has(module)
+        ? memo(specs, module, () => readSpec(tables.map((table) => table.arguments[module] ?? '')))
+        : undefined,
+  };
+}
+
+/** An argument takes any value if it does so in one of the lists. */
+function readSpec(lists: readonly string[]): ArgumentSpec {
+  const spec = new Map<string, readonly string[] | undefined>();
+  for (const word of lists.flatMap(splitWords)) {
+    const [name = '', choices] = word.split('=');
+    const earlier = spec.has(name) ? spec.get(name) : [];
+    const isOpen = earlier === undefined || choices === undefined;
+    spec.set(name, isOpen ? undefined : [...new Set([...earlier, ...choices.split('|')])]);
+  }
+  return spec;
+}
+
+function splitWords(text: string): readonly string[] {
+  return text.match(/\S+/g) ?? [];
+}

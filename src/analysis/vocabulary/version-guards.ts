@@ -1,0 +1,127 @@
+/**
+ * Whether a word that the installed core lacks is meant for another version:
+ *
+ *     - include_tasks: modern.yml
+ *       when: ansible_version.full is version('2.16', '>=')
+ *
+ * The condition is not evaluated. Any `when` that mentions `ansible_version` is a guard.
+ */
+import { dirname } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { listParts } from '../../formats/yaml/walk.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { listProjectFiles } from '../playbooks/all-files.js';
+import { itemsOf, mapsOf, stringsIn } from '../playbooks/fields.js';
+import type { Project, RoleUse } from '../playbooks/model.js';
+import { findRoleFiles } from '../playbooks/roles.js';
+import { contentsOf, includesSomething, isTaskFile, locateTasks } from '../playbooks/scopes.js';
+import { importsTasks, includesTasks, readTasks, taskSections } from '../playbooks/tasks.js';
+import type { WrongWord } from './model.js';
+
+/** A task or an entry of `roles` that leads to a file. */
+interface Entrance {
+  readonly node: Node;
+  /** True if Ansible loads the file before it decides any condition. */
+  readonly isStatic: boolean;
+}
+
+/**
+ * Whether a wrong word is guarded by a condition on the version. `place` lies in the task that has the word, or that
+ * renders the template which has it.
+ */
+export function isForOtherVersion(project: Project, wrong: WrongWord, place: Span): boolean {
+  const isSlip = wrong.history === undefined && wrong.intended !== undefined;
+  if (isSlip || !mentionsVersion(project)) return false;
+  // Ansible resolves a module when it loads the task, so only the guard of an include spares it.
+  return isGuarded(project, place, wrong.kind === 'module');
+}
+
+const namesVersion = (text: string): boolean => text.includes('ansible_version');
+
+const mentionsVersion = oncePerObject((project: Project): boolean =>
+  listProjectFiles(project).some(
+    (path) => isTaskFile(path) && project.files.readIf(path, namesVersion),
+  ),
+);
+
+const answersOf = oncePerObject((_project: Project) => new Map<string, boolean>());
+
+/** Whether the place has a guard around it, or every way into its file has one. */
+function isGuarded(project: Project, place: Span, failsAtLoad: boolean): boolean {
+  if (!failsAtLoad && hasGuardAround(project, place)) return true;
+  const path = project.files.system.realPath(place.source.path);
+  const answers = answersOf(project);
+  return memo(answers, `${failsAtLoad} ${path}`, (key) => {
+    // Files may include each other in a circle.
+    answers.set(key, false);
+    const entrances = listEntrances(project, path).filter(
+      ({ node }) => project.files.system.realPath(node.source.path) !== path,
+    );
+    return (
+      entrances.length > 0 &&
+      entrances.every(({ node, isStatic }) => isGuarded(project, node, failsAtLoad && isStatic))
+    );
+  });
+}
+
+/** Whether the task, a block or the entry of `roles` around a place has a `when` that mentions `ansible_version`. */
+function hasGuardAround({ files }: Project, { source, start }: Span): boolean {
+  let node = isTaskFile(source.path) ? files.parseIf(source.path, namesVersion).root : undefined;
+  while (node !== undefined) {
+    if (stringsIn(itemsOf(nodeAt(node, 'when'))).some(namesVersion)) return true;
+    node = listParts(node).find((part) => part.start <= start && start < part.end);
+  }
+  return false;
+}
+
+/**
+ * The ways into a file: its includes, and the uses of its role. For a file of tasks, only the uses that start at this
+ * file count.
+ */
+function listEntrances(project: Project, path: string): readonly Entrance[] {
+  const { files } = project;
+  const { kind, role = '' } = classifyPath(project, path);
+  const startsHere = (use: RoleUse): boolean =>
+    findRoleFiles(files, use.role, 'tasks', use.args).some(
+      (file) => files.system.realPath(file) === path,
+    );
+  const uses = [...(indexRoleUses(project).get(role) ?? [])]
+    .filter((use) => kind !== 'tasks' || startsHere(use))
+    .map(({ node, how }) => ({ node, isStatic: how !== 'include_role' }));
+  return [...(indexIncludes(project).get(path) ?? []), ...uses];
+}
+
+/** Maps the real path of a role to its uses. */
+const indexRoleUses = oncePerObject((project: Project) => {
+  const byRole = new Map<string, Set<RoleUse>>();
+  for (const { use } of project.plays.flatMap((play) => contentsOf(project, play).scopes))
+    if (use) memo(byRole, project.files.system.realPath(use.role.path), () => new Set()).add(use);
+  return byRole;
+});
+
+/** Maps the real path of a file of tasks to the tasks that include or import it, also in roles that no play uses. */
+const indexIncludes = oncePerObject((project: Project) => {
+  const { files } = project;
+  const byFile = new Map<string, Entrance[]>();
+  const playFolders = [...new Set(project.plays.map(({ folder }) => folder))];
+  for (const file of listProjectFiles(project).filter(isTaskFile)) {
+    const { root } = files.readIf(file, includesSomething) ? files.parseIf(file) : {};
+    if (root === undefined) continue;
+    const { role: rolePath } = classifyPath(project, file);
+    const role = rolePath ? { name: '', path: rolePath, collection: undefined } : undefined;
+    const sections = mapsOf(root).flatMap((play) =>
+      taskSections.flatMap((key) => nodeAt(play, key) ?? []),
+    );
+    const [folder = project.openFolder(dirname(file))] = sections.length > 0 ? [] : playFolders;
+    for (const task of [root, ...sections].flatMap(readTasks).filter(includesTasks))
+      for (const path of locateTasks({ project, folder, role, file }, task).paths)
+        memo(byFile, files.system.realPath(path), () => []).push({
+          node: task.node,
+          isStatic: importsTasks(task),
+        });
+  }
+  return byFile;
+});

@@ -1,0 +1,84 @@
+/**
+ * Keeps Ansible's replies about ordinary inventories, in a folder of their own inside the cache. An entry is named by a
+ * digest of its key and of this program, and starts with a digest of that name and its text, which shows any damage.
+ * Loads late: only a command that would start Ansible needs it.
+ */
+import { join } from 'node:path';
+import type { ReplyStore } from '../ordinary/reply-store.js';
+import type { System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { build } from './build.js';
+import { planCache } from './cache.js';
+import { isUsableFolder, nodeDisk, type Disk, type FileInFolder } from './disk.js';
+import { entriesIn, entryFile, maxReplyBytes, partPath, tidyFolder } from './tidy.js';
+
+const maxAgeMilliseconds = 7 * 24 * 60 * 60 * 1000;
+
+export function replyFolder(cache: string): string {
+  return join(cache, 'ansible');
+}
+
+/** Undefined if the cache is off. */
+export function openReplies(system: System, disk: Disk = nodeDisk): ReplyStore | undefined {
+  const cache = planCache(system, undefined)?.folder;
+  if (cache === undefined) return undefined;
+  const folder = replyFolder(cache);
+  const digest = (text: string): string => system.machine().sha256(text);
+  const locate = (key: string): string => join(folder, entryFile(digest(`${build}\n${key}`)));
+  return {
+    system,
+    read(key) {
+      const entry = isUsable(disk, cache) ? readFresh(system, disk, locate(key)) : undefined;
+      const text = entry?.slice(entry.indexOf('\n') + 1) ?? '';
+      return entry?.startsWith(`${digest(key + text)}\n`) === true ? text : undefined;
+    },
+    write(key, text) {
+      const bytes = Buffer.from(`${digest(key + text)}\n${text}`);
+      if (bytes.length > maxReplyBytes / 4 || !prepare(system, disk, cache)) return;
+      writeWhole(disk, locate(key), bytes);
+      for (const entry of entriesIn(disk, folder))
+        if (isExpired(system, entry)) disk.remove(entry.path);
+      tidyFolder(disk, folder, system.now(), maxReplyBytes);
+    },
+  };
+}
+
+/** The oldest first. */
+export function listReplies(disk: Disk, cache: string): readonly FileInFolder[] {
+  return isUsable(disk, cache) ? entriesIn(disk, replyFolder(cache)) : [];
+}
+
+function isUsable(disk: Disk, cache: string): boolean {
+  return isUsableFolder(disk, cache) && isUsableFolder(disk, replyFolder(cache));
+}
+
+/** Creates the folders only inside one of the user, so that `sudo` leaves nothing in another home. */
+function prepare(system: System, disk: Disk, cache: string): boolean {
+  const parent = pathAndParents(cache).find((path) => system.kindOf(path) !== undefined);
+  if (parent === undefined || !disk.ownsFolder(parent)) return false;
+  disk.makeFolder(cache);
+  if (isUsableFolder(disk, cache)) disk.makeFolder(replyFolder(cache));
+  return isUsable(disk, cache);
+}
+
+function isExpired(system: System, { modifiedAt }: { readonly modifiedAt: number }): boolean {
+  return Math.abs(system.now() - modifiedAt) > maxAgeMilliseconds;
+}
+
+function readFresh(system: System, disk: Disk, path: string): string | undefined {
+  const file = disk.open(path);
+  if (file === undefined) return undefined;
+  const bytes = Buffer.allocUnsafe(Math.min(file.size, maxReplyBytes));
+  const isRead = !isExpired(system, file) && disk.readAt(file.descriptor, bytes, 0);
+  disk.close(file.descriptor);
+  return isRead ? bytes.toString() : undefined;
+}
+
+function writeWhole(disk: Disk, path: string, bytes: Uint8Array): void {
+  const part = partPath(path);
+  const descriptor = disk.create(part);
+  if (descriptor === undefined) return;
+  const isWritten = disk.write(descriptor, bytes);
+  disk.close(descriptor);
+  if (!isWritten || !disk.rename(part, path)) disk.remove(part);
+}

@@ -1,0 +1,105 @@
+/** What a comparison of tasks or files takes for granted about the parts that it could not read. */
+import {
+  assumesUndefined,
+  isAssumedSkipped,
+} from '../../analysis/questions/catalog/assumed-undefined.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { anyGroup } from '../../analysis/questions/catalog/words.js';
+import { isPlay } from '../../analysis/questions/file-users.js';
+import { listVaultsAt } from '../../analysis/questions/host-files/unread.js';
+import { otherHost } from '../../analysis/questions/plays/steps.js';
+import { listMissing } from '../../analysis/questions/project-gaps.js';
+import { lineOf } from '../../analysis/playbooks/model.js';
+import { distinctGaps } from '../../analysis/playbooks/project-files.js';
+import { isUnreadCode, listFilesOfPlays } from '../../analysis/playbooks/reads.js';
+import { findRequirements } from '../../analysis/playbooks/requirements.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { displayName } from '../../base/source/display-name.js';
+import { mapBoth, type Both } from '../both.js';
+import type { Doubt } from '../comparison.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { CatalogDiff } from '../tasks/differences.js';
+import { findRespelled, identifyTask } from '../tasks/edited-tasks.js';
+import type { Edits } from '../tasks/edits.js';
+import { doubtVault } from './locked-files.js';
+
+/** `named` has the hosts of the tasks that the review lists. */
+export function listAssumptions(
+  sides: Both<PlaySide>,
+  edits: Edits,
+  compared: CatalogDiff,
+  named: ReadonlySet<string>,
+): readonly Doubt[] {
+  const hasTasks = edits.extent === 'tasks';
+  const namesAll = hasTasks && sides.new.inventory.listHosts().every((host) => named.has(host));
+  const names = [
+    ['unread-reader', namesAll ? [] : listUnreadReaders(sides.new, edits)],
+    ['assumed-undefined', listAssumingTasks(sides, compared, named)],
+  ] as const;
+  const { project } = sides.new.plays();
+  return [
+    ...distinctGaps(listMissing(project)).map((gap): Doubt => ({
+      kind: 'missing-code',
+      name: gap.name,
+      requirements: hasTasks ? findRequirements(project, gap) : undefined,
+    })),
+    ...names.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name }))),
+    ...(hasTasks ? listAssumedVaults(sides.new, compared) : []),
+  ];
+}
+
+/** The roles and the encrypted code that may read a changed value or group from any host. */
+function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): readonly string[] {
+  const hasHiddenValues = files.some(({ hidden, users }) => hidden && !users.every(isPlay));
+  if (hosts.size === 0 && !spread.words.has(anyGroup) && !hasHiddenValues) return [];
+  const { project } = side.plays();
+  const unread = listFilesOfPlays(project).filter((path) => isUnreadCode(project, path));
+  return [
+    ...new Set([
+      ...listMissing(project).map(({ name }) => name),
+      ...unread.map((path) => displayName(project.files.system, path)),
+    ]),
+  ];
+}
+
+/** The tasks with an edited text or file that take a name for undefined, on a host without differences. */
+function listAssumingTasks(
+  sides: Both<PlaySide>,
+  compared: CatalogDiff,
+  named: Iterable<string>,
+): readonly string[] {
+  const { reached, touched, catalogs, differences } = compared;
+  const ignored = new Set([otherHost, ...named, ...differences.map(({ host }) => host)]);
+  const places = mapBoth(reached, (byStep, key) =>
+    [...byStep].flatMap(([step, byHost]) => {
+      if (!touched.has(step) || findRespelled(compared).has(step)) return [];
+      const assumes = ([host, calls]: readonly [string, readonly Call[]]): boolean =>
+        !ignored.has(host) &&
+        (calls.length === 0
+          ? isAssumedSkipped(catalogs[key], step, host)
+          : calls.some((call) => assumesUndefined(call, host)));
+      return [...byHost].some(assumes)
+        ? [[identifyTask(sides[key], step), lineOf(step.node)] as const]
+        : [];
+    }),
+  );
+  return [...new Map([...places.old, ...places.new]).values()].sort(byCodePoint);
+}
+
+/** The encrypted files of variables, if any call was compared. */
+function listAssumedVaults(
+  { inventory }: PlaySide,
+  { reached, catalogs }: CatalogDiff,
+): readonly Doubt[] {
+  const steps = [...reached.new].flatMap(([step, byHost]) =>
+    [...byHost.keys()].map((host) => ({ step, host })),
+  );
+  const lasts = [...groupedBy(steps, ({ step }) => step.run).values()].flatMap((ofRun) => [
+    ...new Map(ofRun.map((visit) => [visit.host, visit])).values(),
+  ]);
+  const paths = lasts.filter(({ host }) => catalogs.new.hasHost(host)).flatMap(listVaultsAt);
+  return [...new Set(paths)]
+    .sort(byCodePoint)
+    .map((path) => doubtVault(inventory.files.system, path));
+}

@@ -1,0 +1,166 @@
+/** A changed file leaves "Not compared" only if the catalogs of both sides cover all that it does. */
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { isOurs } from '../../analysis/questions/catalog/unknown.js';
+import { wordOfPath } from '../../analysis/questions/catalog/words.js';
+import { writesFiles } from '../../analysis/questions/host-files/task-files.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import type { UncomparedFile } from '../model.js';
+import { inputsOfArguments } from '../tasks/describe-calls.js';
+import type { EditedFile, Edits } from '../tasks/edits.js';
+import { listLoadedPaths, listReads } from '../../analysis/questions/catalog/flows.js';
+import { resolve } from 'node:path';
+import { isWork } from '../../analysis/questions/plays/steps.js';
+import { listInputs } from '../../formats/jinja/template-files.js';
+import type { CatalogDiff, Difference } from '../tasks/differences.js';
+
+export function withoutCovered(
+  listed: readonly UncomparedFile[],
+  edits: Edits,
+  compared: CatalogDiff,
+): readonly UncomparedFile[] {
+  const byName = new Map(edits.files.map((file) => [file.name, file]));
+  const uses = once(() => listUses(compared));
+  return listed.flatMap((one) => {
+    const file = byName.get(one.file);
+    if (one.reordered !== undefined && edits.extent === 'tasks') return [];
+    if (
+      file === undefined ||
+      one.reason !== undefined ||
+      one.isStillNamed === true ||
+      compared.leftOut.size > 0
+    )
+      return one;
+    const has = (paths: ReadonlySet<string>): boolean =>
+      paths.has(file.paths.old) || paths.has(file.paths.new);
+    if (edits.extent === 'tasks') return isCovered(file, uses(), has) ? [] : one;
+    if (file.kind !== 'content' || !has(uses().written)) return one;
+    return has(uses().inPart) || uses().openRoles.has(file.role) || mayHideBranch(compared)
+      ? { ...one, isPartlyCompared: true }
+      : [];
+  });
+}
+
+/** Without hosts, a template that renders the same may differ in a branch that only the unseen inventory takes. */
+function mayHideBranch({ catalogs, differences }: CatalogDiff): boolean {
+  return catalogs.new.plays.inventory.unknownHosts !== undefined && differences.length === 0;
+}
+
+/** All are real paths. */
+interface Uses {
+  /** The files that were rendered or copied whole. */
+  readonly written: Set<string>;
+  /** Those that another call has read, or a template that was not rendered. */
+  readonly inPart: Set<string>;
+  /** Those that a step loads, or names without a template. */
+  readonly traced: Set<string>;
+  /** The roles with a task that may use any file. Undefined stands for the files outside roles. */
+  readonly openRoles: Set<string | undefined>;
+  /** The playbooks with a part that was not read. */
+  readonly broken: Set<string>;
+  /** The roles with a file of tasks that only one side can parse. Undefined stands for the files outside roles. */
+  readonly unparsedRoles: ReadonlySet<string | undefined>;
+}
+
+function isCovered(
+  { kind, role, hidden, name }: EditedFile,
+  uses: Uses,
+  has: (paths: ReadonlySet<string>) => boolean,
+): boolean {
+  if (
+    kind === 'settings' ||
+    has(uses.broken) ||
+    /(?:^|\/)(?:library|module_utils|\w*plugins)\/.*\.(?:py|ps1)$/.test(
+      name.replace(/\b(?:files|templates)\/.*/, ''),
+    )
+  )
+    return false;
+  // The tasks that deliver it may be those which only one side could read.
+  if (kind === 'content' && uses.unparsedRoles.has(role)) return false;
+  if (
+    hidden !== undefined ||
+    kind === 'playbook' ||
+    has(uses.written) ||
+    has(uses.inPart) ||
+    has(uses.traced)
+  )
+    return true;
+  // No run gets to it, unless through a name that is not known.
+  return (
+    kind !== 'content' && !uses.openRoles.has(role) && (role === undefined || uses.traced.has(role))
+  );
+}
+
+function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): Uses {
+  const uses: Uses = {
+    written: new Set(),
+    inPart: new Set(),
+    traced: new Set(),
+    openRoles: new Set(),
+    broken: new Set(),
+    unparsedRoles: new Set(differences.flatMap(listUnparsedRoles)),
+  };
+  for (const key of ['old', 'new'] as const) {
+    const {
+      root,
+      files: { system },
+      gaps,
+    } = catalogs[key].plays.project;
+    const add = (into: Set<string>, paths: Iterable<string>): void => {
+      for (const path of paths) into.add(system.realPath(resolve(root, path)));
+    };
+    add(
+      uses.broken,
+      gaps.flatMap(({ name, span }) => (isOurs(name) ? [] : span.source.path)),
+    );
+    for (const { step, missed } of playbooks.flatMap(({ stops }) => stops[key])) {
+      const isOpen = missed
+        ? missed.gap.kind !== 'missing-role'
+        : step.task?.action === 'include_vars' &&
+          step.run.state.unread.some((write) => write.step === step);
+      if (isOpen) uses.openRoles.add(step.use?.role.path).add(undefined);
+      if (step.kind === 'role' && step.use) add(uses.traced, [step.use.role.path]);
+      add(uses.traced, [step.path ?? [], isWork(step) ? [] : listLoadedPaths(step).all].flat());
+    }
+    for (const [step, byHost] of reached[key]) {
+      const calls = new Set([...byHost.values()].flat());
+      if (calls.size === 0 && writesFiles(step))
+        add(
+          uses.traced,
+          listReads(step)
+            .flat()
+            .flatMap((word) =>
+              word.startsWith(wordOfPath('/')) ? word.slice(wordOfPath('').length) : [],
+            ),
+        );
+      addCalls(uses, [...calls], add);
+    }
+  }
+  return uses;
+}
+
+function listUnparsedRoles({ calls }: Difference): readonly (string | undefined)[] {
+  const unparsed = [calls.old, calls.new].filter((call) => call?.gap?.kind === 'invalid');
+  return unparsed.length === 1 ? unparsed.map((call) => call?.step.use?.role.path) : [];
+}
+
+function addCalls(
+  uses: Uses,
+  calls: readonly Call[],
+  add: (into: Set<string>, paths: Iterable<string>) => void,
+): void {
+  const writes = calls.flatMap(({ files }) => files);
+  for (const [isWhole, own] of groupedBy(
+    writes,
+    ({ content }) => content.kind === 'text' || content.kind === 'copy',
+  ))
+    for (const used of new Set(own.map((write) => write.used)))
+      add(isWhole ? uses.written : uses.inPart, used);
+  if (writes.some(({ content, source }) => content.kind === 'not rendered' && source === undefined))
+    uses.openRoles.add(calls[0]?.step.use?.role.path).add(undefined);
+  const read = listInputs(calls.map(inputsOfArguments)).flatMap(({ kind, name }) =>
+    kind === 'file' ? name : [],
+  );
+  for (const paths of new Set([read, ...calls.map(({ used }) => used)]))
+    add(writes.length === 0 ? uses.inPart : uses.traced, paths);
+}

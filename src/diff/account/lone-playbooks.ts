@@ -1,0 +1,37 @@
+/**
+ * The playbooks of two folders of which only one has any. The folders may be two inventories of one project,
+ * so both are compared under the same plays. But they may also be two copies, and one has gained or lost these files.
+ */
+import { displayName } from '../../base/source/display-name.js';
+import type { System } from '../../base/platform/system.js';
+import { openPlays, openProjectOf } from '../../analysis/questions/plays/open-plays.js';
+import type { Both } from '../both.js';
+import type { UncomparedFile } from '../model.js';
+import { findCopies, type PlaySide } from '../plays/play-side.js';
+import { listReachedHosts, sortHosts } from '../plays/side-users.js';
+
+export function listLonePlaybooks(
+  system: System,
+  sides: Both<PlaySide>,
+): readonly UncomparedFile[] {
+  // Between revisions, Git says which files have changed.
+  if (sides.old.root !== sides.new.root || sides.old.tree || sides.new.tree) return [];
+  const copies = findCopies(system, sides);
+  if (copies === undefined) return [];
+  return (['old', 'new'] as const).flatMap((key) => {
+    const { inventory, side } = sides[key];
+    const project = openProjectOf(inventory, { root: copies[key], services: [] });
+    return project.playbooks.map(({ path, plays }): UncomparedFile => {
+      const hosts = plays.flatMap((play) =>
+        listReachedHosts(sides[key], openPlays(project, inventory, side.resolved), play),
+      );
+      return {
+        file: displayName(system, path),
+        action: key === 'old' ? 'removed' : 'added',
+        kind: 'playbook',
+        role: undefined,
+        hosts: sortHosts(sides[key], new Set(hosts)),
+      };
+    });
+  });
+}

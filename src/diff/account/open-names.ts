@@ -1,0 +1,119 @@
+/**
+ * The tasks that read a file whose name only the inventory knows, as in `src: "{{ site_cert }}"`. If the inventory is not
+ * known, a changed file that nothing else uses may be that file.
+ */
+import { basename } from 'node:path';
+import { callOf } from '../../analysis/questions/catalog/keywords.js';
+import { namesNoFile } from '../../analysis/questions/catalog/named-files.js';
+import { findDefinitions } from '../../analysis/questions/definitions.js';
+import { isUsersName } from '../../analysis/questions/plays/steps.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
+import { flagOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { mayNamePath } from '../../analysis/playbooks/name-pattern.js';
+import { listFilesOfPlays } from '../../analysis/playbooks/reads.js';
+import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
+import { findLoop, listLoopVariables, type Task } from '../../analysis/playbooks/tasks.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { formatLocation } from '../../base/source/position.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+
+/** The name of a file that starts with a variable. */
+interface OpenName {
+  readonly written: string;
+  readonly variable: string;
+  readonly span: Span;
+}
+
+/** Says which task may read a file. Undefined if none does, or if the file plainly serves something else. */
+export function explainOpenName(project: Project, path: string): string | undefined {
+  if (servesOthers.test(relativePath(project.root, path)) || ofProjectTools.test(basename(path)))
+    return undefined;
+  if (!liesIn(project, path, 'other')) return undefined;
+  const name = listOpenNames(project).find(({ written }) =>
+    mayNamePath(written, path, (folder) => folder),
+  );
+  return (
+    name &&
+    `${formatLocation(name.span)} reads the file that \`${name.variable}\` names, and only the inventory knows which`
+  );
+}
+
+/** What lies outside the project, is hidden, or belongs to its documentation or tests. */
+const servesOthers = /^(?:\.|(?:docs?|tests?|molecule|terraform)\/)/;
+
+const ofProjectTools =
+  /^(?:README|LICEN[CS]E|COPYING|CHANGELOG|CODEOWNERS|(?:Make|Vagrant|Jenkins|Pip|Gem)file|requirements|pyproject|renovate)|\.(?:md|rst|adoc|tf|lock)$/;
+
+const listOpenNames = oncePerObject((project: Project): readonly OpenName[] => {
+  const tasks = listDistinctScopes(project).flatMap((scope) =>
+    listTasks(project, scope, (text) => text.includes('{{')),
+  );
+  const inLookups = listFilesOfPlays(project).flatMap((path) => {
+    const source = project.files.readIf(path, (text) => text.includes('lookup'));
+    return source ? listInLookups({ source, start: 0, end: source.text.length }) : [];
+  });
+  const names = [
+    ...[...new Set(tasks)].flatMap(listInTask),
+    ...inLookups.filter(({ variable }) => variable !== 'item'),
+  ];
+  return names.filter(({ variable }) => isLeftToInventory(project, variable));
+});
+
+/** Captures the variable that a path starts with, perhaps below a folder that Ansible knows. */
+const leadingVariable = /^(?:\{\{ *(?:playbook|inventory)_dir *\}\}\/)?(\{\{ *(\w+).*)/s;
+
+/** The item of a loop stands for the variable that the loop reads. */
+function listInTask(task: Task): readonly OpenName[] {
+  const { module, entries, freeForm } = callOf(task);
+  const isRemote =
+    namesNoFile(module) || entries.some(({ key, value }) => key === 'remote_src' && flagOf(value));
+  const sources = [
+    ...entries.flatMap(({ key, value }) => (key === 'src' && !isRemote ? value : [])),
+    ...(freeForm && /^(?:script|include_tasks|include_vars)$/.test(module) ? [freeForm] : []),
+  ];
+  const names = stringsIn(sources).flatMap((text) => {
+    const [, written, variable] = leadingVariable.exec(text) ?? [];
+    return written && variable ? { written, variable, span: task.node } : [];
+  });
+  return [...names, ...listInLookups(task.node)].flatMap((name) => {
+    const loop = findLoop(task)?.value;
+    if (loop === undefined || !listLoopVariables(task).includes(name.variable)) return name;
+    return listAliased([loop]).map((variable) => ({ ...name, variable }));
+  });
+}
+
+/** Finds lookups such as `lookup('file', site_cert)`. */
+function listInLookups(span: Span): readonly OpenName[] {
+  const lookups = textAt(span).matchAll(
+    /\blookup\( *["'](?:ansible\.builtin\.)?(?:file|template)["'], *(\w+)[\w.]* *\)/g,
+  );
+  return Array.from(lookups, ({ 1: variable = '', index }) => ({
+    written: `{{ ${variable} }}`,
+    variable,
+    span: { ...span, start: span.start + index },
+  }));
+}
+
+/** The variables whose values some nodes take whole, as `"{{ certs | default([]) }}"` does. */
+function listAliased(nodes: readonly Node[]): readonly string[] {
+  return stringsIn(nodes).flatMap(
+    (text) => /^\{\{ *(\w+)\b(?!\()[^{}]*\}\}$/.exec(text)?.[1] ?? [],
+  );
+}
+
+/** Whether the project gives a variable no value, an empty one, or that of another such variable. */
+function isLeftToInventory(project: Project, name: string, seen = new Set<string>()): boolean {
+  if (name === 'item' || !isUsersName(name) || seen.size === seen.add(name).size) return false;
+  return findDefinitions(project, name).definitions.every(({ value, isComputed }) => {
+    if (value === undefined || isComputed) return isComputed === true;
+    const isEmpty = stringsIn([value]).join('') === '';
+    return (
+      isEmpty ||
+      (value.kind === 'string' &&
+        listAliased([value]).some((other) => isLeftToInventory(project, other, seen)))
+    );
+  });
+}

@@ -1,0 +1,128 @@
+/**
+ * Accounts for the changed files that nothing is known to use. A command line or a plugin can load
+ * any of them, so those that look like variables are listed as not compared, and the rest is counted.
+ */
+import { basename, dirname, join } from 'node:path';
+import { findWrittenUses, isCertain } from '../../analysis/questions/uses.js';
+import { hasOwnInventory } from '../../ansible/environments/playbook-owners.js';
+import { findKind } from '../../ansible/files/file-kind.js';
+import type { Files } from '../../ansible/files/files.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { maxLength } from '../../analysis/playbooks/project-files.js';
+import { once } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { displayName } from '../../base/source/display-name.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { mapBoth, type Both } from '../both.js';
+import { doubtUncompared, type Doubt } from '../comparison.js';
+import { isSameInOrder } from '../inventory/key-order.js';
+import { actionOf, type OtherFile, type UncomparedFile } from '../model.js';
+import { differs, type ChangedFile } from '../plays/changed-files.js';
+
+export interface Surroundings {
+  readonly files: Both<Files>;
+  /** The projects of the compared inventories. */
+  readonly openProjects: () => readonly Project[];
+  /** The hosts that a file of variables may reach. */
+  readonly hosts: readonly string[];
+  /** Says why a file may change a host after all. */
+  readonly findDoubt: (file: ChangedFile) => string | undefined;
+}
+
+export function accountForRest(
+  unclaimed: readonly ChangedFile[],
+  { files, openProjects, hosts, findDoubt }: Surroundings,
+): readonly Doubt[] {
+  const projects = once(openProjects);
+  const [uncompared, others]: [UncomparedFile[], OtherFile[]] = [[], []];
+  const playbooks: Doubt[] = [];
+  for (const file of unclaimed) {
+    if (!differs(files, file)) continue;
+    const paths = mapBoth(file, (path, key) => files[key].system.kindOf(path) && path);
+    const path = paths.new ?? file.old;
+    const name = {
+      file: displayName(files.new.system, path),
+      action: actionOf(paths.old, paths.new),
+    };
+    const content = ofOtherTools.test(path) ? undefined : readContent(files, file);
+    if (content && projects().some((project) => mayHoldVariables(project, path, content)))
+      uncompared.push({ ...name, kind: 'variables', role: undefined, hosts, isUncertain: true });
+    else {
+      const reason = findDoubt(file);
+      if (reason === undefined) others.push(name);
+      else uncompared.push({ ...name, kind: 'content', role: undefined, hosts, reason });
+    }
+    if (isOfOtherInventory(files[paths.new ? 'new' : 'old'], path, projects))
+      playbooks.push({ kind: 'other-playbook', name: name.file });
+  }
+  const byName = (left: OtherFile, right: OtherFile): number => byCodePoint(left.file, right.file);
+  return [
+    ...doubtUncompared(uncompared.sort(byName)),
+    ...others.sort(byName).map((file): Doubt => ({ kind: 'other-file', ...file })),
+    ...playbooks,
+  ];
+}
+
+function isOfOtherInventory(
+  files: Files,
+  path: string,
+  projects: () => readonly Project[],
+): boolean {
+  const source = /\.ya?ml$/.test(path) ? files.read(path, maxLength) : undefined;
+  if (source?.ok !== true || findKind(source.value) !== 'playbook') return false;
+  return pathAndParents(dirname(path)).some(
+    (folder) =>
+      projects().some(({ root }) => folder !== root && isWithin(root, folder)) &&
+      hasOwnInventory(files, folder),
+  );
+}
+
+/** Documentation, and settings whose keys are common names of variables too, such as `name` or `env`. */
+const ofOtherTools =
+  /\.(?:md|rst|adoc)$|[/\\](?:README[^/\\]*|\.git(?:keep|ignore|attributes)|(?:\.(?:gitlab-ci|travis|drone|pre-commit-config)|mkdocs|galaxy|molecule|(?:docker-)?compose)\.ya?ml|package(?:-lock)?\.json)$|[/\\]\.(?:github|circleci)[/\\]/;
+
+interface Content {
+  /** The keys at the top of the file, on either side. */
+  readonly names: readonly string[];
+  readonly isEncrypted: boolean;
+}
+
+/** Undefined if only comments or layout have changed. `-e @FILE` takes YAML or JSON. */
+function readContent(files: Both<Files>, file: ChangedFile): Content | undefined {
+  const mayBeYaml = /^[^.]+$|\.(?:ya?ml|json|vault)$/.test(basename(file.new));
+  const sources = mapBoth(file, (path, key) => {
+    const source = mayBeYaml ? files[key].read(path, maxLength) : undefined;
+    return source?.ok === true ? source.value : undefined;
+  });
+  const roots = mapBoth(sources, (source, key): Node | undefined => {
+    const parsed = source && findKind(source) === 'other' ? files[key].parse(source) : undefined;
+    return parsed?.ok === true ? parsed.value : undefined;
+  });
+  if (roots.old?.kind === 'map' && roots.new && isSameInOrder(roots.old, roots.new))
+    return undefined;
+  return {
+    names: [...new Set([...entriesOf(roots.old), ...entriesOf(roots.new)].map(({ key }) => key))],
+    isEncrypted: [sources.old, sources.new].some((own) => own && findKind(own) === 'encrypted'),
+  };
+}
+
+/**
+ * Whether a file looks like one for `-e @FILE`: it is encrypted, lies below a folder such as `extra_vars/`, or sets a
+ * variable that the project reads.
+ */
+function mayHoldVariables(project: Project, path: string, content: Content): boolean {
+  const { root, files } = project;
+  const folders = pathAndParents(dirname(path)).filter((folder) => !isWithin(folder, root));
+  const isOfOtherProject = folders.some(
+    (folder) => files.system.kindOf(join(folder, 'ansible.cfg')) === 'file',
+  );
+  if (isOfOtherProject && !isWithin(root, path)) return false;
+  if (content.isEncrypted || dirname(relativePath(root, path)).includes('vars')) return true;
+  // Ansible itself reads the settings of a connection.
+  const isRead = (name: string): boolean =>
+    name.startsWith('ansible_') || findWrittenUses(project, name).some(isCertain);
+  return content.names.filter((name) => /^[A-Za-z_]\w*$/.test(name)).some(isRead);
+}

@@ -1,0 +1,69 @@
+/** Decides without reading its hosts whether a changed file can reach an environment or its plays. */
+import { openFileUses } from '../../analysis/questions/file-users.js';
+import { maxQuickFiles, mayBeReached } from '../../analysis/questions/may-be-reached.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import type { Files } from '../../ansible/files/files.js';
+import { isNeverInventory } from '../../ansible/files/file-kind.js';
+import { once } from '../../base/data/memo.js';
+import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { openProject } from '../../analysis/playbooks/project.js';
+import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
+import type { System } from '../../base/platform/system.js';
+import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
+import type { Both } from '../both.js';
+import type { SideOrigin } from '../sides/side.js';
+
+/** `system` is this machine, and the paths are absolute. */
+export function reachesEnvironment(
+  system: System,
+  origins: Both<SideOrigin>,
+  changed: readonly string[],
+): boolean {
+  let paths = changed;
+  for (const { environment, analysis } of [origins.new, origins.old]) {
+    if (environment === undefined || paths.length === 0) continue;
+    const { files } = analysis;
+    if (reachesOnSide(system, files, environment, paths)) return true;
+    // A playbook may have become another kind of file.
+    paths = paths.filter((path) => !files.system.kindOf(path) || /\.ya?ml$/.test(path));
+  }
+  return false;
+}
+
+function reachesOnSide(
+  system: System,
+  files: Files,
+  environment: Environment,
+  paths: readonly string[],
+): boolean {
+  const { sources, typed } = environment;
+  const { root, open } = locateProject(system, files, environment);
+  const parts = typed
+    .flatMap((path) => listTypedDependencies(files.store(), path).own)
+    .flatMap(([role, each]) => (role === 'include' || role === 'service' ? each : []));
+  const inFolders = files.walk(sources.filter((path) => files.system.kindOf(path) === 'folder'));
+  const others = inFolders.files.filter((path) => typed.length === 0 && !isNeverInventory(path));
+  const ownFiles = [...sources, ...typed, ...parts, ...others].filter(
+    (path) => files.system.kindOf(path) === 'file',
+  );
+  const uses = once(() => openFileUses(open(), ownFiles));
+  return paths.some(
+    (path) =>
+      files.system.kindOf(path) !== undefined &&
+      (paths.length > maxQuickFiles || mayBeReached(files, root, ownFiles, path)) &&
+      uses()(files.system.realPath(path)) !== undefined,
+  );
+}
+
+/** The project around an environment, which is read only when it is opened. */
+export function locateProject(
+  system: System,
+  files: Files,
+  { sources, config }: Environment,
+): { readonly root: string; readonly open: () => Project } {
+  const configured = files.withConfig(config);
+  const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
+  const root = findRoot(system, folder, configured.config());
+  return { root, open: () => openProject(configured, { inventories: sources, root }) };
+}

@@ -1,0 +1,67 @@
+/**
+ * Finds the edits of tags that decide whether a task runs, because the settings select or skip tags. The calls
+ * themselves are compared whatever their tags are. With `skip = slow` under `[tags]`, a task that gains `tags: slow`
+ * stops running.
+ */
+import {
+  describeSelection,
+  readTagFlags,
+} from '../../analysis/questions/catalog/configured-tags.js';
+import type { Step } from '../../analysis/questions/plays/steps.js';
+import { lineOf } from '../../analysis/playbooks/model.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { mapBoth, type Both } from '../both.js';
+import { listSome } from '../change-line.js';
+import type { UncomparedFile } from '../model.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { CatalogDiff } from '../tasks/differences.js';
+import { keyOfTask } from '../tasks/edited-tasks.js';
+import type { Edits } from '../tasks/edits.js';
+
+export function listRetaggedFiles(
+  sides: Both<PlaySide>,
+  edits: Edits,
+  compared: CatalogDiff,
+): readonly UncomparedFile[] {
+  const flags = readTagFlags(sides.new.inventory.files.config());
+  if (flags.skipTags.length === 0 && flags.tags.join() === 'all') return [];
+  const steps = pairSteps(sides, compared)
+    .filter((pair) => !pair.new.isHandler)
+    .filter((pair) => describeSelection(flags, pair.old) !== describeSelection(flags, pair.new))
+    .map((pair) => pair.new);
+  const edited = new Set(edits.files.map(({ paths }) => paths.new));
+  // A task inherits tags from its blocks, imports, role entry and play.
+  const findFile = ({ node, scope }: Step): string =>
+    ([node, ...scope.keywords].find(({ source }) => edited.has(source.path)) ?? node).source.name;
+  return Array.from(groupedBy(steps, findFile), ([file, ofFile]) => ({
+    file,
+    action: 'changed',
+    kind: 'tasks',
+    role: undefined,
+    hosts: sides.new.inventory.listHosts(),
+    reason: `ansible.cfg selects tasks by their tags, so the new tags decide whether these run: ${listSome([...new Set(ofFile.map(({ node }) => lineOf(node)))], 3)}`,
+  }));
+}
+
+/** The tasks and includes that differ at most in their names, tags or spelling. */
+function pairSteps(
+  sides: Both<PlaySide>,
+  { playbooks, rewritten }: CatalogDiff,
+): readonly Both<Step>[] {
+  const alike = playbooks.flatMap(({ stops }) => {
+    const byTask = mapBoth(stops, (ofSide, key) =>
+      groupedBy(
+        ofSide.flatMap(({ step }) => (step.task === undefined ? [] : step)),
+        (step) => `${sides[key].identify(step.node.source.path)} ${keyOfTask(step)}`,
+      ),
+    );
+    return [...byTask.new].flatMap(([task, steps]) => {
+      const before = byTask.old.get(task) ?? [];
+      return steps.flatMap((step, index) => {
+        const old = before.length === steps.length ? before[index] : undefined;
+        return old === undefined ? [] : { old, new: step };
+      });
+    });
+  });
+  return [...alike, ...[...rewritten.values()].map((calls) => mapBoth(calls, ({ step }) => step))];
+}

@@ -1,0 +1,99 @@
+/**
+ * Both sides read a guessed role, so its tasks stay the same after a commit that takes it out of Ansible's reach.
+ * This finds such commits: it is a difference whenever a playbook needs another search path than before.
+ */
+import { listRoleUses } from '../../analysis/questions/role-uses.js';
+import { findRole } from '../../analysis/playbooks/locations.js';
+import type { NeededSetting, Role } from '../../analysis/playbooks/model.js';
+import { dismissGuesses } from '../../analysis/playbooks/needed-setting.js';
+import { guessesOf, guessRole } from '../../analysis/playbooks/tracked-roles.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo } from '../../base/data/memo.js';
+import { mapBoth, type Both } from '../both.js';
+import type { Doubt } from '../comparison.js';
+import type { PlaySide } from '../plays/play-side.js';
+
+interface Use {
+  readonly name: string;
+  /** The playbook and the role. */
+  readonly key: string;
+  readonly needs: NeededSetting | undefined;
+  /** What `needs` adds to the search path, in words that both sides share. Empty if Ansible finds the role. */
+  readonly addition: string;
+}
+
+export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
+  const computed = [sides.old, sides.new].flatMap(listComputedNames);
+  const uses = mapBoth(sides, (side) => listUses(side, computed));
+  dismissGuesses(sides.new.inventory.files.system, [...uses.old, ...uses.new]);
+  const additions = new Set(uses.old.map(({ addition }) => addition));
+  const byKey = mapBoth(uses, (all) => groupedBy(all, ({ key }) => key));
+  const gone = groupedBy(
+    uses.old.filter(({ key }) => !byKey.new.has(key)),
+    ({ name }) => name,
+  );
+  const wasNeeded = ({ name, key, addition }: Use): boolean =>
+    byKey.old.get(key)?.some((old) => old.addition === addition) ??
+    // A playbook that has moved inherits the uses that are gone.
+    gone.get(name)?.every((old) => old.addition === addition) ??
+    additions.has(addition);
+  const doubts = new Map<string, Doubt>();
+  const add = (
+    kind: `${'guessed' | 'lost' | 'regained'}-role`,
+    { name, needs, addition }: Use,
+  ): void => {
+    if (needs === undefined) return;
+    const { folder: _folder, ...shown } = needs;
+    memo(doubts, [kind, name, addition].join('\n'), () => ({ kind, name, needs: shown }));
+  };
+  // A role is lost if it needs an addition to the search path that it did not need before, as after a typo in
+  // `roles_path`. It is regained if Ansible finds it without one, as when that typo is corrected.
+  for (const use of uses.new) {
+    if (use.needs !== undefined) add(wasNeeded(use) ? 'guessed-role' : 'lost-role', use);
+    else if (byKey.new.get(use.key)?.length === 1)
+      for (const old of byKey.old.get(use.key) ?? gone.get(use.name) ?? [])
+        add('regained-role', old);
+  }
+  return [...doubts.values()];
+}
+
+/** A role whose name no playbook writes out, as with `include_role: {name: "{{ kind }}"}`. */
+interface ComputedName {
+  readonly name: string;
+  /** Identifies the folder of its playbook. */
+  readonly place: string;
+  readonly collections: readonly string[];
+}
+
+/** Those that the comparison has guessed on this side. */
+function listComputedNames(side: PlaySide): readonly ComputedName[] {
+  const { project } = side.plays();
+  const written = new Set(listRoleUses(project).map(({ role }) => role));
+  return [...guessesOf(project.files)].flatMap(([role, { name, search }]) =>
+    written.has(role)
+      ? []
+      : { name, place: side.identify(search.folder.path), collections: search.collections },
+  );
+}
+
+/** Each use once for each playbook. A computed name is looked up on both sides, since only one may have come to it. */
+function listUses(side: PlaySide, computed: readonly ComputedName[]): readonly Use[] {
+  const { project } = side.plays();
+  const uses = new Map<string, Use>();
+  const add = (place: string, { name, needs }: Role): void => {
+    const key = `${place}\n${name}`;
+    const addition = needs ? `${needs.setting} ${side.identify(needs.folder)}` : '';
+    uses.set(`${key}\n${addition}`, { name, key, needs, addition });
+  };
+  for (const { play, role } of listRoleUses(project))
+    add(side.identify(play.node.source.path), role);
+  const folders = new Map(project.plays.map(({ folder }) => [side.identify(folder.path), folder]));
+  for (const { name, place, collections } of computed) {
+    const folder = folders.get(place);
+    const search = folder && { folder, collections, isIncluded: true };
+    const role =
+      search && (findRole(project.files, name, search) ?? guessRole(project.files, name, search));
+    if (role !== undefined) add(place, role);
+  }
+  return [...uses.values()];
+}

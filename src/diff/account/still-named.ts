@@ -1,0 +1,67 @@
+/** The removed variables files that a play still names. It can then fail, even if their values decided nothing. */
+import { textOf } from '../../analysis/playbooks/fields.js';
+import { listNamedFiles, type FileReference } from '../../analysis/playbooks/loaded-files.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { findRoleFiles, listPart } from '../../analysis/playbooks/roles.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Both } from '../both.js';
+import type { PlaySide } from '../plays/play-side.js';
+
+/** A name in a play or task, and the files that it can lead to. */
+interface Naming {
+  /** The same on both sides. */
+  readonly key: string;
+  readonly paths: readonly string[];
+  /** True if it, or an alternative, leads to a file on every host. */
+  readonly isFound: boolean;
+}
+
+/** Returns real paths of the old side. Those of files that still exist may be among them. */
+export function listStillNamed(sides: Both<PlaySide>): ReadonlySet<string> {
+  const open = new Set(listNamings(sides.new).flatMap(({ key, isFound }) => (isFound ? [] : key)));
+  return new Set(listNamings(sides.old).flatMap(({ key, paths }) => (open.has(key) ? paths : [])));
+}
+
+function listNamings({ root, plays }: PlaySide): readonly Naming[] {
+  const { project } = plays();
+  const byEntry = groupedBy(listNamedFiles(project), ({ span }) => span);
+  const loaded = [...byEntry.values()].flatMap((names) =>
+    names.map((own) => ({
+      key: [relativePath(root, own.span.source.path), own.how, own.text].join('\n'),
+      paths: own.paths,
+      isFound: (hasAlternatives(own) ? names : [own]).some(
+        (name) => !name.isTemplated && name.paths.length > 0,
+      ),
+    })),
+  );
+  return [...loaded, ...listRoleFileNames(project, root)];
+}
+
+function hasAlternatives({ how, span }: FileReference): boolean {
+  return (
+    how === 'vars_files' || span.source.text.slice(span.start, span.end).includes('first_found')
+  );
+}
+
+function listRoleFileNames(project: Project, root: string): readonly Naming[] {
+  const { files, plays } = project;
+  const scopes = plays.flatMap((play) => contentsOf(project, play).scopes);
+  return scopes.flatMap(({ use }) =>
+    (['defaults', 'vars'] as const).flatMap((part): Naming | [] => {
+      const name = textOf(nodeAt(use?.args, `${part}_from`));
+      if (use === undefined || name === undefined) return [];
+      const paths = isTemplated(name)
+        ? listPart(files, use.role, part)
+        : findRoleFiles(files, use.role, part, use.args);
+      return {
+        key: [relativePath(root, use.role.path), part, name].join('\n'),
+        paths: paths.map((path) => files.system.realPath(path)),
+        isFound: !isTemplated(name) && paths.length > 0,
+      };
+    }),
+  );
+}

@@ -1,0 +1,114 @@
+/** Finds the changed files that neither an inventory nor its plays are known to use. */
+import { join } from 'node:path';
+import { isPlay } from '../../analysis/questions/file-users.js';
+import type { Both } from '../both.js';
+import type { Evidence } from '../evidence.js';
+import type { OwnerFiles } from '../plays/changed-folders.js';
+import { readInventory, type PlaySide } from '../plays/play-side.js';
+import type { ChangedFile, Coverage } from '../plays/changed-files.js';
+import { findReaches } from '../plays/side-users.js';
+
+/** What one comparison has made of the files that may have changed. */
+export interface Claims {
+  readonly all: readonly ChangedFile[];
+  /** The paths of those that it has compared, or listed as not compared. */
+  readonly claimed: ReadonlySet<string>;
+  readonly unclaimed: readonly ChangedFile[];
+}
+
+export interface ChangedFiles {
+  readonly all: readonly ChangedFile[];
+  readonly owners: readonly OwnerFiles[];
+  /** Those that differ, and that the comparison of the inventory does not cover. */
+  readonly differing: readonly ChangedFile[];
+  /** Those among them that something may reach. */
+  readonly reachable: readonly ChangedFile[];
+}
+
+export function findClaims(
+  sides: Both<PlaySide>,
+  { all, owners, differing, reachable }: ChangedFiles,
+  coverage: () => Coverage | undefined,
+): Claims {
+  const listUsers = (file: ChangedFile): ReturnType<typeof findReaches> =>
+    findReaches(sides, file, sides.new.inventory.files.system.kindOf(file.new) ? 'new' : 'old');
+  const isSource = (file: ChangedFile): boolean =>
+    sides.old.unreadSources.includes(file.old) || sides.new.unreadSources.includes(file.new);
+  const reached = new Set(reachable.filter((file) => isSource(file) || listUsers(file).length > 0));
+  const unloaded = listUnloaded(sides, owners);
+  const isNamedByPlay = (file: ChangedFile): boolean =>
+    coverage()?.files.has(file.old) === true ||
+    coverage()?.files.has(file.new) === true ||
+    listUsers(file).some(({ users }) => users.some(isPlay));
+  const unclaimed = new Set([
+    ...differing.filter((file) => !reached.has(file)),
+    ...all.filter(
+      (file) =>
+        (unloaded.has(file.old) || unloaded.has(file.new)) &&
+        !reached.has(file) &&
+        !isNamedByPlay(file),
+    ),
+  ]);
+  return {
+    all,
+    claimed: new Set(all.flatMap((file) => (unclaimed.has(file) ? [] : file.new))),
+    unclaimed: [...unclaimed],
+  };
+}
+
+/** Gives up the claim to the files that only fit a computed name, and that no host picks. `unpicked` has their real paths. */
+export function withoutUnpicked(
+  sides: Both<PlaySide>,
+  { claims, evidence }: { readonly claims: Claims; readonly evidence: Evidence | undefined },
+  unpicked: readonly { readonly paths: Both<string> }[] = [],
+): { readonly claims: Claims; readonly evidence: Evidence | undefined } {
+  if (unpicked.length === 0 || evidence === undefined) return { claims, evidence };
+  const realPaths = new Set(unpicked.flatMap(({ paths }) => [paths.old, paths.new]));
+  const { system } = sides.new.inventory.files;
+  const released = claims.all.filter((file) => realPaths.has(system.realPath(file.new)));
+  const releasedPaths = new Set(released.map((file) => file.new));
+  return {
+    claims: {
+      all: claims.all,
+      claimed: new Set([...claims.claimed].filter((path) => !releasedPaths.has(path))),
+      unclaimed: [...claims.unclaimed, ...released],
+    },
+    evidence: {
+      ...evidence,
+      kinds: new Map([...evidence.kinds].filter(([path]) => !realPaths.has(path))),
+    },
+  };
+}
+
+/** A folder of variables may be a link to that of another inventory. */
+function listUnloaded(sides: Both<PlaySide>, owners: readonly OwnerFiles[]): ReadonlySet<string> {
+  const listTargets = ({ paths }: OwnerFiles): readonly string[] =>
+    (['old', 'new'] as const).flatMap((key) =>
+      paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
+    );
+  const loaded = new Set(owners.filter((own) => isLoaded(sides, own)).flatMap(listTargets));
+  return new Set(owners.flatMap(listTargets).filter((path) => !loaded.has(path)));
+}
+
+/** Whether a side has the group or host, and reads the folder of its files. */
+function isLoaded(
+  sides: Both<PlaySide>,
+  { kind, owner, parent, side: finder }: OwnerFiles,
+): boolean {
+  const identity = finder.identify(join(parent, kind, owner));
+  return [sides.new, sides.old].some((side) => {
+    const { groups, hosts } = readInventory(side);
+    const { project } = side.plays();
+    const { system } = side.inventory.files;
+    const folders = [
+      ...project.inventoryFolders,
+      ...project.plays.map(({ folder }) => folder.path),
+    ];
+    return (
+      (kind === 'group_vars' ? groups : hosts).has(owner) &&
+      [...new Set(folders)].some(
+        (folder) => side.identify(join(system.realPath(folder), kind, owner)) === identity,
+      )
+    );
+  });
+}

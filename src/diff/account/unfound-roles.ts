@@ -1,0 +1,97 @@
+/**
+ * Finds the changed files of roles that lie outside the search path of the plays that name them, and that were not
+ * guessed, as when the repository has two of that name.
+ */
+import { dirname, join } from 'node:path';
+import { listMissing } from '../../analysis/questions/project-gaps.js';
+import { listRoleUses } from '../../analysis/questions/role-uses.js';
+import type { Files } from '../../ansible/files/files.js';
+import { adviseOnSettings, findNeededSetting } from '../../analysis/playbooks/needed-setting.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import type { Gap } from '../../analysis/playbooks/project-files.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { displayName } from '../../base/source/display-name.js';
+import { mapBoth, type Both } from '../both.js';
+import { actionOf, type UncomparedFile } from '../model.js';
+import { differs, type ChangedFile } from '../plays/changed-files.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+
+export interface UnfoundSearch {
+  readonly files: Both<Files>;
+  /** Called only if a file of a role has changed. */
+  readonly listProjects: () => readonly Project[];
+  /** The hosts that such a role may reach. */
+  readonly hosts: readonly string[];
+  /** The paths of the files that a play is known to use. */
+  readonly claimed: ReadonlySet<string>;
+}
+
+/** Each file has the setting that would find its role as its `reason`. */
+export function listUnfoundFiles(
+  changed: readonly ChangedFile[],
+  { files, listProjects, hosts, claimed }: UnfoundSearch,
+): readonly UncomparedFile[] {
+  const { system } = files.new;
+  const byRole = groupedBy(changed, (file) => classifyPath({ files: { system } }, file.new).role);
+  return [...byRole]
+    .flatMap(([role, ofRole]) => {
+      const edited = ofRole.filter((file) => differs(files, file));
+      if (edited.length === 0 || system.kindOf(role) === undefined) return [];
+      const missing = listProjects()
+        .flatMap(listMissing)
+        .filter(({ kind }) => kind === 'missing-role');
+      const reason =
+        explainUnfound(files.new, role, missing) ??
+        (edited.some((file) => claimed.has(file.new))
+          ? undefined
+          : explainByNeighbour(files.new, role, missing));
+      if (reason === undefined) return [];
+      return edited.map((file): UncomparedFile => {
+        const kinds = mapBoth(file, (path, key) => files[key].system.kindOf(path));
+        return {
+          file: displayName(system, file.new),
+          action: actionOf(kinds.old, kinds.new),
+          kind: 'content',
+          role: displayName(system, role),
+          hosts,
+          isUncertain: true,
+          reason,
+        };
+      });
+    })
+    .sort((left, right) => byCodePoint(left.file, right.file));
+}
+
+/** Says why a folder counts for the plays of a project, although they only name a missing role that it may be, or serve. */
+export function explainNamesake(project: Project, role: string): string | undefined {
+  const missing = listMissing(project).filter(({ kind }) => kind === 'missing-role');
+  const { all } = project.files;
+  const reason = explainUnfound(all, role, missing) ?? explainByNeighbour(all, role, missing);
+  return (
+    reason && (listRoleUses(project).some((use) => use.role.path === role) ? undefined : reason)
+  );
+}
+
+function explainUnfound(files: Files, role: string, missing: readonly Gap[]): string | undefined {
+  const [reason] = missing.flatMap(({ name, span }) => {
+    if (!role.endsWith(name.slice(name.lastIndexOf('.') + 1))) return [];
+    const searches = (collection: string): boolean => span.source.text.includes(collection);
+    const needs = findNeededSetting(files.system, role, { name, config: files.config(), searches });
+    return needs ? `the role \`${name}\` is not found; ${adviseOnSettings([needs])}` : [];
+  });
+  return reason;
+}
+
+/** A role that is not found may use the roles beside it, which no play then names. */
+function explainByNeighbour(
+  files: Files,
+  role: string,
+  missing: readonly Gap[],
+): string | undefined {
+  const names = new Set(missing.map(({ name }) => name.split(/[./]/).at(-1)));
+  const [reason] = (files.system.listFolder(dirname(role)) ?? [])
+    .filter((name) => names.has(name.split('.').at(-1)))
+    .flatMap((name) => explainUnfound(files, join(dirname(role), name), missing) ?? []);
+  return reason && `it may be needed, but ${reason}`;
+}

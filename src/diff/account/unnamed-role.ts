@@ -1,0 +1,40 @@
+/**
+ * Explains why no play reaches an edit in a repository that is itself a role. Its playbook names a role that is not
+ * found, and that role may be the repository under another name.
+ */
+import { listMissing } from '../../analysis/questions/project-gaps.js';
+import type { Files } from '../../ansible/files/files.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { findEnclosingRole } from '../../analysis/playbooks/enclosing-role.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { adviseOnSettings, linkAsRole } from '../../analysis/playbooks/needed-setting.js';
+import { someNames } from '../../base/text/some-names.js';
+
+/**
+ * Returns the explanation for the file at `path`. Undefined unless the role of that file holds a playbook, and the
+ * project of that playbook lacks a role.
+ */
+export function explainUnnamedRole(
+  files: Files,
+  path: string,
+  listProjects: () => readonly Project[],
+): string | undefined {
+  const { role } = classifyPath({ files }, path);
+  if (role === undefined) return undefined;
+  return listProjects().flatMap((project) => explainInProject(project, role) ?? [])[0];
+}
+
+function explainInProject(project: Project, role: string): string | undefined {
+  const { files, plays } = project;
+  const play = plays.find(({ folder }) => findEnclosingRole(files, folder) === role);
+  if (play === undefined) return undefined;
+  const missing = listMissing(project).filter(({ kind }) => kind === 'missing-role');
+  const names = [...new Set(missing.map(({ name }) => name))];
+  const [first, second] = names;
+  if (first === undefined) return undefined;
+  const name = second === undefined ? first : 'NAME';
+  const advice = adviseOnSettings([linkAsRole(files.system, role, name, play.folder.config)]);
+  return second === undefined
+    ? `the role \`${first}\` is not found; if it is the role that has this file, ${advice}`
+    : `the roles ${someNames(names)} are not found; if one is the role that has this file, ${advice}`;
+}

@@ -1,0 +1,109 @@
+/**
+ * Finds the changed files that fit a computed name, and that no host picks. `keys/{{ item }}.pub` fits every key in
+ * that folder, but the evaluated tasks read only those of the users in their list.
+ */
+import { isOpaque } from '../../analysis/questions/catalog/compared-calls.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { sourceKey } from '../../analysis/questions/catalog/named-files.js';
+import { mayReadFile } from '../../analysis/questions/catalog/open-sources.js';
+import type { Namer } from '../../analysis/questions/file-namers.js';
+import { listLeaves } from '../../analysis/questions/host-files/arguments.js';
+import { knownText } from '../../analysis/questions/host-files/model.js';
+import { listInputs } from '../../formats/jinja/template-files.js';
+import type { SideKey, UncomparedFile } from '../model.js';
+import { commonOf, noCauses, type Causes } from '../tasks/causes.js';
+import { inputsOfArguments } from '../tasks/describe-calls.js';
+import type { CatalogDiff } from '../tasks/differences.js';
+import type { EditedFile, Edits } from '../tasks/edits.js';
+
+/**
+ * Splits the `uncovered` files, which no compared call is known to read, into those that no host picks and those that
+ * remain uncompared.
+ */
+export function splitUnpicked(
+  uncovered: readonly UncomparedFile[],
+  edits: Edits,
+  compared: CatalogDiff,
+): { readonly uncompared: readonly UncomparedFile[]; readonly unpicked: readonly EditedFile[] } {
+  const names = new Set(uncovered.flatMap(({ file, reason }) => (reason ? [] : file)));
+  const candidates = edits.files.filter(({ name }) => names.has(name));
+  const unpicked = listUnpicked(candidates, edits, compared);
+  const dropped = new Set(unpicked.map(({ name }) => name));
+  return { uncompared: uncovered.filter(({ file }) => !dropped.has(file)), unpicked };
+}
+
+/**
+ * The candidates that no call reads, although every task that computes a fitting name was evaluated. Empty if the
+ * comparison has left out any host, task or playbook.
+ */
+function listUnpicked(
+  candidates: readonly EditedFile[],
+  { extent, origins }: Edits,
+  compared: CatalogDiff,
+): readonly EditedFile[] {
+  const { catalogs, leftOut, lookupReaders, dormant } = compared;
+  const { inventory, project } = catalogs.new.plays;
+  const isComplete =
+    extent === 'tasks' &&
+    leftOut.size + lookupReaders.size === 0 &&
+    inventory.unknownHosts === undefined &&
+    !project.isNamed;
+  return (isComplete ? candidates : []).filter((file) => {
+    if (file.kind !== 'content' || !file.computedNamers?.length) return false;
+    const causes = origins.select(
+      ({ kind, name }) => kind.endsWith('file') && name.replace(/^\.\//, '') === file.name,
+    );
+    if (dormant.some((difference) => commonOf(difference.causes, causes) !== noCauses))
+      return false;
+    const visits = listVisits(compared, causes);
+    return (
+      !visits.some((visit) => mayReadUnseen(visit, file)) &&
+      file.computedNamers.every((namer) => {
+        const calls = visits.filter(({ call }) => evaluatesName(call, namer));
+        return calls.length > 0 && calls.every(({ call }) => hasFoundSources(call));
+      })
+    );
+  });
+}
+
+interface Visit {
+  readonly key: SideKey;
+  readonly host: string;
+  readonly call: Call;
+}
+
+/** The calls that were evaluated because these causes reach them. */
+function listVisits({ reached, causes: ofSteps }: CatalogDiff, causes: Causes): readonly Visit[] {
+  return (['old', 'new'] as const).flatMap((key) =>
+    [...reached[key]]
+      .filter(([step]) => commonOf(ofSteps.get(step) ?? noCauses, causes) !== noCauses)
+      .flatMap(([, byHost]) => [...byHost])
+      .flatMap(([host, calls]) => calls.map((call) => ({ key, host, call }))),
+  );
+}
+
+/**
+ * Whether a call may read the file in a part that was not evaluated. A missing role does not count: it is taken to read
+ * only the files that a variable names.
+ */
+function mayReadUnseen({ key, host, call }: Visit, { paths }: EditedFile): boolean {
+  return call.gap?.kind !== 'missing-role' && isOpaque(call) && mayReadFile(call, host, paths[key]);
+}
+
+/** Whether a call evaluates a computed name: the name is written in its task, or in a template that it has rendered. */
+function evaluatesName({ step: { node }, used }: Call, { file, range }: Namer): boolean {
+  const isInRange = range === undefined || (range.start <= node.start && node.start < range.end);
+  return used.has(file) || (node.source.path === file && isInRange);
+}
+
+/** Whether a call has read files of the project, and knows all its sources. */
+function hasFoundSources(call: Call): boolean {
+  const { args, module, used } = call;
+  const sources = [...args].filter(([key]) => sourceKey.test(key) || module === 'script');
+  const hasRead =
+    used.size > 0 || listInputs(inputsOfArguments(call)).some(({ kind }) => kind === 'file');
+  return (
+    hasRead &&
+    sources.flatMap(([, value]) => listLeaves(value)).every((leaf) => knownText(leaf) !== undefined)
+  );
+}

@@ -1,0 +1,70 @@
+/**
+ * Finds the changed files and submodules that cannot be read on one side. What the other side has in
+ * them is not known to be added or removed.
+ */
+import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Both } from '../both.js';
+import type { Change, Diff, SideKey, UncomparedFile } from '../model.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+
+/** What is known of a change before the tasks of hosts are compared. */
+export interface PlaybookFindings {
+  readonly diff: Diff;
+  readonly notices: readonly Change[];
+  readonly uncompared: readonly UncomparedFile[];
+}
+
+export interface UnreadableFile extends ChangedFile {
+  readonly reason: string;
+}
+
+export function listUnreadable(
+  sides: Both<PlaySide>,
+  files: readonly ChangedFile[],
+): readonly UnreadableFile[] {
+  const findReason = (file: ChangedFile, key: SideKey): string | undefined => {
+    const read = sides[key].inventory.files.system.stampOf(file[key]);
+    const isUnread = 'failure' in read && read.failure !== 'missing' && read.failure !== 'folder';
+    return isUnread ? `cannot be read on the ${key} side: ${read.detail}` : undefined;
+  };
+  return files.flatMap((file) => {
+    const reason = findReason(file, 'old') ?? findReason(file, 'new');
+    return reason === undefined ? [] : { ...file, reason };
+  });
+}
+
+/** Drops the changes that come from these files, and lists each as not compared. */
+export function withoutUnreadable(
+  findings: PlaybookFindings,
+  { inventory }: PlaySide,
+  unreadable: readonly UnreadableFile[],
+): PlaybookFindings {
+  if (unreadable.length === 0) return findings;
+  const { diff, notices, uncompared } = findings;
+  const isInside = (change: Change, key: SideKey): boolean => {
+    const path = change[key]?.span?.source.path;
+    return path !== undefined && unreadable.some((file) => isWithin(file[key], path));
+  };
+  const isKnown = (change: Change): boolean =>
+    change.subject === 'file' || !(isInside(change, 'old') || isInside(change, 'new'));
+  const listed = new Map(uncompared.map((entry) => [entry.file, entry]));
+  for (const { new: path, reason } of unreadable) {
+    const file = displayName(inventory.files.system, path);
+    const entry: UncomparedFile = listed.get(file) ?? {
+      file,
+      action: 'changed',
+      kind: 'content',
+      role: undefined,
+      hosts: inventory.listHosts(),
+      isUncertain: true,
+    };
+    listed.set(file, { ...entry, reason });
+  }
+  return {
+    diff: { ...diff, changes: diff.changes.filter(isKnown) },
+    notices: notices.filter(isKnown),
+    uncompared: [...listed.values()],
+  };
+}

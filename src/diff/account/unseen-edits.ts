@@ -1,0 +1,79 @@
+/**
+ * Finds the edits that change a run, but no value and no call: a file that the settings name, and an executable bit.
+ * Examples are the file of `ssh_args = -F ssh.cfg`, and `chmod -x` on a password script.
+ */
+import { openFileUses } from '../../analysis/questions/file-users.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { once } from '../../base/data/memo.js';
+import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { hasShebang } from '../../base/text/shebang.js';
+import { mapBoth, type Both } from '../both.js';
+import { actionOf, type UncomparedFile } from '../model.js';
+import { differs, type ChangedFile } from '../plays/changed-files.js';
+import type { SideOrigin } from '../sides/side.js';
+import { listNamedBySettings } from './named-by-settings.js';
+import type { Claims } from './unclaimed-files.js';
+
+export interface UnseenSearch {
+  /** One for each inventory. */
+  readonly claimants: readonly { readonly origins: Both<SideOrigin>; readonly claims: Claims }[];
+  /** The changed files that nothing is known to use. */
+  readonly unclaimed: readonly ChangedFile[];
+  readonly listProjects: () => readonly Project[];
+  readonly hosts: readonly string[];
+}
+
+export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[] {
+  const { claimants, hosts } = search;
+  const sides = claimants[0]?.origins;
+  if (sides === undefined) return [];
+  const files = mapBoth(sides, ({ analysis }) => analysis.files);
+  const isNamed = createSettingsTest(search);
+  const isUsed = createUseTest(search);
+  const describe = (file: ChangedFile, reason: string): UncomparedFile => {
+    const kinds = mapBoth(file, (path, key) => files[key].system.kindOf(path));
+    const name = displayName(files.new.system, file.new);
+    const action = actionOf(kinds.old, kinds.new);
+    return { file: name, action, kind: 'settings', role: undefined, hosts, reason };
+  };
+  const named = search.unclaimed.filter((file) => isNamed(file) && differs(files, file));
+  const paths = new Set(named.map((file) => file.new));
+  const all = new Map(
+    claimants.flatMap(({ claims }) => claims.all.map((file) => [file.new, file])),
+  );
+  const ofModes = [...all.values()].flatMap((file) => {
+    const bits = mapBoth(sides, ({ isExecutable }, key) => isExecutable(file[key]));
+    if (bits.old === undefined || bits.new === undefined || bits.old === bits.new) return [];
+    if (paths.has(file.new) || !(isNamed(file) || isUsed(file))) return [];
+    return describe(file, bits.new ? 'it becomes executable' : 'it is no longer executable');
+  });
+  return [...named.map((file) => describe(file, 'ansible.cfg leads to it')), ...ofModes];
+}
+
+/** A removed file is named only on the old side. */
+function createSettingsTest({ claimants }: UnseenSearch): (file: ChangedFile) => boolean {
+  const listOn = (key: keyof ChangedFile): ReadonlySet<string> => {
+    const configured = claimants.map(({ origins }) =>
+      origins[key].analysis.files.withConfig(origins[key].environment?.config),
+    );
+    return new Set([...new Set(configured)].flatMap((files) => [...listNamedBySettings(files)]));
+  };
+  const named = once(() => ({ old: listOn('old'), new: listOn('new') }));
+  return (file) => named().old.has(file.old) || named().new.has(file.new);
+}
+
+/** The mode of a playbook or of a file of tasks or variables has no effect. That of a script among the sources has. */
+function createUseTest({ claimants, listProjects }: UnseenSearch): (file: ChangedFile) => boolean {
+  const uses = once(() => listProjects().map((project) => openFileUses(project, [])));
+  return ({ new: path }) =>
+    claimants.some(({ origins }) => {
+      const { environment, analysis } = origins.new;
+      const { files } = analysis;
+      const source = environment?.sources.some((place) => isWithin(place, path))
+        ? files.read(path)
+        : undefined;
+      if (source?.ok === true && hasShebang(source.value.text)) return true;
+      return uses().some((findUse) => findUse(files.system.realPath(path))?.kind === 'content');
+    });
+}

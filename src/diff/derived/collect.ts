@@ -1,0 +1,196 @@
+/** Collects the values that change through templates. */
+import type { Path } from '../../analysis/templates/convert-value.js';
+import { notesOf } from '../../analysis/templates/evaluate-value.js';
+import { distinctNotes, isOldCoreNote, type ResultNote } from '../../analysis/templates/notes.js';
+import type { Evaluation } from '../../analysis/templates/template-inventory.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { pathText } from '../../base/text/path-text.js';
+import { isConnectionVariable } from '../../inventory/model/connection.js';
+import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
+import type {
+  Change,
+  DerivedResult,
+  DerivedValue,
+  EvaluatedSides,
+  ResultOrigin,
+  SideKey,
+  TemplateResult,
+  WrittenValue,
+} from '../model.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Allowance } from './allowance.js';
+
+/** A value of a host on one side, with its result. */
+export interface EvaluatedValue extends WrittenValue {
+  readonly evaluation: Evaluation;
+}
+
+export interface CollectorContext {
+  /** Every value gets these notes. */
+  readonly notes: readonly ResultNote[];
+  readonly allowance: Allowance;
+  readonly evaluated: EvaluatedSides;
+}
+
+export interface Collector {
+  readonly add: (cause: Change, results: Readonly<Record<SideKey, EvaluatedValue>>) => void;
+  /** Returns a change with what was added for it. */
+  readonly attach: (change: Change) => Change;
+}
+
+interface Collected {
+  readonly path: Path;
+  readonly results: DerivedResult[];
+  last?: { readonly before: Evaluation; readonly after: Evaluation; readonly hosts: string[] };
+  readonly notes: Map<string, ResultNote>;
+}
+
+const secret: TemplateResult = { kind: 'secret' };
+const omitted: TemplateResult = { kind: 'omit' };
+const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
+
+export function createCollector(context: CollectorContext): Collector {
+  const { notes: common, allowance, evaluated } = context;
+  const { isWritten } = evaluated.new.evaluator;
+  const byCause = new Map<Change, Map<unknown, Collected>>();
+  return {
+    add(cause, values) {
+      const { path, pair, evaluation: after } = values.new;
+      const [host, before] = [pair.new.host.name, values.old.evaluation];
+      const byPath = memo(byCause, cause, () => new Map<unknown, Collected>());
+      const collected = memo(byPath, path.length === 1 ? path[0] : pathText(path), () => ({
+        path,
+        results: [],
+        notes: new Map(common.map((note) => [note.text, note])),
+      }));
+      const { last, results, notes } = collected;
+      // Neighbouring hosts often share their evaluations.
+      if (last?.before === before && last.after === after) {
+        last.hosts.push(host);
+        return;
+      }
+      // The plain text on one side may be the secret of the other.
+      const isSecret = involvesSecret(before) || involvesSecret(after);
+      const hasPassword = before.hasPassword || after.hasPassword;
+      const readsHidden = before.readsHidden || after.readsHidden;
+      const [old, current] = isSecret
+        ? [secret, secret]
+        : allowance(
+            toResult(values.old, { side: 'old', readsHidden, evaluated }),
+            toResult(values.new, { side: 'new', readsHidden, evaluated }),
+          );
+      const hosts = [host];
+      collected.last = { before, after, hosts };
+      results.push({ old, new: current, hosts });
+      if (!isSecret && !hasPassword)
+        for (const note of [...before.notes.filter(isOldCoreNote), ...notesOf(after)])
+          notes.set(note.text, note);
+    },
+    attach(change) {
+      const collected = byCause.get(change);
+      if (collected === undefined) return change;
+      return {
+        ...change,
+        derived: [...collected.values()]
+          .map((value) => toDerived(value, isWritten))
+          .sort(connectionFirst),
+      };
+    },
+  };
+}
+
+function involvesSecret(evaluation: Evaluation): boolean {
+  return (
+    evaluation.isSecret ||
+    (evaluation.kind === 'unknown' && evaluation.obstacle.kind === 'encrypted')
+  );
+}
+
+function toResult(
+  { evaluation, pair, node, path }: EvaluatedValue,
+  { side, readsHidden, evaluated }: Omit<ResultOrigin, keyof WrittenValue>,
+): TemplateResult {
+  if (evaluation.kind === 'omit') return omitted;
+  // This runs for each host and template, and spreading the two objects is many times slower.
+  const origin = { pair, node, path, side, readsHidden, evaluated };
+  if (evaluation.kind === 'value') return { kind: 'value', node: evaluation.value, origin };
+  const { obstacle } = evaluation;
+  return { kind: 'unknown', reason: obstacle.message, obstacle, origin };
+}
+
+/** Joins the hosts whose results have the same key. Gives up if there are more than `limit` keys. */
+export function joinResults(
+  results: readonly DerivedResult[],
+  keyOfResult = keyOfWholeResult,
+  limit = Infinity,
+): readonly DerivedResult[] | undefined {
+  const joined = new Map<string, DerivedResult & { readonly hosts: string[] }>();
+  for (const result of results) {
+    const same = memo(joined, keyOfResult(result), () => ({ ...result, hosts: [] }));
+    pushAll(same.hosts, result.hosts);
+    if (joined.size > limit) return undefined;
+  }
+  // Several plays may report the same result for a host.
+  return [...joined.values()].map((result) => ({ ...result, hosts: [...new Set(result.hosts)] }));
+}
+
+export function keyOfWholeResult(result: DerivedResult): string {
+  const old = keyOf(result.old);
+  return `${old.length} ${old}${keyOf(result.new)}`;
+}
+
+/** A large result is usually the same object on many hosts. */
+const keyOfNode = /* @__PURE__ */ oncePerObject((node: Node) => nodeToJson(node, style, ''));
+
+function keyOf(result: TemplateResult): string {
+  if (result.kind === 'unknown') return `?${result.reason}`;
+  if (result.kind !== 'value') return result.kind;
+  return result.node.kind === 'string' ? `'${result.node.value}` : keyOfNode(result.node);
+}
+
+function toDerived(
+  { path, results, notes }: Collected,
+  isWritten: (name: string) => boolean,
+): DerivedValue {
+  const keys = path.map(String);
+  return {
+    name: pathText(keys),
+    keys,
+    isConnection: isConnectionVariable(keys[0] ?? ''),
+    results,
+    notes: [...notes.values()].map((note) => ({
+      ...note,
+      computedName: findComputedName(note, isWritten),
+    })),
+  };
+}
+
+/** An assumption names what is missing, as in `hostvars[x]`, where `x` may hold anything. */
+function findComputedName(
+  note: ResultNote,
+  isWritten: (name: string) => boolean,
+): string | undefined {
+  return note.kind !== 'assumption' || note.subject.split(/\W+/).every(isWritten)
+    ? undefined
+    : note.subject;
+}
+
+function connectionFirst(
+  left: Pick<DerivedValue, 'isConnection'>,
+  right: Pick<DerivedValue, 'isConnection'>,
+): number {
+  return Number(right.isConnection) - Number(left.isConnection);
+}
+
+/** Joins the values with the same name. */
+export function joinDerived(values: readonly DerivedValue[]): readonly DerivedValue[] {
+  return [...groupedBy(values, ({ name }) => name).values()]
+    .map((same) => ({
+      ...same[0],
+      results: same.flatMap(({ results }) => results),
+      notes: distinctNotes(same.flatMap(({ notes }) => notes)),
+    }))
+    .sort(connectionFirst);
+}

@@ -1,0 +1,66 @@
+/** Finds a change that a template without a public result may read, although it does not name the variable. */
+import type { OpenRead } from '../../analysis/playbooks/file-reads.js';
+import { fitsPattern, hasFixedText } from '../../analysis/playbooks/name-pattern.js';
+import { listTemplates, type Path } from '../../analysis/templates/convert-value.js';
+import type { Evaluator } from '../../analysis/templates/evaluator.js';
+import type { TemplateScope } from '../../analysis/templates/scopes.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Change } from '../model.js';
+import { findReadChange } from './change-index.js';
+import type { ChangeIndex } from '../model.js';
+import { listOpenReads, readsOtherHosts } from './reach.js';
+
+/** A value of a host on one side. */
+export interface Start {
+  readonly evaluator: Evaluator;
+  readonly scope: TemplateScope;
+  readonly node: Node;
+  readonly path: Path;
+}
+
+type CauseFinder = (start: Start) => Change | undefined;
+
+/** `reached` has the variables whose templates may lead to a change, which `follow` then finds. */
+export function createOpenReadComparer(
+  index: ChangeIndex,
+  reached: ReadonlyMap<string, unknown>,
+): (start: Start, follow: CauseFinder) => Change | undefined {
+  const { variables, memberships, structure } = index;
+  const firstByHost = once(() => {
+    const first = new Map<string, Change | undefined>();
+    for (const byHost of variables.values())
+      for (const [host, [change]] of byHost) memo(first, host, () => change);
+    return first;
+  });
+  const listFitting = oncePerObject(({ pattern }: OpenRead) =>
+    [...variables.keys(), ...reached.keys()].filter((name) => fitsPattern(pattern, name)),
+  );
+  const causeOfRead = (read: OpenRead, start: Start, follow: CauseFinder): Change | undefined => {
+    const { host, variables: own } = start.scope;
+    if (!hasFixedText(read.pattern)) {
+      const change = firstByHost().get(host) ?? memberships.get(host)?.[0];
+      if (change !== undefined || !readsOtherHosts(read)) return change;
+      return firstByHost().values().next().value ?? structure[0];
+    }
+    for (const name of listFitting(read)) {
+      const node = own.get(name);
+      const cause =
+        findReadChange(index, host, [name]) ?? (node && follow({ ...start, node, path: [name] }));
+      if (cause !== undefined) return cause;
+    }
+    return undefined;
+  };
+  return (start, follow) => {
+    for (const { node, path } of listTemplates(start.node, start.path)) {
+      const open = listOpenReads(node);
+      if (open.length === 0) continue;
+      const { kind, isSecret } = start.evaluator.evaluate(start.scope, node, path);
+      for (const read of kind === 'unknown' || isSecret ? open : []) {
+        const cause = causeOfRead(read, start, follow);
+        if (cause !== undefined) return cause;
+      }
+    }
+    return undefined;
+  };
+}

@@ -1,0 +1,70 @@
+/**
+ * Finds the variables that a change may reach through templates, from what their text reads.
+ * It may find too many, but never too few, and saves evaluating all the others.
+ */
+import { readsIn, type OpenRead } from '../../analysis/playbooks/file-reads.js';
+import { containsTemplate } from '../../analysis/templates/convert-value.js';
+import { memo } from '../../base/data/memo.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { variableName } from '../../inventory/model/safe-name.js';
+import { isDerivedPath } from '../../inventory/resolve/control-path.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { transportVariables } from '../../inventory/resolve/transport.js';
+
+/** For each name that a template may read, the variables that have such a template on some host. */
+export type Readers = ReadonlyMap<string, ReadonlySet<string>>;
+
+/** The key of the variables whose templates read nothing, such as `{{ 1 + 1 }}`. */
+const nothing = '';
+
+export function readsOtherHosts({ through }: OpenRead): boolean {
+  return through === 'file';
+}
+
+/** A lookup plugin that is not known counts as reading only its arguments, as nearly all do. */
+export function listOpenReads(node: Node): readonly OpenRead[] {
+  return readsIn(node).open.filter(({ through }) => through !== 'plugin');
+}
+
+/** Reads each map of variables once, however many hosts get it. */
+export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInventory): Readers {
+  const readers = new Map<string, Set<string>>();
+  const add = (key: string, value: Node): void => {
+    // The socket for a jump follows the route and the address, whose changes are reported themselves.
+    if (!containsTemplate(value) || isDerivedPath(value)) return;
+    const name = variableName(key, inventory.ansible);
+    // Like these two, a lookup reads variables that the template does not name.
+    const words = [
+      ...readsIn(value).words(),
+      ...listOpenReads(value).map((read) => (readsOtherHosts(read) ? 'hostvars' : 'vars')),
+    ];
+    for (const word of words.length > 0 ? words : [nothing])
+      memo(readers, word, () => new Set<string>()).add(name);
+  };
+  const maps = new Set<MapNode | undefined>(inventory.vars);
+  for (const tag of inventory.tags.values()) maps.add(tag.vars);
+  for (const { host, files } of hosts) {
+    maps.add(host.definition.vars);
+    const sources = ordinaryGroups === undefined ? files?.sources : files?.listLayers();
+    for (const source of sources ?? []) if (typeof source !== 'string') maps.add(source.vars);
+    for (const { name, value } of transportVariables(host)) add(name, value);
+  }
+  for (const map of maps) for (const { key, value } of map?.entries ?? []) add(key, value);
+  return readers;
+}
+
+/** The variables that read one of `names` at any depth, each with the name that it leads to. */
+export function followReaders(
+  readers: Readers,
+  names: Iterable<string>,
+): ReadonlyMap<string, string> {
+  const reached = new Map<string, string>();
+  const visit = (name: string, root: string): void => {
+    for (const reader of readers.get(name) ?? [])
+      if (!reached.has(reader)) reached.set(reader, root);
+  };
+  for (const name of names) visit(name, name);
+  // Iterating over a map includes the entries that are added meanwhile.
+  for (const [name, root] of reached) visit(name, root);
+  return reached;
+}

@@ -1,0 +1,96 @@
+/** Lists one mistake once. A warning yields to a failure, or to a more exact warning, for the same task or name. */
+import type { Code } from '../base/diagnostics/codes.js';
+import { overlapTest } from '../base/source/ranges.js';
+import type { Span } from '../base/source/source.js';
+import { areTwins } from '../base/text/twins.js';
+import type { Comparison } from './comparison.js';
+import type { GateWarning } from './gate-warning.js';
+import type { SideLinter } from './side-linter.js';
+import { findMissingName } from './task-changes.js';
+import { isNewFailure } from './verdict.js';
+
+type Failures = Pick<Comparison, 'tasks' | 'files' | 'loadFailures'>;
+
+/** These name only an effect, so each yields to all other codes, and to those before it. */
+const ofEffects: readonly Code[] = ['lint/left-undefined', 'lint/conditional-failure'];
+
+export function keepDistinct(
+  warnings: readonly GateWarning[],
+  failures: Failures,
+  linter: SideLinter,
+): readonly GateWarning[] {
+  const isFailure = createFailureTest(failures, linter);
+  // A role with a slip in its name is not in Git either.
+  const misspelled = new Set(
+    warnings.flatMap(({ code, subject }) =>
+      code === 'lint/misspelled-path' ? (subject ?? []) : [],
+    ),
+  );
+  const remaining = warnings
+    .filter(
+      ({ code, subject = '' }) => code !== 'lint/uncommitted-role' || !misspelled.has(subject),
+    )
+    .filter((warning) => !isFailure(warning));
+  let kept = remaining.filter(({ code }) => !ofEffects.includes(code));
+  for (const code of ofEffects) {
+    const isListed = createListedTest(
+      kept.map(({ span }) => widenToLines(span)),
+      kept.flatMap(({ subject, suggestion }) => [subject, suggestion]),
+    );
+    kept = [...kept, ...remaining.filter((warning) => warning.code === code && !isListed(warning))];
+  }
+  return kept;
+}
+
+/** Two findings in one line are most likely one mistake, such as a syntax error and a word of it that looks like a name. */
+function widenToLines({ source, start, end }: Span): Span {
+  const lineEnd = source.text.indexOf('\n', end);
+  return {
+    source,
+    start: source.text.lastIndexOf('\n', start - 1) + 1,
+    end: lineEnd < 0 ? source.text.length : lineEnd,
+  };
+}
+
+/** Only a failure that stops the gate takes the place of a warning. */
+function createFailureTest(
+  { tasks, files, loadFailures }: Failures,
+  { isAboutUnreadableFile }: SideLinter,
+): (warning: GateWarning) => boolean {
+  const calls = [...tasks, ...files].filter(isNewFailure);
+  const isListed = createListedTest(
+    [...calls, ...loadFailures].map(({ span }) => span),
+    [...calls.map((call) => findMissingName(call)?.name), ...loadFailures.map(({ name }) => name)],
+  );
+  const templates = new Set(files.filter(isNewFailure).map(({ source }) => source));
+  const unloaded = new Set(loadFailures.map(({ span }) => span.source.path));
+  // What a playbook sets below a misspelled keyword looks undefined.
+  const refused = new Set(
+    tasks
+      .filter((task) => task.kind === 'playbook' && isNewFailure(task))
+      .map(({ span }) => span.source.path),
+  );
+  return (warning) => {
+    const { name, path } = warning.span.source;
+    return (
+      isListed(warning) ||
+      templates.has(name) ||
+      (ofEffects.includes(warning.code) && refused.has(path)) ||
+      (isAboutUnreadableFile(warning.code) && unloaded.has(path))
+    );
+  };
+}
+
+/** A misspelled definition is the same mistake as the name that it should have set. */
+function createListedTest(
+  spans: readonly Span[],
+  names: readonly (string | undefined)[],
+): (warning: GateWarning) => boolean {
+  const overlaps = overlapTest(spans);
+  const listed = new Set(names.filter((name) => name !== undefined));
+  return ({ code, span, cause, subject = '' }) =>
+    overlaps(span) ||
+    (cause !== undefined && overlaps(widenToLines(cause))) ||
+    listed.has(subject) ||
+    (code === 'lint/unread-variable' && [...listed].some((name) => areTwins(name, subject)));
+}

@@ -1,0 +1,123 @@
+/** Decides whether the fault that the catalog gives a call is new, whether it stops the gate, and which name is missing. */
+import { missesFact } from '../../analysis/questions/catalog/compared-calls.js';
+import { describeFault } from '../../analysis/questions/catalog/faults/describe-fault.js';
+import { endsRun, type Fault } from '../../analysis/questions/catalog/faults/model.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
+import { asksFor } from '../../analysis/questions/names/expectations.js';
+import { isGuest } from '../../analysis/questions/plays/steps.js';
+import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Both } from '../both.js';
+import type { SideKey } from '../model.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
+import { mayChange, type MissingName, type Outcome } from '../task-changes.js';
+import type { Failure } from '../tasks/differences.js';
+import type { FaultyCall } from '../tasks/faulty-calls.js';
+import { findLostName } from './lost-names.js';
+import { failedBefore } from './old-failures.js';
+
+/** Only with `findsWarnings` does it matter whether a fault under a condition is new. */
+export function judgeCall(
+  sides: Both<PlaySide>,
+  faulty: FaultyCall,
+  findsWarnings: boolean,
+): Failure | undefined {
+  const { call, fault, old, host } = faulty;
+  // No real host may have the combination of groups that a guest has.
+  const isOnRealHost = !isGuest(call.step, host);
+  const lost = fault.isCaught ? undefined : findLost(sides, faulty);
+  if (lost !== undefined)
+    return {
+      reason: isEvident(faulty) ? describeFault(fault) : `\`${lost.name}\` is no longer defined`,
+      missingName: lost,
+      isNewFailure: true,
+      isNewIfReached: false,
+      isShown: isOnRealHost || isEvident(faulty),
+    };
+  if (!counts(faulty)) return undefined;
+  const names = listMissingNames(call, fault).map((name) => ({
+    name,
+    isExpected: asksFor(toNameScope(sides.new.plays()), call.step.run, name),
+  }));
+  const unasked = names.filter(({ isExpected }) => !isExpected);
+  const missingName =
+    unasked.find(({ name }) => old?.fault?.missingNames.includes(name) !== true) ??
+    unasked[0] ??
+    names[0];
+  const isNew =
+    !fault.isCaught &&
+    (findsWarnings || !fault.isConditional) &&
+    missingName?.isExpected !== true &&
+    !failedBefore(sides.old, faulty, unasked);
+  const isNewFailure = isNew && !fault.isConditional;
+  return {
+    reason:
+      fault.kind === 'false assertion' ? 'an assertion no longer holds' : describeFault(fault),
+    missingName,
+    isNewFailure,
+    isNewIfReached: isNew && fault.isConditional && isOnRealHost,
+    isShown: isEvident(faulty) || (isNewFailure && isOnRealHost),
+  };
+}
+
+/** For a file that Ansible refuses only on this side. Like a call, it stops the gate unless only a run decides whether it is reached. */
+export function judgeRefusal(
+  { isCertain }: JudgedRefusal,
+  side: SideKey,
+  conditions: readonly OpenCondition[],
+): Outcome {
+  if (!isCertain) return mayChange;
+  if (side === 'old') return { status: 'works again' };
+  return { status: 'fails', missingName: undefined, isNewFailure: conditions.length === 0 };
+}
+
+/**
+ * Whether a fault can stop the gate. A new assertion that is false may wait for a value of the run, and a build may
+ * create the source of a new `copy`, so these two count only if they worked before.
+ */
+function counts({ fault, old }: FaultyCall): boolean {
+  if (fault.kind === 'false assertion') {
+    const checks = old?.checks?.get('that') ?? [];
+    const held = new Set(checks.flatMap(({ written, holds }) => (holds ? written : [])));
+    return (
+      checks.every(({ holds }) => holds !== false) &&
+      fault.assertions.some((code) => held.has(code))
+    );
+  }
+  if (fault.kind !== 'missing source') return fault.isCertain;
+  const before = old?.files[0]?.content.kind;
+  return before === undefined ? fault.isCertain : before !== 'missing' && before !== 'not rendered';
+}
+
+/**
+ * Whether the task certainly fails and had no fault before. The review then says so even if the gate passes, as it does
+ * for a name that the play asks for. A condition that gives no boolean, or a fact that is no variable, fails wherever it is reached.
+ */
+function isEvident({ call, fault, old }: FaultyCall): boolean {
+  if (!fault.isCertain || fault.isCaught || old?.fault?.isCertain === true) return false;
+  if (fault.kind === 'no boolean') return true;
+  if (fault.kind === 'false assertion') return false;
+  return endsRun(fault) || lacksFact(call);
+}
+
+/** A name that the call needs, and that the old side defined for it. That counts under any `when`. */
+function findLost(
+  sides: Both<PlaySide>,
+  { call, fault, old, host, findOldStep }: FaultyCall,
+): MissingName | undefined {
+  const lackedBefore = new Set(old?.fault?.neededNames);
+  const names = fault.neededNames.filter((name) => !lackedBefore.has(name));
+  const oldStep = names.length === 0 ? undefined : findOldStep();
+  if (oldStep === undefined) return undefined;
+  const reader = { steps: { old: oldStep, new: call.step }, host };
+  return names.flatMap((name) => findLostName(sides, reader, name) ?? [])[0];
+}
+
+/** With `inject_facts_as_vars` off, `ansible_os_family` is undefined, but no definition of it is missing. */
+const lacksFact = oncePerObject(missesFact);
+
+function listMissingNames(call: Call, { missingNames }: Fault): readonly string[] {
+  return missingNames.length > 0 && lacksFact(call) ? [] : missingNames;
+}

@@ -1,0 +1,108 @@
+/** Where the old side defined a name that a task now lacks, and why a definition that still exists no longer counts. */
+import { join } from 'node:path';
+import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
+import { findGivenValue, type GivenValue } from '../../analysis/questions/plays/given-value.js';
+import type { PlayRun, Step } from '../../analysis/questions/plays/steps.js';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
+import { lineOf } from '../../analysis/playbooks/model.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { mapBoth, type Both } from '../both.js';
+import { listSome } from '../change-line.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { MissingName } from '../task-changes.js';
+
+interface Reader {
+  readonly steps: Both<Step>;
+  readonly host: string;
+}
+
+/** Undefined if the old side did not define the name for this host either. */
+export function findLostName(
+  sides: Both<PlaySide>,
+  reader: Reader,
+  name: string,
+): MissingName | undefined {
+  const given = findGivenValue(reader.steps.old, reader.host, name);
+  if (given === undefined) return undefined;
+  const { source, start } = given.span;
+  const file = identifyFile(sides.old, source.path);
+  const inFile = mapBoth(sides, (side) => indexDefinitions(side)(name).get(file) ?? []);
+  const definition = inFile.old.find(({ span }) => start < span.end);
+  const isKept = definition !== undefined && inFile.new.length >= inFile.old.length;
+  return {
+    name,
+    wasAt: lineOf(definition?.key ?? given.span),
+    loss: isKept ? explainLoss(sides, reader, given, definition) : undefined,
+    isExpected: false,
+  };
+}
+
+function identifyFile({ identify, inventory }: PlaySide, path: string): string {
+  return identify(inventory.files.system.realPath(path));
+}
+
+/** Gives the definitions of a name, grouped by their files. */
+const indexDefinitions = oncePerObject((side: PlaySide) => {
+  const byName = new Map<string, ReadonlyMap<string, readonly Definition[]>>();
+  return (name: string) =>
+    memo(byName, name, () =>
+      groupedBy(
+        findDefinitions(side.plays().project, name, side.inventory.sourceFiles).definitions,
+        ({ span }) => identifyFile(side, span.source.path),
+      ),
+    );
+});
+
+function explainLoss(
+  sides: Both<PlaySide>,
+  reader: Reader,
+  { kind }: GivenValue,
+  definition: Definition,
+): string | undefined {
+  if (kind === 'inventory')
+    return explainMove(sides, reader, definition) ?? explainLeftGroup(reader, definition);
+  const { owner } = definition;
+  const roles = mapBoth(reader.steps, ({ run }) => listRoles(run));
+  if (owner !== undefined && roles.old.has(owner) && !roles.new.has(owner))
+    return `the play no longer has the role ${owner}`;
+  return kind === 'vars_files' || kind === 'include_vars'
+    ? 'the play no longer loads that file'
+    : undefined;
+}
+
+const listRoles = oncePerObject(
+  ({ steps }: PlayRun) => new Set(steps.map(({ use }) => use?.role.name)),
+);
+
+/** Ansible reads `group_vars` and `host_vars` beside the inventory, and beside the playbook. */
+function explainMove(
+  sides: Both<PlaySide>,
+  { steps }: Reader,
+  { kind, span }: Definition,
+): string | undefined {
+  const parent = findVarsParent(sides.old.plays().project, span.source.path);
+  if (parent === undefined) return undefined;
+  const home = identifyFile(sides.old, parent);
+  const isBeside = mapBoth(
+    steps,
+    ({ play }, key) => sides[key].identify(play.folder.path) === home,
+  );
+  const isOfInventory = sides.old.plays().project.inventoryFolders.includes(parent);
+  if (isOfInventory || !isBeside.old || isBeside.new) return undefined;
+  return `the playbook has moved away from ${relativePath(sides.old.root, join(parent, kind))}/`;
+}
+
+/** A definition inside the inventory does not name its group, so each group that the host has left counts. */
+function explainLeftGroup(
+  { steps, host }: Reader,
+  { kind, owner }: Definition,
+): string | undefined {
+  const groups = mapBoth(steps, ({ run }) => new Set(run.interpreter.hosts.listGroups(host)));
+  const left = [...groups.old].filter(
+    (group) => !groups.new.has(group) && (kind === 'inventory' || group === owner),
+  );
+  if (left.length === 0) return undefined;
+  return `the host has left the ${left.length === 1 ? 'group' : 'groups'} ${listSome(left)}`;
+}

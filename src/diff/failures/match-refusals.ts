@@ -1,0 +1,57 @@
+/**
+ * Pairs the refusals of two sides one by one, so that an old refusal does not hide a new one in the same file. If both
+ * sides have `becom`, and the change adds `with_item`, only the latter is reported.
+ */
+import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Span } from '../../base/source/source.js';
+
+export interface Located {
+  readonly refusal: JudgedRefusal;
+  /** The name that both sides give its file. */
+  readonly file: string;
+}
+
+const maxContext = 200;
+
+/** A module is the same with or without it. */
+const ownCollection = /\bansible\.(?:builtin|legacy)\./g;
+
+function restOfLine({ source, start }: Span): string {
+  return source.text.slice(start, start + maxContext).split('\n', 1)[0] ?? '';
+}
+
+/** The nearest line above that is not empty. */
+function lineAbove({ source, start }: Span): string {
+  const lines = source.text.slice(Math.max(0, start - maxContext), start).split('\n');
+  return (
+    lines
+      .slice(0, -1)
+      .findLast((line) => line.trim() !== '')
+      ?.trim() ?? ''
+  );
+}
+
+/** What a refusal keeps if nothing near it is edited, if its task moves, and if its own line is edited. */
+const marks: readonly ((span: Span) => string)[] = [
+  (span) => `${lineAbove(span)}\n${restOfLine(span)}`,
+  restOfLine,
+  lineAbove,
+];
+
+/** The refusals without a counterpart among `others`. A counterpart has the same file and message, and one same mark. */
+export function listUnmatched(
+  refusals: readonly Located[],
+  others: readonly Located[],
+): readonly Located[] {
+  let unmatched = refusals;
+  let free = others;
+  for (const markOf of marks) {
+    const keyOf = ({ file, refusal }: Located): string =>
+      [file, refusal.message, markOf(refusal.span)].join('\n').replaceAll(ownCollection, '');
+    const byKey = new Map(Array.from(groupedBy(free, keyOf), ([key, same]) => [key, [...same]]));
+    unmatched = unmatched.filter((located) => byKey.get(keyOf(located))?.pop() === undefined);
+    free = [...byKey.values()].flat();
+  }
+  return unmatched;
+}

@@ -1,0 +1,88 @@
+/** Whether the old side failed in the same way, so that the fault of a call is not the change's doing. */
+import { describeFault } from '../../analysis/questions/catalog/faults/describe-fault.js';
+import type { Fault } from '../../analysis/questions/catalog/faults/model.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { asksFor } from '../../analysis/questions/names/expectations.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
+import type { MissingName } from '../task-changes.js';
+import type { FaultyCall } from '../tasks/faulty-calls.js';
+
+/** `names` are those that the call lacks, and that its play does not ask for. */
+export function failedBefore(
+  oldSide: PlaySide,
+  faulty: FaultyCall,
+  names: readonly MissingName[],
+): boolean {
+  return hasFailed(oldSide, faulty) || lackedNames(faulty, names) || failedOnAllHosts(faulty);
+}
+
+/** The fault of an old call, if it ended at least the runs that the new fault ends. */
+function findEnding({ fault }: Call, current: Fault): Fault | undefined {
+  const isAsSerious =
+    fault !== undefined &&
+    !fault.isCaught &&
+    (fault.isCertain || fault.kind === 'missing source') &&
+    (current.isConditional || !fault.isConditional);
+  return isAsSerious ? fault : undefined;
+}
+
+/** Its owners may have run a task with such a fault, with another version of Ansible, other values or after a build. */
+const mayHaveWorked: ReadonlySet<Fault['kind']> = new Set([
+  'wrong word',
+  'false assertion',
+  'missing source',
+]);
+
+/** Whether the counterpart has failed too. One that only lacked names may have worked with `-e`, so it excuses only a lack of names. */
+function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
+  const before = old && findEnding(old, fault);
+  if (old === undefined || before === undefined) return false;
+  if (mayHaveWorked.has(before.kind)) return keyOfFault(before) === keyOfFault(fault);
+  if (before.missingNames.length === 0) return true;
+  return (
+    fault.missingNames.length > 0 &&
+    before.missingNames.some((name) => !asksFor(toNameScope(side.plays()), old.step.run, name))
+  );
+}
+
+/** Whether the playbook could not run on the host without these names before, as when one more task reads a value of `-e`. */
+function lackedNames(
+  { host, fault, oldCalls }: FaultyCall,
+  names: readonly MissingName[],
+): boolean {
+  const lacks = (old: Call, name: string): boolean => {
+    const before = findEnding(old, fault);
+    return before?.kind === 'expression' && before.missingNames.includes(name);
+  };
+  return (
+    names.length > 0 &&
+    names.every(({ name }) => oldCalls.listMentioning(host, name).some((old) => lacks(old, name)))
+  );
+}
+
+/** Whether a host or an item joins a task that has failed in the same way wherever it ran. A renamed host is such a host. */
+function failedOnAllHosts({ fault, old, oldStop, oldCalls }: FaultyCall): boolean {
+  if (old !== undefined || oldStop === undefined) return false;
+  const common = listCommonFaults(oldCalls.listByWitness(oldStop)).get(keyOfFault(fault));
+  return common !== undefined && findEnding(common, fault) !== undefined;
+}
+
+/** For each fault that all witnesses have, one call with it. */
+const listCommonFaults = oncePerObject(
+  (byHost: readonly (readonly Call[])[]): ReadonlyMap<string, Call> => {
+    const [first = [], ...others] = byHost.map(
+      (calls) =>
+        new Map(calls.flatMap((call) => (call.fault ? [[keyOfFault(call.fault), call]] : []))),
+    );
+    return new Map([...first].filter(([key]) => others.every((faults) => faults.has(key))));
+  },
+);
+
+/** Equal for faults that are alike. */
+function keyOfFault(fault: Fault): string {
+  // A new file with a similar name changes the advice, but not the fault.
+  if (fault.kind === 'missing source') return fault.message;
+  return fault.missingNames.length > 0 ? fault.missingNames.join() : describeFault(fault);
+}

@@ -1,0 +1,61 @@
+/**
+ * Finds the roles that a change removes with their submodule, if that cannot be read, as in a fresh clone. Both sides then
+ * lack the role, so no call differs. A submodule that can be read is compared like a plain folder.
+ */
+import { findAbsentSubmodule, hasSubmodules } from '../../ansible/files/absent-submodules.js';
+import { listRolePlaces } from '../../analysis/playbooks/absent-submodules.js';
+import {
+  loadPlaybook,
+  type MissingRole,
+} from '../../analysis/playbooks/refusals/loaded-refusals.js';
+import { findRequirements } from '../../analysis/playbooks/requirements.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Both } from '../both.js';
+import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { listReachedHosts } from '../plays/side-users.js';
+import type { LoadFailure } from '../task-changes.js';
+
+/** Only the roles that Ansible loads with a playbook count, since a host may never get to an include. */
+export function listRemovedSubmodules(sides: Both<PlaySide>): readonly LoadFailure[] {
+  const removed = listRemovedNames(sides);
+  if (removed.size === 0) return [];
+  const plays = sides.new.plays();
+  const lost = listMissingRoles(sides.new).filter(
+    ({ gap }) =>
+      removed.has(gap.name) &&
+      gap.submodule === undefined &&
+      findRequirements(plays.project, gap) === undefined,
+  );
+  return Array.from(groupedBy(lost, ({ gap }) => gap.name).values(), (uses) => {
+    const [{ gap }] = uses;
+    const hosts = uses.flatMap(({ play }) => listReachedHosts(sides.new, plays, play));
+    return {
+      name: gap.name,
+      isRole: true,
+      span: gap.span,
+      reason: `the role \`${gap.name}\` is no longer found`,
+      hosts: inHostOrder(sides.new, hosts),
+    };
+  });
+}
+
+/** The roles that the old side lacks because each is a submodule, whose folder the new side no longer has. */
+function listRemovedNames({ old, new: current }: Both<PlaySide>): ReadonlySet<string> {
+  const { files } = old.plays().project;
+  const isRemovedSubmodule = (path: string): boolean =>
+    files.system.kindOf(path) === 'folder' &&
+    findAbsentSubmodule(files.all, path) !== undefined &&
+    current.inventory.files.system.kindOf(path) === undefined;
+  return new Set(
+    (hasSubmodules(files.all, old.root) ? listMissingRoles(old) : [])
+      .filter(({ gap, play }) =>
+        listRolePlaces(files, play.folder, gap.name).some(isRemovedSubmodule),
+      )
+      .map(({ gap }) => gap.name),
+  );
+}
+
+function listMissingRoles(side: PlaySide): readonly MissingRole[] {
+  const { project } = side.plays();
+  return project.playbooks.flatMap((playbook) => loadPlaybook(project, playbook).missingRoles);
+}

@@ -1,0 +1,95 @@
+/** Splits the content of a file into lines, and finds those that differ between two. */
+import { diffArrays } from 'diff';
+import { inBrackets, type Segment } from '../analysis/questions/host-files/model.js';
+import type { SecretRange } from '../base/secrecy/redact-text.js';
+import { createSecretFinder, cutRanges } from '../query/render/show-content.js';
+import type { SideKey } from './model.js';
+import { oncePerObject } from '../base/data/memo.js';
+
+/** The part of a segment that lies on one line, or the marker of a hole or a block. */
+export interface Piece {
+  readonly text: string;
+  readonly segment: Segment;
+  /** The recognised secrets in `text`. A hole has one if it stands where a secret would. */
+  readonly secrets: readonly SecretRange[];
+}
+
+export interface FileLine {
+  /** It may hold secrets. */
+  readonly text: string;
+  readonly pieces: readonly Piece[];
+}
+
+/** `isCommand` says that the text is shell code, in which a secret ends with its word. */
+export function splitLines(segments: readonly Segment[], isCommand = false): readonly FileLine[] {
+  return isCommand ? splitCommand(segments) : splitText(segments);
+}
+
+const splitCommand = /* @__PURE__ */ oncePerObject((all: readonly Segment[]) => split(all, true));
+const splitText = /* @__PURE__ */ oncePerObject((all: readonly Segment[]) => split(all, false));
+
+function split(all: readonly Segment[], isCommand: boolean): readonly FileLine[] {
+  const findSecrets = createSecretFinder(all, isCommand);
+  const lines: Piece[][] = [[]];
+  const mark = (segment: Segment, written: string): void => {
+    const secrets = segment.kind === 'hole' ? findSecrets() : [];
+    const isAlone = segment.kind === 'open' && lines.at(-1)?.length === 0;
+    lines.at(-1)?.push({ text: inBrackets(written), segment, secrets });
+    if (isAlone) lines.push([]);
+  };
+  const addText = (segment: Extract<Segment, { text: string }>): void => {
+    const ranges = findSecrets();
+    let offset = 0;
+    for (const [index, text] of segment.text.split('\n').entries()) {
+      if (index > 0) lines.push([]);
+      const secrets = cutRanges(ranges, { start: offset, end: offset + text.length });
+      if (text !== '' || segment.text === '') lines.at(-1)?.push({ text, segment, secrets });
+      offset += text.length + 1;
+    }
+  };
+  const add = (segment: Segment): void => {
+    if (segment.kind === 'hole') mark(segment, segment.written);
+    else if (segment.kind !== 'open') addText(segment);
+    else {
+      for (const { written, segments } of segment.branches) {
+        mark(segment, written);
+        segments.forEach(add);
+      }
+      mark(segment, `end${segment.statement}`);
+    }
+  };
+  all.forEach(add);
+  if (lines.at(-1)?.length === 0) lines.pop();
+  return lines.map((pieces) => ({ pieces, text: pieces.map(({ text }) => text).join('') }));
+}
+
+export interface ChangedLine {
+  readonly key: SideKey;
+  readonly index: number;
+  /** The same for lines with no unchanged line between them. */
+  readonly hunk: number;
+}
+
+/** Beyond this many added and removed lines, the search would take seconds, so all lines count as changed. */
+const maxEditLength = 2000;
+
+export function compareLines(
+  old: readonly FileLine[],
+  current: readonly FileLine[],
+): readonly ChangedLine[] {
+  const [before, after] = [old.map(({ text }) => text), current.map(({ text }) => text)];
+  const parts = diffArrays(before, after, { maxEditLength }) ?? [
+    { added: false, removed: true, count: old.length },
+    { added: true, removed: false, count: current.length },
+  ];
+  const changed: ChangedLine[] = [];
+  const next = { old: 0, new: 0 };
+  let hunk = 0;
+  for (const { added, removed, count } of parts) {
+    if (added || removed) {
+      const key = added ? 'new' : 'old';
+      for (let line = 0; line < count; line++) changed.push({ key, index: next[key]++, hunk });
+    } else [next.old, next.new, hunk] = [next.old + count, next.new + count, hunk + 1];
+  }
+  return changed;
+}

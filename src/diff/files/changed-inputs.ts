@@ -1,0 +1,59 @@
+/** Says why two unknown values may differ, by naming the *inputs* that differ: the variables and files that each has read. */
+import type { Digests } from '../../analysis/questions/host-files/digests.js';
+import { givenName } from '../../analysis/questions/host-files/engine.js';
+import type { Input, Inputs } from '../../analysis/questions/host-files/model.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { shorten } from '../../base/text/shorten.js';
+import { withoutStandIn } from '../../base/text/stand-in-names.js';
+import { listInputs } from '../../formats/jinja/template-files.js';
+import { mapBoth, type Both } from '../both.js';
+import { listSome } from '../change-line.js';
+
+export function describeReason(inputs: Both<Inputs>): string {
+  return `${listSome(listChangedInputs(inputs)) || 'what gives its value'} changed`;
+}
+
+const reasonsOf = oncePerObject((_digests: Digests) => new Map<string, string>());
+
+/** Like `describeReason`, for the inputs that all files of a task have alike. A loop may have thousands of both. */
+export function explainOnce(inputs: Both<Inputs>, digests: Digests): string {
+  const key = `${digests.ofInputs(inputs.old)} ${digests.ofInputs(inputs.new)}`;
+  return memo(reasonsOf(digests), key, () => describeReason(inputs));
+}
+
+const namelessKinds: ReadonlySet<Input['kind']> = new Set([
+  'unset',
+  'secret',
+  'formula',
+  'rendered',
+]);
+
+/** Names the inputs that only one side has. A file has not changed just because only one side needs it. */
+export function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
+  const all = mapBoth(inputs, (ofSide) =>
+    listInputs(ofSide).filter(
+      ({ kind, name }) => name !== '' && name !== givenName && !namelessKinds.has(kind),
+    ),
+  );
+  const texts = mapBoth(all, (ofSide) => {
+    const byName = new Map<string, Set<string>>();
+    for (const { name, text } of ofSide) memo(byName, name, () => new Set()).add(text);
+    return byName;
+  });
+  const fileNames = new Set(
+    [...all.new, ...all.old].flatMap(({ kind, name }) =>
+      kind === 'unread' || kind === 'file' ? name : [],
+    ),
+  );
+  const changed = [...all.new, ...all.old].filter(({ name, text }) => {
+    const old = texts.old.get(name);
+    const current = texts.new.get(name);
+    return old && current ? !old.has(text) || !current.has(text) : !fileNames.has(name);
+  });
+  const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
+  return [
+    ...new Set(
+      (written.length > 0 ? written : changed).map(({ name }) => shorten(withoutStandIn(name), 60)),
+    ),
+  ];
+}

@@ -1,0 +1,49 @@
+/** The files that only one side writes, and that may still have a counterpart: under an unknown name, or on an unknown host. */
+import type { Digests } from '../../analysis/questions/host-files/digests.js';
+import type { FileWrite } from '../../analysis/questions/host-files/model.js';
+import { fitsPattern } from '../../analysis/playbooks/name-pattern.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo } from '../../base/data/memo.js';
+import type { WritePair } from './pair-files.js';
+
+/** If a task now writes `/home/⟦item⟧/motd`, it is not known that it no longer writes `/home/ann/motd`. */
+export function doubtReplaced(pairs: readonly WritePair[]): readonly WritePair[] {
+  const keyOfTask = (host: string, { name = '' }: FileWrite): string => `${host}\n${name}`;
+  const openPaths = new Map<string, Set<string>>();
+  for (const { host, writes } of pairs)
+    if (!writes.old && writes.new?.path.includes('⟦'))
+      memo(openPaths, keyOfTask(host, writes.new), () => new Set()).add(writes.new.path);
+  return pairs.map((pair) => {
+    const { old, new: current } = pair.writes;
+    if (old === undefined || current !== undefined || old.path.includes('⟦')) return pair;
+    const candidates = [...(openPaths.get(keyOfTask(pair.host, old)) ?? [])];
+    return candidates.some((path) => fitsPattern(path.split(/⟦[^⟧]*⟧/), old.path))
+      ? { ...pair, doubt: 'only a run knows whether its task still writes it' }
+      : pair;
+  });
+}
+
+/**
+ * For a comparison without hosts. If a play moves from one group to another, the hosts may be the same. So a file that
+ * the new group gains is also compared with the one that the old group loses, as a possible change.
+ */
+export function addFormerContents(
+  pairs: readonly WritePair[],
+  { ofContent }: Digests,
+): readonly WritePair[] {
+  const lost = groupedBy(
+    pairs.flatMap(({ writes }) => (writes.new ? [] : (writes.old ?? []))),
+    ({ path }) => path,
+  );
+  return pairs.flatMap((pair) => {
+    const gained = pair.writes.old ? undefined : pair.writes.new;
+    const former = gained && lost.get(gained.path)?.find(({ name }) => name === gained.name);
+    if (
+      !former ||
+      !('segments' in gained.content) ||
+      ofContent(former.content) === ofContent(gained.content)
+    )
+      return pair;
+    return [pair, { host: pair.host, writes: { old: former, new: gained }, hasRivals: true }];
+  });
+}

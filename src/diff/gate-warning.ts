@@ -1,0 +1,25 @@
+/** What is new and probably a mistake, for `--fail-on warning`. All text in it may be published. */
+import type { Code } from '../base/diagnostics/codes.js';
+import type { Span } from '../base/source/source.js';
+
+export interface GateWarning {
+  /** The comments and levels of `lint` accept it by this code. */
+  readonly code: Code;
+  /** Its place on the new side. */
+  readonly span: Span;
+  /** Set if the mistake lies elsewhere, such as in the template of the task at `span`. */
+  readonly cause?: Span | undefined;
+  /** The name that it is about, such as that of a variable, a role or a written file. */
+  readonly subject: string | undefined;
+  /** The name that was probably meant. */
+  readonly suggestion?: string | undefined;
+  /** A sentence on what is wrong. It takes the place of the code's first sentence in the catalogue. */
+  readonly description?: string | undefined;
+  /** A sentence beside the description of the code, such as what may still set a name. It quotes no value and no host. */
+  readonly remark?: string | undefined;
+}
+
+/** A warning as a review lists it. */
+export interface DescribedWarning extends GateWarning {
+  readonly description: string;
+}

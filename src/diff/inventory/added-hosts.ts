@@ -1,0 +1,276 @@
+/**
+ * Compares the values of the hosts that only the new side has. Such a host is compared with what the old side
+ * would give a host with the same tags, so a value that both sides have is never shown.
+ * If `db2` replaces `db1` while their tag gets another `pg_version`, only that variable is listed.
+ *
+ * What a host sets itself counts only where it takes the place of removed hosts with the same tags, which all set
+ * another value. Variables files are left to `plays/compare-files.ts`.
+ */
+import { decidingIn, explainLeaves, foldValue } from '../../ansible/layers/fold.js';
+import { layersOf, listSharedLayers, type Layer } from '../../ansible/layers/host-layers.js';
+import { transportKinds } from '../../ansible/layers/transport-layers.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { spanOf } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
+import { actionOf, type Change, type Side } from '../model.js';
+import { keyOfCompared, nodeValue } from './compared-values.js';
+import type { HostMatches } from './match-hosts.js';
+import type { TagRenames } from './match-tags.js';
+import { differences, nameOfDifference, sameValue, type Difference } from './node-differences.js';
+
+/** The kinds of layers that hosts get through their tags or groups, and those of a single host. */
+const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);
+const hostKinds = new Set<Layer['kind']>(['host', ...transportKinds, 'host_vars']);
+
+/** An address and a socket belong to one host, and the path of a key file to one folder. */
+const incomparable = /^ansible_(?:(?:ssh_)?host|control_path|ssh_private_key_file)$/;
+
+/** What the old side gives a host with certain tags. */
+interface Baseline {
+  /** The layers that it would get through these tags. */
+  readonly shared: readonly Layer[];
+  /** False if no old host has these tags. `shared` then lacks the variables files. */
+  readonly hasPeer: boolean;
+  /** All layers of each removed host with these tags. */
+  readonly removed: readonly (readonly Layer[])[];
+  /** Whether an old host with these tags, or without a peer any old host, has this value at this path. */
+  readonly wasSet: (keys: readonly string[], value: Node) => boolean;
+}
+
+interface FoundDifference extends Difference {
+  /** The layer that sets the value on each side that has one, the new side first. */
+  readonly deciding: readonly [Layer, ...Layer[]];
+}
+
+interface Request {
+  readonly matches: HostMatches;
+  readonly renames: TagRenames;
+  /** True if only one side is a typed inventory. Their layers then have nothing in common. */
+  readonly isConversion: boolean;
+  /** The changes of the other hosts, which are not repeated. */
+  readonly shown: readonly Change[];
+}
+
+export function compareAddedHosts(
+  old: Side,
+  current: Side,
+  request: Request,
+): { readonly changes: readonly Change[]; readonly differences: readonly Difference[] } {
+  const added = old.documents.length === 0 ? [] : request.matches.added;
+  const findBaseline = createBaselineFinder(old, request);
+  const hostsByDifference = new Map<FoundDifference, string[]>();
+  for (const [tags, hosts] of groupedBy(added, (host) => keyOfTags(host.tags))) {
+    const listLayers = (host: ResolvedHost): readonly Layer[] => listWritten(host, current);
+    const baseline = findBaseline(tags, hosts[0]);
+    if (!baseline.hasPeer && request.isConversion) continue;
+    const compare = createComparer(baseline, listLayers(hosts[0]).filter(isShared));
+    for (const host of hosts)
+      for (const difference of compare(() => listLayers(host)))
+        memo(hostsByDifference, difference, () => []).push(host.host.name);
+  }
+  return {
+    changes: listChanges(hostsByDifference, request.shown),
+    differences: [...hostsByDifference.keys()],
+  };
+}
+
+function keyOfTags(tags: ResolvedHost['tags'], renames?: TagRenames): string {
+  return JSON.stringify(tags.map(({ name }) => renames?.get(name) ?? name).sort(byCodePoint));
+}
+
+function isShared({ kind }: Layer): boolean {
+  return sharedKinds.has(kind);
+}
+
+/** The layers of a host, without those that expressions or this program compute. */
+function listWritten(host: ResolvedHost, { resolved }: Side): readonly Layer[] {
+  return layersOf(host, resolved.inventory).filter(
+    (layer) => isShared(layer) || hostKinds.has(layer.kind),
+  );
+}
+
+function createBaselineFinder(
+  old: Side,
+  { matches, renames }: Request,
+): (tags: string, added: ResolvedHost) => Baseline {
+  const keyOf = oncePerObject((tags: ResolvedHost['tags']) => keyOfTags(tags, renames));
+  const peersByTags = once(() => groupedBy(old.resolved.hosts, ({ tags }) => keyOf(tags)));
+  const removedByTags = once(() => groupedBy(matches.removed, ({ tags }) => keyOf(tags)));
+  const wasSetOnAny = createValueTest(old, old.resolved.hosts);
+  const oldNames = new Map([...renames].map(([from, to]) => [to, from]));
+  const { inventory } = old.resolved;
+  return (tags, added) => {
+    const peers = peersByTags().get(tags);
+    if (peers !== undefined)
+      return {
+        shared: listWritten(peers[0], old).filter(isShared),
+        hasPeer: true,
+        removed: (removedByTags().get(tags) ?? []).map((host) => listWritten(host, old)),
+        wasSet: createValueTest(old, peers),
+      };
+    const names = added.tags.map(({ name }) => oldNames.get(name) ?? name);
+    const oldTags = names
+      .flatMap((name) => inventory.tags.get(name) ?? [])
+      .sort((left, right) => left.order - right.order);
+    const shared = [
+      ...(old.listInlineLayers?.(names) ?? []),
+      ...listSharedLayers(inventory, oldTags),
+    ];
+    return { shared, hasPeer: false, removed: [], wasSet: wasSetOnAny };
+  };
+}
+
+function createValueTest(old: Side, hosts: readonly ResolvedHost[]): Baseline['wasSet'] {
+  const entries = once(() => {
+    const maps = new Set(hosts.flatMap((host) => listWritten(host, old).map(({ vars }) => vars)));
+    return groupedBy(
+      [...maps].flatMap((map) => map.entries),
+      ({ key }) => key,
+    );
+  });
+  const answers = oncePerObject((_value: Node) => new Map<string, boolean>());
+  return ([name = '', ...keys], value) =>
+    memo(answers(value), [name, ...keys].join('\n'), () =>
+      (entries().get(name) ?? []).some((entry) => {
+        const earlier = nodeAt(entry.value, ...keys);
+        return earlier !== undefined && sameValue(earlier, value);
+      }),
+    );
+}
+
+/** Returns a function that compares one added host. `shared` are the layers that it gets through its tags. */
+function createComparer(
+  baseline: Baseline,
+  shared: readonly Layer[],
+): (listLayers: () => readonly Layer[]) => readonly FoundDifference[] {
+  const ofTags = [...listNames([...shared, ...baseline.shared])]
+    .flatMap((name) => compareVariable(baseline.shared, shared, name))
+    .filter((difference) => isNews(difference, baseline));
+  const [predecessor = []] = baseline.removed;
+  const replaced = listAgreed(baseline.removed);
+  if (ofTags.length + replaced.length === 0) return () => [];
+  return (listLayers) => {
+    const layers = listLayers();
+    const ofHost = listNames(layers.filter((layer) => !isShared(layer)));
+    const isDecidedByTags = ({ keys }: Difference): boolean =>
+      !ofHost.has(keys[0] ?? '') ||
+      explainLeaves(layers, keys)
+        .flatMap(decidingIn)
+        .every(({ layer }) => isShared(layer));
+    return [
+      ...ofTags.filter(isDecidedByTags),
+      ...replaced
+        .filter((name) => ofHost.has(name))
+        .flatMap((name) => compareVariable(predecessor, layers, name))
+        .filter(({ deciding }) => deciding.length === 2 && !deciding.some(isShared)),
+    ];
+  };
+}
+
+/**
+ * False for a text that is only new to these tags, since it may be a credential that was moved or copied, as from the
+ * `vars` of `db1` to the tag `db`. Without a peer, the old files are not known, so the new ones do not count either.
+ */
+function isNews(
+  { keys, old, new: current, deciding }: FoundDifference,
+  { hasPeer, wasSet }: Baseline,
+): boolean {
+  if (!hasPeer && deciding.some(isFile)) return false;
+  if (old !== undefined || current === undefined) return true;
+  return current.kind === 'bool' || current.kind === 'int' || !wasSet(keys, current);
+}
+
+function isFile({ kind }: Layer): boolean {
+  return kind === 'group_vars' || kind === 'host_vars';
+}
+
+function listNames(layers: readonly Layer[]): ReadonlySet<string> {
+  return new Set(layers.flatMap(({ vars }) => vars.entries.map(({ key }) => key)));
+}
+
+/** The variables that the first host sets itself, and that have the same value on the others. */
+function listAgreed([first = [], ...others]: Baseline['removed']): readonly string[] {
+  const isAgreed = (name: string): boolean => {
+    const value = foldValue(first, name);
+    return others.every((layers) => {
+      const other = foldValue(layers, name);
+      return value !== undefined && other !== undefined && sameValue(value, other);
+    });
+  };
+  const names = listNames(first.filter((layer) => !isShared(layer)));
+  return [...names].filter((name) => !incomparable.test(name) && isAgreed(name));
+}
+
+/** Omits the differences in which only variables files take part. */
+function compareVariable(
+  old: readonly Layer[],
+  current: readonly Layer[],
+  name: string,
+): readonly FoundDifference[] {
+  const findLayer = (layers: readonly Layer[], keys: readonly string[]): Layer | undefined =>
+    explainLeaves(layers, keys)
+      .find(({ winners }) => winners.length > 0)
+      ?.winners.at(-1)?.layer;
+  return differences(foldValue(old, name), foldValue(current, name), [name]).flatMap(
+    (difference) => {
+      const deciding = [
+        difference.new && findLayer(current, difference.keys),
+        difference.old && findLayer(old, difference.keys),
+      ].filter((layer) => layer !== undefined);
+      const [first, ...rest] = deciding;
+      return first === undefined || deciding.every(isFile)
+        ? []
+        : { ...difference, deciding: [first, ...rest] as const };
+    },
+  );
+}
+
+/** Joins the hosts that have the same difference from the same place. */
+function listChanges(
+  hostsByDifference: ReadonlyMap<FoundDifference, readonly string[]>,
+  shown: readonly Change[],
+): readonly Change[] {
+  const keyOf = ({ name, old, new: current }: Change): string =>
+    [name, keyOfCompared(old?.value), keyOfCompared(current?.value)].join('\n');
+  const shownKeys = once(() => new Set(shown.map(keyOf)));
+  const changes = Array.from(hostsByDifference, ([difference, hosts]) =>
+    toChange(difference, hosts),
+  ).filter((change) => !shownKeys().has(keyOf(change)));
+  const placeOf = ({ old, new: current = old }: Change): string =>
+    `${current?.span?.source.path ?? ''}:${current?.span?.start ?? 0}`;
+  return Array.from(
+    groupedBy(changes, (change) => `${keyOf(change)}\n${placeOf(change)}`).values(),
+    (equal) => {
+      const hosts = equal.flatMap((change) => change.hosts ?? []);
+      const where = `for ${hosts.length === 1 ? 'an added host' : 'added hosts'}`;
+      const [first] = equal;
+      return { ...first, hosts, cause: first.cause && { ...first.cause, where } };
+    },
+  );
+}
+
+function toChange(difference: FoundDifference, hosts: readonly string[]): Change {
+  const { keys, old, new: current, deciding } = difference;
+  const [{ kind, name, order }] = deciding;
+  return {
+    subject: 'variable',
+    action: actionOf(old, current),
+    name: nameOfDifference(difference),
+    keys,
+    old: old && { value: nodeValue(old, current, keys), span: spanOf(old) },
+    new: current && { value: nodeValue(current, old, keys), span: spanOf(current) },
+    hosts,
+    cause: {
+      kind: kind === 'tool' ? 'host' : kind,
+      name,
+      order,
+      reason: 'edited',
+      over: undefined,
+    },
+    isSameLayer: deciding[1]?.kind === kind && deciding[1].name === name,
+  };
+}

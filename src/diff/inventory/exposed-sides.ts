@@ -1,0 +1,218 @@
+/**
+ * Finds what a diff may have of the plain text of a secret. Nothing is decrypted, so a side that lacks
+ * encrypted text of the other one may have it anywhere. A secret that only moved, or only got a new value,
+ * is on both sides. A mere reference to a secret exposes only the value in whose place it stands.
+ */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import type { Config, Inventory } from '../../inventory/model/inventory.js';
+import { settingsOf } from '../../inventory/model/transport.js';
+import { safeName } from '../../inventory/model/safe-name.js';
+import { locate } from '../sides/service-files.js';
+import { serviceFiles } from '../../inventory/model/service-files.js';
+import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { mapBoth, otherOf } from '../both.js';
+import type { Diff, Side, SideKey } from '../model.js';
+import { findReplacedValues } from './replaced-values.js';
+import type { Difference } from './node-differences.js';
+import { listAllFiles } from '../../inventory/resolve/host-files.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { listTagEntries } from '../../inventory/model/tag-entries.js';
+
+/** A secret, or a word in a template, which may be the name of one. Must not be printed. */
+interface Candidate {
+  /** The variable that contains it; empty if it is not in a variable. */
+  readonly variable: string;
+  /** The layer or section, and the keys that lead to it, without list indices. */
+  readonly path: string;
+  /** Stays the same if it moves to another layer. */
+  readonly identity: string;
+  /** Undefined for a secret itself. */
+  readonly word?: string;
+}
+
+type Position = Pick<Candidate, 'variable' | 'path'>;
+
+/** Names of secrets that are kept elsewhere, as in `{{ vault_password }}` or `{{ secrets.token }}`. */
+const externalSecret = /vault|secret/i;
+
+export type Exposure = Pick<Diff, 'exposedSides' | 'replacedTexts'>;
+
+export const noExposure: Exposure = { exposedSides: [], replacedTexts: [] };
+
+/** `differences` are those of host variables: a host can get a secret that both sides define. */
+export function findExposure(
+  old: Side,
+  current: Side,
+  differences: readonly Difference[],
+): Exposure {
+  const sides = { old, new: current };
+  const candidates = mapBoth(sides, candidatesOf);
+  const isSecret = secretTest([...candidates.old, ...candidates.new]);
+  const secrets = mapBoth(candidates, (ofSide) => ofSide.filter(isSecret));
+  if (secrets.old.length + secrets.new.length === 0) return noExposure;
+  // The template of a service or an export has no value that could be paired with the reference.
+  const unpaired = mapBoth(secrets, (ofSide) =>
+    ofSide.filter(
+      ({ word, variable, path }) =>
+        word === undefined || variable === '' || path.startsWith('compose\n'),
+    ),
+  );
+  const secretsIn = oncePerObject((node: Node): readonly Candidate[] => {
+    const inNode: Candidate[] = [];
+    collect(node, { variable: '', path: '' }, inNode);
+    return inNode.filter(isSecret);
+  });
+  const countEncrypted = (node: Node): number =>
+    secretsIn(node).filter(({ word }) => word === undefined).length;
+  const countReferences = (node: Node): number => secretsIn(node).length - countEncrypted(node);
+  const lacksEncrypted = (key: SideKey): boolean =>
+    differences.some(
+      ({ [key]: value, [otherOf(key)]: counterpart }) =>
+        value && counterpart && countEncrypted(value) < countEncrypted(counterpart),
+    );
+  return {
+    exposedSides: (['old', 'new'] as const).filter(
+      (key) => hasOwn(unpaired[otherOf(key)], unpaired[key]) || lacksEncrypted(key),
+    ),
+    replacedTexts: findReplacedValues(
+      { layers: mapBoth(sides, listLayers), countReferences },
+      differences,
+    ),
+  };
+}
+
+/** Whether a secret remains after pairing those at the same path, and then the identical ones. */
+function hasOwn(secrets: readonly Candidate[], others: readonly Candidate[]): boolean {
+  const [moved, movedOthers] = [without(secrets, others, 'path'), without(others, secrets, 'path')];
+  return without(moved, movedOthers, 'identity').length > 0;
+}
+
+/** Removes one candidate for each of `others` that has the same `field`. */
+function without(
+  candidates: readonly Candidate[],
+  others: readonly Candidate[],
+  field: 'path' | 'identity',
+): readonly Candidate[] {
+  const counts = new Map<string, number>();
+  for (const other of others) counts.set(other[field], (counts.get(other[field]) ?? 0) + 1);
+  return candidates.filter((candidate) => {
+    const count = counts.get(candidate[field]) ?? 0;
+    counts.set(candidate[field], count - 1);
+    return count <= 0;
+  });
+}
+
+/** Accepts secrets, and the names of variables that contain one or read one through templates. */
+function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) => boolean {
+  const names = new Set<string | undefined>([undefined]);
+  const readers = new Map<string | undefined, string[]>();
+  for (const { word, variable } of candidates) memo(readers, word, () => []).push(variable);
+  for (const word of readers.keys()) if (externalSecret.test(word ?? '')) names.add(word);
+  for (const name of names)
+    for (const variable of readers.get(name) ?? []) names.add(safeName(variable));
+  return ({ word }) => names.has(word);
+}
+
+function candidatesOf(side: Side): readonly Candidate[] {
+  const {
+    resolved: { inventory, hosts },
+    exports,
+    templates,
+  } = side;
+  const candidates: Candidate[] = [];
+  const addSecret = (path: string): void => {
+    candidates.push({ variable: '', path, identity: path });
+  };
+  for (const [layer, entries] of listLayers(side))
+    for (const { key, value } of entries)
+      collect(value, { variable: key, path: `${layer}\n${key}` }, candidates);
+  // Any edit of a file that stays encrypted may have added or removed a secret.
+  for (const { kind, owner, vars, isEncrypted, unread } of listAllFiles(hosts))
+    if (isEncrypted && unread !== undefined) addSecret(`${kind} ${owner}\n${vars.source.text}`);
+  for (const { name, expression } of inventory.ansible.compose)
+    collectWords(expression.value, { variable: name, path: `compose\n${name}` }, candidates);
+  for (const { name, value, sensitive } of exports) {
+    const path = `export\n${name}`;
+    if (sensitive) addSecret(path);
+    else if (value !== undefined) collect(value, { variable: '', path }, candidates);
+  }
+  for (const name of inventory.secretSources.keys()) addSecret(`secret source\n${name}`);
+  for (const { name, components } of inventory.services.values())
+    for (const { keys, config } of serviceFiles(components)) {
+      const path = [`service ${name}`, ...keys].join('\n');
+      if (config.sensitive) addSecret(path);
+      else collectTemplate(readTemplate(config, templates), { variable: '', path }, candidates);
+    }
+  return candidates;
+}
+
+function readTemplate(config: Config, templates: Side['templates']): string {
+  const content = templates?.get(locate(config) ?? '');
+  const files = [content, ...(content?.included?.values() ?? [])];
+  return [config.template?.inline?.value, ...files.map((each) => each?.source.text)].join('');
+}
+
+type NamedLayer = readonly [name: string, entries: readonly Entry[]];
+
+/** The layers of the inventory, of its variables files, and of the plays. */
+const listLayers = /* @__PURE__ */ oncePerObject(
+  ({ resolved: { inventory, hosts }, otherVars = [] }: Side): readonly NamedLayer[] => [
+    ...listWritten(inventory, hosts),
+    ...listAllFiles(hosts).map(({ kind, owner, vars }): NamedLayer => [
+      `${kind} ${owner}`,
+      vars.entries,
+    ]),
+    ...otherVars.map(({ entries }): NamedLayer => ['play', entries]),
+  ],
+);
+
+/** All variables and transport settings as they are written, even if no host receives them. */
+function listWritten(
+  { vars, tags, hosts }: Inventory,
+  resolved: readonly ResolvedHost[],
+): readonly NamedLayer[] {
+  const layers: NamedLayer[] = [];
+  const add = (name: string, map: MapNode | undefined): void => {
+    if (map !== undefined) layers.push([name, map.entries]);
+  };
+  for (const map of vars) add('vars', map);
+  const inline = new Map<MapNode, string>();
+  for (const { host, files } of resolved)
+    for (const { kind, name = host.name, vars: map, rank } of files?.listLayers() ?? [])
+      if (rank !== undefined && !kind.endsWith('_vars')) inline.set(map, `${kind} ${name}`);
+  for (const [map, name] of inline) add(name, map);
+  for (const tag of [...tags.values()].flatMap(listTagEntries))
+    add(`${tag.amendment ? 'amendment' : 'tag'} ${tag.name}`, tag.vars);
+  /** A setting of `host_defaults` or of a tag counts once, however many hosts get it. */
+  const settings = new Set<Node>();
+  for (const host of new Set(hosts.map(({ definition }) => definition))) {
+    add(`host ${host.name.name}`, host.vars);
+    const entries = settingsOf(host.transport).filter(({ value }) => !settings.has(value));
+    for (const { value } of entries) settings.add(value);
+    layers.push([`transport ${host.name.name}`, entries]);
+  }
+  return layers;
+}
+
+function collect(node: Node, position: Position, candidates: Candidate[]): void {
+  const { variable, path } = position;
+  if (isRedacted(node) || isSensitive(node))
+    candidates.push({ variable, path, identity: 'value' in node ? String(node.value) : path });
+  else if (node.kind === 'string') collectTemplate(node.value, position, candidates);
+  else if (node.kind === 'map')
+    for (const { key, value } of node.entries)
+      collect(value, { variable, path: `${path}\n${key}` }, candidates);
+  else if (node.kind === 'list') for (const item of node.items) collect(item, position, candidates);
+}
+
+function collectTemplate(text: string, position: Position, candidates: Candidate[]): void {
+  if (holdsTemplate(text))
+    collectWords(text.slice(text.indexOf('{'), text.lastIndexOf('}')), position, candidates);
+}
+
+function collectWords(text: string, { variable, path }: Position, candidates: Candidate[]): void {
+  for (const word of new Set(text.match(/\w+/g)))
+    candidates.push({ variable, path: `${path}\n${word}`, identity: `${variable} ${word}`, word });
+}

@@ -1,0 +1,104 @@
+/**
+ * Finds the maps whose keys are in another order. That is a difference only if a template's result depends on it, so
+ * such a change is a candidate until `derived/` has looked at it. For example, `{{ ports | first }}` depends on the
+ * order, and `{{ ports.http }}` does not.
+ */
+import { pushAll } from '../../base/data/arrays.js';
+import { asSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
+import { spanOf } from '../../base/source/source.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { keyIndexer } from '../../inventory/resolve/overlay.js';
+import { identical } from '../../inventory/resolve/unify.js';
+import type { Change } from '../model.js';
+import { differences, sameValue, type Difference } from './node-differences.js';
+
+/** The differences of two values, followed by the maps that are only in another order. */
+export function compareValues(
+  old: Node | undefined,
+  current: Node | undefined,
+  keys: readonly string[],
+): readonly Difference[] {
+  const changed = differences(old, current, keys);
+  const reorders = listReorders(old, current, keys);
+  if (reorders.length === 0) return changed;
+  // A list that differs is shown whole.
+  const shown = new Set(changed.map((each) => each.keys.join('\n')));
+  return [...changed, ...reorders.filter((each) => !shown.has(each.keys.join('\n')))];
+}
+
+/** Like `identical`, but the order and the types of keys count. For Ansible, `10` and `"10"` are two keys. */
+export function isSameInOrder(old: Node, current: Node): boolean {
+  return (
+    identical(old, current) && sameValue(old, current) && listReorders(old, current).length === 0
+  );
+}
+
+/**
+ * Each has the keys that both maps share as its values. The path ends at a list or a secret, for which the
+ * first map inside it stands.
+ */
+function listReorders(
+  old: Node | undefined,
+  current: Node | undefined,
+  keys: readonly string[] = [],
+): readonly Difference[] {
+  if (old === current || old === undefined || current === undefined) return [];
+  const inParts = listInParts(old, current, keys);
+  const isSecret = inParts.length > 0 && (isSensitive(old) || isSensitive(current));
+  const [first] = inParts;
+  if (first === undefined || (old.kind === 'map' && !isSecret)) return inParts;
+  const show = (node: Node | undefined): Node | undefined =>
+    isSecret ? node && asSensitive(node) : node;
+  return [{ keys, old: show(first.old), new: show(first.new), reorders: 'inside' }];
+}
+
+function listInParts(old: Node, current: Node, keys: readonly string[]): readonly Difference[] {
+  if (old.kind === 'list' && current.kind === 'list')
+    return current.items.flatMap((item, index) => listReorders(old.items[index], item, keys));
+  if (old.kind !== 'map' || current.kind !== 'map') return [];
+  const indexOf = keyIndexer(old.entries);
+  const reorders: Difference[] = [];
+  let [last, isInOrder] = [-1, true];
+  for (const { key, value } of current.entries) {
+    const index = indexOf(key);
+    if (index === undefined) continue;
+    isInOrder &&= index > last;
+    last = index;
+    if (value.kind === 'map' || value.kind === 'list')
+      pushAll(reorders, listReorders(old.entries[index]?.value, value, [...keys, key]));
+  }
+  if (isInOrder) return reorders;
+  return [
+    { keys, old: listShared(old, current), new: listShared(current, old), reorders: 'keys' },
+    ...reorders,
+  ];
+}
+
+function listShared(map: MapNode, other: MapNode): Node {
+  const indexOf = keyIndexer(other.entries);
+  const items = map.entries
+    .filter(({ key }) => indexOf(key) !== undefined)
+    .map((entry): Node => ({ kind: 'string', value: entry.key, ...spanOf(entry) }));
+  return { kind: 'list', items, ...spanOf(map) };
+}
+
+/** Separates the reordered maps on which no result is known to depend. */
+export function splitReorders(all: readonly Change[]): {
+  readonly changes: readonly Change[];
+  readonly reordered: readonly Change[];
+} {
+  const isOpen = ({ reorders, derived }: Change): boolean =>
+    reorders !== undefined && derived === undefined;
+  return { changes: all.filter((change) => !isOpen(change)), reordered: all.filter(isOpen) };
+}
+
+/** Whether reading the value at a path, which begins with the variable, can show the order. */
+export function showsOrder(
+  { keys, reorders }: Change,
+  path: readonly (string | number)[],
+): boolean {
+  return (
+    (reorders === 'inside' || path.length <= keys.length) &&
+    keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key))
+  );
+}

@@ -1,0 +1,302 @@
+/**
+ * The ledger gives each edit of a change a *fate*, such as "shown in the review" or "unexplained", so that a blind spot
+ * of the comparison cannot pass for an all-clear. It cuts files into *units*, such as tasks and variables, and these
+ * into *leaves*, which are single values. A literal that a change removes or adds must stand on the other side too,
+ * under the same key and in the same scope. Otherwise it needs an entry of the review, or a reason from a closed list.
+ * The result names keys and places, but never a value.
+ * Loads late: only `--tasks` needs it.
+ */
+import { createHash } from 'node:crypto';
+import type { Files } from '../../ansible/files/files.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { displayName } from '../../base/source/display-name.js';
+import { startOf, type Span } from '../../base/source/source.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import type { Edit } from '../comparison.js';
+import type { Evidence } from '../evidence.js';
+import { differs, joinRenamed, type ChangedFile } from '../plays/changed-files.js';
+import { openCounterparts } from './counterparts.js';
+import {
+  findReordered,
+  identify,
+  listUnits,
+  matchUnits,
+  type Matching,
+  type PlacedUnit,
+} from './find-edits.js';
+import { judgeContent, judgeUnreached } from './judge-file.js';
+import { judgeLeaf, type Change } from './judge-leaf.js';
+import { judgeVariable } from './judge-variable.js';
+import { shown, withoutEffect, type Fate, type Leaf } from './model.js';
+import { openEvidence, type JoinedEvidence } from './open-evidence.js';
+import {
+  isSameByText,
+  listDisplaced,
+  noChangeWithGitVariables,
+  withoutHosts,
+} from './without-hosts.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+
+export interface LedgerRequest {
+  readonly files: Both<Files>;
+  /** The files that may have changed. Those that are equal on both sides are ignored. */
+  readonly changed: readonly ChangedFile[];
+  /** One for each inventory whose tasks were compared. */
+  readonly evidence: readonly Evidence[];
+  /** The display names of the files that the review lists as a whole, such as those that are not compared. */
+  readonly listed: ReadonlySet<string>;
+  /** The paths of the files that need no fate, because they belong to an inventory whose tasks were not compared. */
+  readonly claimed: ReadonlySet<string>;
+  /** The projects of all inventories, also of those that the change does not reach. */
+  readonly listProjects: () => readonly Project[];
+}
+
+export interface Ledger {
+  readonly unexplained: readonly Edit[];
+  /** The edits that reach no host for a known reason. */
+  readonly idle: readonly Edit[];
+}
+
+interface Judged {
+  readonly fate: Fate;
+  readonly span: Span;
+  /** Empty for a whole file. */
+  readonly key: string;
+}
+
+export function accountForEdits(request: LedgerRequest): Ledger {
+  const { files, listed } = request;
+  const evidence = openEvidence(request.evidence);
+  const listProjects = once(request.listProjects);
+  const judged: Judged[] = [];
+  const inUnits = new Map<ChangedFile, Matching>();
+  const byBytes: ChangedFile[] = [];
+  const renames = request.evidence.flatMap(({ renamed }) => renamed);
+  const changed = joinRenamed(request.changed, renames).filter((file) => differs(files, file));
+  for (const file of changed) {
+    const paths = [files.new.system.realPath(file.new), files.old.system.realPath(file.old)];
+    const isListed = [file.new, file.old].some((path) =>
+      listed.has(displayName(files.new.system, path)),
+    );
+    if (isListed || paths.some(evidence.isSource)) continue;
+    const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
+    const units = mapBoth(file, (path, side) =>
+      kind && kind !== 'content' ? listUnits(files[side], side, path) : undefined,
+    );
+    if (kind === undefined && request.claimed.has(file.new)) continue;
+    if (kind === undefined)
+      judged.push(ofFile(files.new, file, judgeUnreached(files.new, file.new, listProjects)));
+    else if (units.old && units.new)
+      inUnits.set(file, matchUnits({ old: units.old, new: units.new }));
+    else byBytes.push(file);
+  }
+  const moved = findMovedFiles(files, byBytes);
+  for (const file of byBytes)
+    judged.push(ofFile(files.new, file, judgeContent(files, file, evidence, moved.has(file))));
+  const isMovedFile = (name: string): boolean =>
+    [...moved].some((file) => file.new.endsWith(`/${name.replace(/^.*\}\}\/|^\.\//, '')}`));
+  const newPaths = new Map(changed.map((file) => [file.old, file.new]));
+  const newPathOf = (path: string): string => newPaths.get(path) ?? path;
+  pushAll(judged, judgeUnits({ files, changed }, [...inUnits.values()], { evidence, isMovedFile }));
+  const fates = evidence.areHostsKnown
+    ? judged
+    : tightenWithoutHosts(files, [...inUnits.keys()], judged, evidence);
+  return {
+    unexplained: listEdits(files.new, fates, 'unexplained', newPathOf),
+    idle: listEdits(files.new, fates, 'idle', newPathOf),
+  };
+}
+
+/**
+ * Makes the fates stricter, for a comparison whose hosts are not known. A file that only changes its labels or spelling
+ * needs no fate. Any other file that has only harmless edits or none, and causes no difference, is unexplained as a
+ * whole.
+ */
+function tightenWithoutHosts(
+  files: Both<Files>,
+  inUnits: readonly ChangedFile[],
+  judged: readonly Judged[],
+  evidence: JoinedEvidence,
+): readonly Judged[] {
+  const same = inUnits.filter((file) => isSameByText(files, file));
+  const samePaths = new Set(same.flatMap((file) => [file.old, file.new]));
+  const fates = judged
+    .filter(({ span }) => !samePaths.has(span.source.path))
+    .map((edit) => ({ ...edit, fate: withoutHosts(edit.fate) }));
+  const accounted = new Set(
+    fates.flatMap(({ fate, span }) => (fate.kind === 'harmless' ? [] : span.source.path)),
+  );
+  const isAccounted = (path: string): boolean =>
+    samePaths.has(path) ||
+    accounted.has(path) ||
+    evidence.ofFile(files.new.system.realPath(path))?.stage === 'differs';
+  const others = inUnits.filter((file) => !isAccounted(file.old) && !isAccounted(file.new));
+  return [...fates, ...others.map((file) => ofFile(files.new, file, noChangeWithGitVariables))];
+}
+
+function ofFile({ system }: Files, { new: path }: ChangedFile, fate: Fate): Judged {
+  return { fate, span: startOf({ path, name: displayName(system, path), text: '' }), key: '' };
+}
+
+/** The removed files whose bytes an added file has, and those added files. */
+function findMovedFiles(
+  files: Both<Files>,
+  changed: readonly ChangedFile[],
+): ReadonlySet<ChangedFile> {
+  const byDigest = mapBoth(files, ({ system }, side) =>
+    groupedBy(
+      changed.filter(
+        (file) => files[otherOf(side)].system.kindOf(file[otherOf(side)]) === undefined,
+      ),
+      (file) => {
+        const read = system.readFile(file[side]);
+        return 'bytes' in read ? createHash('sha256').update(read.bytes).digest('hex') : file;
+      },
+    ),
+  );
+  return new Set(
+    [...byDigest.old].flatMap(([digest, removed]) => {
+      const added = byDigest.new.get(digest);
+      return added === undefined ? [] : [...removed, ...added];
+    }),
+  );
+}
+
+/** The new side comes first, because its places are the ones that a reader can open. */
+function judgeUnits(
+  { files, changed }: Pick<LedgerRequest, 'files' | 'changed'>,
+  matchings: readonly Matching[],
+  { evidence, isMovedFile }: Pick<Change, 'evidence' | 'isMovedFile'>,
+): readonly Judged[] {
+  const gained = mapBoth(evidence.gained, (paths, side) => {
+    const edited = new Set(changed.map((file) => files[side].system.realPath(file[side])));
+    return paths.flatMap((path) =>
+      edited.has(path) ? [] : (listUnits(files[side], side, path) ?? []),
+    );
+  });
+  const lone = mapBoth(files, (_files, side) => matchings.flatMap(({ edited }) => edited[side]));
+  const pools = mapBoth(lone, (units, side) => [...units, ...gained[side]]);
+  const acrossFiles = matchUnits(pools);
+  const keyOfHead = ({ kind, name }: PlacedUnit): string => `${kind} ${name}`;
+  const heads = mapBoth(acrossFiles.edited, (units) => new Set(units.map(keyOfHead)));
+  const plays = mapBoth(acrossFiles.edited, (units) => units.filter(({ kind }) => kind === 'play'));
+  const positions = new Map(
+    [plays.old, plays.new].flatMap((units) => units.map((unit, index) => [unit, index])),
+  );
+  const change: Change = {
+    findRivalPlay: (unit) =>
+      plays.old.length === plays.new.length
+        ? plays[otherOf(unit.side)][positions.get(unit) ?? -1]
+        : undefined,
+    evidence,
+    isMovedFile,
+    counterparts: openCounterparts(pools, evidence),
+    stays: (unit) => heads[otherOf(unit.side)].has(keyOfHead(unit)),
+  };
+  const unchanged = new Set([...gained.old, ...gained.new]);
+  const moves = groupedBy(
+    acrossFiles.kept.filter((pair) => !unchanged.has(pair.old) || !unchanged.has(pair.new)),
+    (pair) => `${pair.old.path}\n${pair.new.path}`,
+  );
+  // A unit that gives way to its copy in an unchanged file is edited where it was.
+  const editedPlaces = new Map(
+    acrossFiles.kept
+      .filter((pair) => unchanged.has(pair.new))
+      .map((pair) => [pair.new.span, pair.old.span]),
+  );
+  return [
+    ...[...acrossFiles.edited.new, ...acrossFiles.edited.old]
+      .filter((unit) => !unchanged.has(unit))
+      .flatMap((unit) =>
+        unit.leaves.map((leaf) => ({
+          fate: (unit.kind === 'variable' ? judgeVariable : judgeLeaf)(change, unit, leaf),
+          span: unit.kind === 'variable' ? unit.span : leaf.value,
+          key: nameLeaf(unit, leaf),
+        })),
+      ),
+    ...[...matchings.map(({ kept }) => kept), ...moves.values()].flatMap((pairs) =>
+      judgeOrder(evidence, pairs),
+    ),
+    ...matchings.flatMap(({ kept }) => judgeDisplaced(evidence, kept, false)),
+    ...[...moves.values()].flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
+  ].map((edit) => ({ ...edit, span: editedPlaces.get(edit.span) ?? edit.span }));
+}
+
+/** Without hosts, a unit that only moves may matter. It is listed at its new place, which also accounts for the old one. */
+function judgeDisplaced(
+  evidence: JoinedEvidence,
+  pairs: readonly Both<PlacedUnit>[],
+  changesFile: boolean,
+): readonly Judged[] {
+  const displaced = evidence.areHostsKnown ? [] : listDisplaced(pairs, changesFile, evidence);
+  return displaced.flatMap(({ pair: { old, new: current }, fate }) => [
+    { fate, span: current.span, key: current.name || current.kind },
+    { fate: shown, span: old.span, key: '' },
+  ]);
+}
+
+/** Such as `environment.DEBUG`. Deeper keys are left out, since they are data. */
+function nameLeaf({ kind, name }: PlacedUnit, { keys }: Leaf): string {
+  return kind === 'variable'
+    ? name
+    : keys
+        .slice(0, 2)
+        .filter((key) => !/^\d+$/.test(key))
+        .join('.');
+}
+
+/** Units that run, and that are in another order, need an entry of the review. */
+function judgeOrder(
+  evidence: JoinedEvidence,
+  pairs: readonly Both<PlacedUnit>[],
+): readonly Judged[] {
+  // The import of a playbook has no finding of its own, so it counts as shown if the review shows any move.
+  const ofImport = evidence.showsMove ? 'differs' : 'traced';
+  const reachOf = (unit: PlacedUnit): string =>
+    unit.kind === 'import' ? ofImport : (evidence.ofStep(unit)?.stage ?? 'skipped');
+  const running = pairs.filter(
+    (pair) => reachOf(pair.new) !== 'skipped' && reachOf(pair.old) !== 'skipped',
+  );
+  // The review may name either of two units that have swapped places.
+  const quiet = running.filter(
+    (pair) => reachOf(pair.new) !== 'differs' && reachOf(pair.old) !== 'differs',
+  );
+  const equalUnits = groupedBy(pairs, (pair) => identify(pair.new));
+  const [first] = findReordered(quiet, (unit) => (equalUnits.get(identify(unit))?.length ?? 0) > 1);
+  if (first === undefined) return [];
+  const { kind, span } = first.new;
+  return [{ fate: withoutEffect('its order changes, but no call does'), span, key: kind }];
+}
+
+/** A key that is listed on the new side of a file is not listed again for the old one. */
+function listEdits(
+  files: Files,
+  judged: readonly Judged[],
+  kind: 'idle' | 'unexplained',
+  newPathOf: (path: string) => string,
+): readonly Edit[] {
+  const edits = judged.flatMap(({ fate, span, key }) =>
+    'reason' in fate && fate.kind === kind
+      ? { span, key, reason: fate.reason, isBare: 'isBare' in fate }
+      : [],
+  );
+  const byKey = groupedBy(edits, ({ span, key }) => `${newPathOf(span.source.path)}\n${key}`);
+  return [...byKey.values()]
+    .flatMap((same) => {
+      const ofSide = same.filter(({ span }) => span.source === same[0].span.source);
+      const role = classifyPath({ files }, same[0].span.source.path).role;
+      return [...new Map(ofSide.map((edit) => [edit.span.start, edit])).values()].map((edit) => ({
+        ...edit,
+        role: role && displayName(files.system, role),
+      }));
+    })
+    .sort(
+      (left, right) =>
+        byCodePoint(left.span.source.name, right.span.source.name) ||
+        left.span.start - right.span.start,
+    );
+}

@@ -1,0 +1,146 @@
+/** What the other side of a change has for an edited leaf: the same literal, or another value under the same key. */
+import { findWrittenUses } from '../../analysis/questions/uses.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import type { PlacedUnit } from './find-edits.js';
+import type { Leaf } from './model.js';
+import type { JoinedEvidence } from './open-evidence.js';
+import { spell, textOf } from './spelling.js';
+
+export interface Counterparts {
+  /** Whether the other side has this literal under the same key and in the same scope, perhaps in another spelling. */
+  readonly survives: (unit: PlacedUnit, leaf: Leaf) => boolean;
+  /** Whether it has the literal under the same key in another of these scopes. */
+  readonly survivesIn: (scopes: readonly string[], unit: PlacedUnit, leaf: Leaf) => boolean;
+  /** The leaves of the other side under the same key, or under a key that leads to it or into it. */
+  readonly listRivals: (unit: PlacedUnit, leaf: Leaf) => readonly Leaf[];
+  /** The edited variables with this name on a side. */
+  readonly variables: Both<ReadonlyMap<string, readonly PlacedUnit[]>>;
+  /** Whether a variable only has another name on the other side, and nothing uses the old one any more, or if one side computes the same name. */
+  readonly isRenamed: (unit: PlacedUnit) => boolean;
+}
+
+/** `pools` has the edited units, and those of the unchanged files that only this side runs. */
+export function openCounterparts(
+  pools: Both<readonly PlacedUnit[]>,
+  evidence: JoinedEvidence,
+): Counterparts {
+  const variables = mapBoth(pools, (units) =>
+    groupedBy(
+      units.filter(({ kind }) => kind === 'variable'),
+      ({ name }) => name,
+    ),
+  );
+  const renames = findRenames(variables, evidence);
+  const newNames = new Set(renames.values());
+  const computed = findComputedNames(variables);
+  const rename = (text: string): string =>
+    text.replaceAll(/\w+/g, (word) => renames.get(word) ?? word);
+  const spellAsNew = ({ side }: PlacedUnit, leaf: Leaf): string => {
+    const spelled = spell(leaf);
+    return side === 'old' && spelled.startsWith('template') ? rename(spelled) : spelled;
+  };
+  const topOf = ({ kind, name }: PlacedUnit, { scope, keys }: Leaf): string =>
+    kind === 'variable' ? `${scope} ${name}` : `${scope} ${keys[0] ?? ''}`;
+  const keyOf = (unit: PlacedUnit, leaf: Leaf): string =>
+    JSON.stringify([topOf(unit, leaf), leaf.keys, spellAsNew(unit, leaf)]);
+  const literals = mapBoth(
+    pools,
+    (units) => new Set(units.flatMap((unit) => unit.leaves.map((leaf) => keyOf(unit, leaf)))),
+  );
+  const byTop = mapBoth(pools, (units) => {
+    const leaves = new Map<string, Leaf[]>();
+    for (const unit of units)
+      for (const leaf of unit.leaves) memo(leaves, topOf(unit, leaf), () => []).push(leaf);
+    return leaves;
+  });
+  const has = (unit: PlacedUnit, leaf: Leaf): boolean =>
+    literals[otherOf(unit.side)].has(keyOf(unit, leaf));
+  return {
+    survives: has,
+    survivesIn: (scopes, unit, leaf) => scopes.some((scope) => has(unit, { ...leaf, scope })),
+    listRivals: (unit, leaf) =>
+      findOverlapping(byTop[otherOf(unit.side)].get(topOf(unit, leaf)) ?? [], leaf),
+    variables,
+    isRenamed: ({ side, name }) =>
+      computed.has(name) || (side === 'old' ? renames.has(name) : newNames.has(name)),
+  };
+}
+
+const indexByPath = oncePerObject((leaves: readonly Leaf[]) => {
+  const at = groupedBy(leaves, ({ keys }) => keys.join('\n'));
+  const below = new Map<string, Leaf>();
+  for (const leaf of leaves) for (const path of listParents(leaf)) below.set(path, leaf);
+  return { at, below };
+});
+
+/** Of the leaves inside the value at this key, one stands for all. */
+function findOverlapping(leaves: readonly Leaf[], leaf: Leaf): readonly Leaf[] {
+  const { at, below } = indexByPath(leaves);
+  const path = leaf.keys.join('\n');
+  return [
+    ...[...listParents(leaf), path].flatMap((keys) => at.get(keys) ?? []),
+    ...[below.get(path) ?? []].flat(),
+  ];
+}
+
+function listParents({ keys }: Leaf): readonly string[] {
+  return keys.map((_key, depth) => keys.slice(0, depth).join('\n'));
+}
+
+/**
+ * Finds the variables whose name is written on one side and computed on the other. If `members: VALUE` becomes
+ * `"{{ key }}": VALUE` with `key: members`, or the other way round, it gives `members`, `{{ key }}` and `key`.
+ */
+function findComputedNames(variables: Counterparts['variables']): ReadonlySet<string> {
+  const spellAll = (units: readonly PlacedUnit[] | undefined): string =>
+    JSON.stringify(units?.map(({ leaves }) => leaves.map((leaf) => [leaf.keys, spell(leaf)])));
+  return new Set(
+    (['old', 'new'] as const).flatMap((side) =>
+      [...variables[side]].flatMap(([template, facts]) => {
+        const [, key = ''] = /^\{\{ *(\w+) *\}\}$/.exec(template) ?? [];
+        const [leaf, more] = variables[side].get(key)?.flatMap(({ leaves }) => leaves) ?? [];
+        if (leaf === undefined || more !== undefined) return [];
+        const name = textOf(leaf.value);
+        const isSame = spellAll(variables[otherOf(side)].get(name)) === spellAll(facts);
+        return isSame ? [template, key, name] : [];
+      }),
+    ),
+  );
+}
+
+/** Maps old names to new ones. Ansible itself reads the names that start with `ansible_`, so they cannot be renamed. */
+function findRenames(
+  variables: Counterparts['variables'],
+  { projects }: JoinedEvidence,
+): ReadonlyMap<string, string> {
+  const lone = mapBoth(variables, (byName, side) =>
+    [...byName.keys()].filter(
+      (name) => !variables[otherOf(side)].has(name) && !name.startsWith('ansible_'),
+    ),
+  );
+  const loneNames = new Set([...lone.old, ...lone.new]);
+  // A value may read another variable that is renamed too.
+  const mask = (text: string): string =>
+    text.replaceAll(/\w+/g, (word) => (loneNames.has(word) ? '?' : word));
+  const byValue = mapBoth(lone, (names, side) =>
+    groupedBy(names, (name) =>
+      JSON.stringify(
+        variables[side]
+          .get(name)
+          ?.map(({ leaves }) => leaves.map((leaf) => [leaf.keys, mask(spell(leaf))])),
+      ),
+    ),
+  );
+  const isGone = (name: string): boolean =>
+    projects.new.every((project) => findWrittenUses(project, name).length === 0);
+  return new Map(
+    [...byValue.old].flatMap(([value, names]) =>
+      names.flatMap((name, index) => {
+        const newName = byValue.new.get(value)?.[index];
+        return newName !== undefined && isGone(name) ? [[name, newName] as const] : [];
+      }),
+    ),
+  );
+}

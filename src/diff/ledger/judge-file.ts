@@ -1,0 +1,100 @@
+/** The fate of a changed file that is not cut into units: one that nothing reaches, or one that counts by its bytes. */
+import { listMissing } from '../../analysis/questions/project-gaps.js';
+import type { Files } from '../../ansible/files/files.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { maxLength } from '../../analysis/playbooks/project-files.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { mapBoth, type Both } from '../both.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import { judgeTemplate, judgeWithoutHosts } from './judge-template.js';
+import {
+  hangsOnUndefined,
+  idle,
+  outsideFolders,
+  rewritten,
+  shown,
+  skippedByAll,
+  strayTemplate,
+  unexplained,
+  withoutEffect,
+  unreached,
+  type Fate,
+} from './model.js';
+import type { JoinedEvidence } from './open-evidence.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+
+/** For a file that neither a play nor the inventory is known to use. `listProjects` may have to read the playbooks. */
+export function judgeUnreached(
+  files: Files,
+  path: string,
+  listProjects: () => readonly Project[],
+): Fate {
+  const outside = path.endsWith('.j2') ? strayTemplate : unreached(outsideFolders);
+  if (files.system.kindOf(path) === undefined)
+    return unreached('it is removed, and no play used it');
+  const { kind, home, role, isTest } = classifyPath({ files }, path);
+  if (kind === 'group_vars' || kind === 'host_vars')
+    return idle('no host of the inventory gets it');
+  const mayBeOfAnsible = kind !== 'other' && kind !== 'plugins';
+  if (!mayBeOfAnsible || /(?:\.md|\/\.gitkeep|\/\.gitignore)$/.test(path)) return outside;
+  const projects = listProjects();
+  const isBesidePlaybook = projects.some(({ plays }) =>
+    plays.some(({ folder }) => folder.path === home),
+  );
+  if (role !== undefined && !isBesidePlaybook) {
+    return isTest || !projects.some(hasOpenRoles)
+      ? unreached('no play uses it')
+      : unexplained('no play is known to use it, but a role is missing or has a computed name');
+  }
+  if (!isBesidePlaybook) return outside;
+  return projects.every(({ isNamed }) => isNamed)
+    ? unreached('the named playbooks do not use it')
+    : unexplained('no task is known to use it');
+}
+
+/** Whether a play may reach a role that we do not see it reach. */
+function hasOpenRoles(project: Project): boolean {
+  return (
+    listMissing(project).length > 0 ||
+    project.plays.some((play) =>
+      contentsOf(project, play).gaps.some(
+        ({ kind, isRole }) => kind === 'templated' && isRole === true,
+      ),
+    )
+  );
+}
+
+/** For a template, a file that is copied or read, or an encrypted file. `hasMoved` says that its bytes have another path on the other side. */
+export function judgeContent(
+  files: Both<Files>,
+  file: ChangedFile,
+  evidence: JoinedEvidence,
+  hasMoved: boolean,
+): Fate {
+  const paths = mapBoth(file, (path, side) => files[side].system.realPath(path));
+  const finding = evidence.ofFile(paths.new) ?? evidence.ofFile(paths.old);
+  const readTexts = (): Both<string> =>
+    mapBoth(file, (path, side) => {
+      const source = files[side].read(path, maxLength);
+      return source.ok ? source.value.text : '';
+    });
+  const renderings = mapBoth(paths, (path, side) => evidence.renderingOf(side, path));
+  const rendering = renderings.new ?? renderings.old;
+  // A side that lacks the template has written the same from elsewhere.
+  const rendered = mapBoth(renderings, (text) => text ?? rendering ?? '');
+  if (!evidence.areHostsKnown && rendering !== undefined)
+    return judgeWithoutHosts(readTexts(), rendered, {
+      isShown: finding?.stage === 'differs',
+      isPrinted: evidence.isPrinted,
+    });
+  if (finding?.stage === 'differs') return shown;
+  if (hasMoved) return rewritten;
+  if (finding?.isSkipAssumed === true) return hangsOnUndefined;
+  if (finding?.stage === 'skipped') return skippedByAll;
+  if (finding === undefined)
+    return files.new.system.kindOf(file.new) === undefined
+      ? idle('it is removed, and no task used it')
+      : unexplained('no task that runs uses it');
+  if (rendering === undefined) return withoutEffect('its content changes, but no call does');
+  return judgeTemplate(readTexts(), rendered, finding.assumedNames);
+}

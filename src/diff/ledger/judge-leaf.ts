@@ -1,0 +1,187 @@
+/** The fate of one leaf of an edited task, block, play or role entry. The first rule that fits wins. */
+import { entriesOf } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { otherOf } from '../both.js';
+import type { Finding } from '../evidence.js';
+import type { Counterparts } from './counterparts.js';
+import type { PlacedUnit } from './find-edits.js';
+import { readKeyword } from './leaves.js';
+import {
+  hangsOnUndefined,
+  harmless,
+  idle,
+  rewritten,
+  shown,
+  skippedByAll,
+  unexplained,
+  withoutEffect,
+  type Fate,
+  type Leaf,
+} from './model.js';
+import type { JoinedEvidence } from './open-evidence.js';
+import { isTemplate, spell, textOf } from './spelling.js';
+
+/** What the rules know about the whole change. */
+export interface Change {
+  readonly evidence: JoinedEvidence;
+  readonly counterparts: Counterparts;
+  /** Whether the other side has an edited play or role entry that is the same one. */
+  readonly stays: (unit: PlacedUnit) => boolean;
+  /** The edited play at the same position on the other side, if both have equally many. */
+  readonly findRivalPlay: (unit: PlacedUnit) => PlacedUnit | undefined;
+  /** Whether a `src` names a file that has moved with its content. */
+  readonly isMovedFile: (name: string) => boolean;
+}
+
+export function judgeLeaf(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
+  const finding = findStep(change.evidence, unit);
+  if (finding?.stage === 'differs' && !isUnprintedOuterKeyword(change, unit, leaf)) return shown;
+  if (leaf.role === 'label' || change.counterparts.survives(unit, leaf)) return harmless;
+  if (isPatternOfShownPlay(change, unit, leaf)) return shown;
+  if (finding === undefined) return judgeUntraced(change.evidence, unit);
+  if (finding.isSkipAssumed && finding.stage !== 'differs') return hangsOnUndefined;
+  if (finding.stage === 'skipped') return skippedByAll;
+  if (!isRewritten(change, unit, leaf, finding)) return describeUnexplained(change, unit, leaf);
+  if (change.evidence.feedsDifference(unit)) return shown;
+  return namesAny(leaf, finding.assumedNames) ? hangsOnUndefined : rewritten;
+}
+
+/**
+ * What the comparison has found for a unit. A role's metadata is no step, so it gets the finding of its file, or else
+ * counts as compared and equal. The import of a playbook always counts as that.
+ */
+function findStep(evidence: JoinedEvidence, unit: PlacedUnit): Finding | undefined {
+  if (unit.kind === 'metadata') return evidence.ofFile(unit.path) ?? compared;
+  return unit.kind === 'import' ? compared : evidence.ofStep(unit);
+}
+
+const compared: Finding = { stage: 'equal', isSkipAssumed: false, assumedNames: new Set() };
+
+/**
+ * Whether a leaf is a keyword of a play or role entry that both sides have, and the review does not print that keyword.
+ * A changed task below it then does not explain its edit. `hosts` and `tags` are exempt.
+ */
+function isUnprintedOuterKeyword(
+  { evidence, stays }: Change,
+  unit: PlacedUnit,
+  { keys: [key = ''], role }: Leaf,
+): boolean {
+  const isAbove = (unit.kind === 'play' || unit.kind === 'role entry') && stays(unit);
+  return (
+    isAbove && role === 'value' && key !== 'hosts' && key !== 'tags' && !evidence.isPrinted(key)
+  );
+}
+
+/** Without hosts, a play that gains or loses some has an entry on only one side, which also shows the other pattern. */
+function isPatternOfShownPlay(
+  { evidence, findRivalPlay }: Change,
+  unit: PlacedUnit,
+  { scope, keys }: Leaf,
+): boolean {
+  if (evidence.areHostsKnown || scope !== 'play' || keys[0] !== 'hosts') return false;
+  const rival = findRivalPlay(unit);
+  return rival !== undefined && evidence.ofStep(rival)?.stage === 'differs';
+}
+
+/**
+ * The fate of a unit to which no followed play gets. A play follows every file that any of its hosts may include, so
+ * all hosts skip a file that was not loaded.
+ */
+function judgeUntraced(evidence: JoinedEvidence, { side, path }: PlacedUnit): Fate {
+  if (evidence.mayBeIncluded(path)) return hangsOnUndefined;
+  if (side === 'old') return idle('it is removed, and no play ran it');
+  return evidence.isLoaded(path) ? unexplained('no play runs it') : skippedByAll;
+}
+
+function isRewritten(change: Change, unit: PlacedUnit, leaf: Leaf, { stage }: Finding): boolean {
+  const [key = ''] = leaf.keys;
+  if (leaf.role === 'plumbing') return true;
+  if (stage === 'traced') return false;
+  if (key === 'when' && leaf.role === 'condition') return true;
+  if (key === 'hosts' && leaf.scope === 'play') return !isReorderedPattern(change, unit, leaf);
+  if (key === 'gather_facts' && change.counterparts.listRivals(unit, leaf).length === 0)
+    return true;
+  if (key === 'src' && change.isMovedFile(textOf(leaf.value))) return true;
+  return (
+    isExtractedOrTemplate(change.counterparts, unit, leaf) || changesOnlyScope(change, unit, leaf)
+  );
+}
+
+/**
+ * Whether `hosts` has the same terms in another order. Equal calls do not explain that edit, since the order of the
+ * hosts is compared only with `serial`.
+ */
+function isReorderedPattern({ counterparts }: Change, unit: PlacedUnit, leaf: Leaf): boolean {
+  const sortTerms = ({ value }: Leaf): string =>
+    textOf(value)
+      .split(/\s*[:,]\s*/)
+      .sort()
+      .join();
+  return counterparts.listRivals(unit, leaf).some((rival) => sortTerms(rival) === sortTerms(leaf));
+}
+
+/** Whether a template stands under this key on one side, and any value on the other. */
+export function isExtractedOrTemplate(
+  counterparts: Counterparts,
+  unit: PlacedUnit,
+  leaf: Leaf,
+): boolean {
+  const computes = ({ value, role }: Leaf): boolean => role === 'condition' || isTemplate(value);
+  const rivals = counterparts.listRivals(unit, leaf);
+  if (computes(leaf)) return rivals.length > 0;
+  // If the literal has become a new variable, it must survive as the value of that.
+  return rivals.filter(computes).some((rival) => {
+    const [, name = ''] = /^template \{\{(\w+)\}\}$/.exec(spell(rival)) ?? [];
+    const values = counterparts.variables[otherOf(unit.side)]
+      .get(name)
+      ?.flatMap(({ leaves }) => leaves);
+    return (
+      values === undefined ||
+      values.some(({ value }) => isTemplate(value) || spell({ ...leaf, value }) === spell(leaf))
+    );
+  });
+}
+
+/** A keyword that moves between a play, its role entries and its tasks, or that only repeats what a task has without it. */
+function changesOnlyScope(
+  { evidence, counterparts }: Change,
+  unit: PlacedUnit,
+  leaf: Leaf,
+): boolean {
+  const [key = ''] = leaf.keys;
+  const scopes = ['task', 'play', 'role entry'];
+  if (!scopes.includes(leaf.scope) || !evidence.isCompared(key)) return false;
+  // The gathering of facts has the keywords of the play, but not those of a role's entry.
+  const leavesGathering =
+    leaf.scope === 'role entry' && !evidence.listSurroundings(unit).some(gathersNothing);
+  const others = scopes.filter((scope) => scope !== 'play' || !leavesGathering);
+  if (counterparts.survivesIn(others, unit, leaf)) return true;
+  const inherited = evidence
+    .listSurroundings(unit)
+    .flatMap((node) => entriesOf(node).filter((entry) => entry.key === key))
+    .flatMap((entry) => readKeyword(leaf.scope, entry));
+  if (inherited.length === 0) return offByDefault.has(key) && spell(leaf) === 'bool false';
+  return inherited.some(
+    (outer) => outer.keys.join() === leaf.keys.join() && spell(outer) === spell(leaf),
+  );
+}
+
+function gathersNothing(play: Node): boolean {
+  return entriesOf(play)
+    .filter(({ key }) => key === 'gather_facts')
+    .flatMap((entry) => readKeyword('play', entry))
+    .some((leaf) => spell(leaf) === 'bool false');
+}
+
+/** Unlike `become`, these cannot be turned on from the command line. */
+const offByDefault = new Set(['ignore_errors', 'no_log', 'run_once']);
+
+export function namesAny({ value }: Leaf, names: ReadonlySet<string>): boolean {
+  return names.size > 0 && (textOf(value).match(/\w+/g) ?? []).some((word) => names.has(word));
+}
+
+export function describeUnexplained({ counterparts }: Change, unit: PlacedUnit, leaf: Leaf): Fate {
+  if (counterparts.listRivals(unit, leaf).length > 0)
+    return withoutEffect('its value changes, but no call does');
+  return withoutEffect(`it is ${unit.side === 'old' ? 'removed' : 'added'}, but no call changes`);
+}

@@ -1,0 +1,182 @@
+/** The fate of an edited template whose files are the same on all hosts. It goes by the edited lines. */
+import { showCondition } from '../../query/render/show-content.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { reachableFrom } from '../../base/data/reachable.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import {
+  hangsOnUndefined,
+  harmless,
+  idle,
+  rewritten,
+  shown,
+  unexplained,
+  withoutEffect,
+  type Fate,
+} from './model.js';
+import { tidyTemplate } from './spelling.js';
+
+interface TemplateLine {
+  /** Without comments, and with one spelling of its tags. */
+  readonly text: string;
+  /**
+   * Whether it names an *assumed* variable, or is inside an `if` or `for` that does. Such a variable is taken for
+   * undefined, although an unread file or a missing role may set it.
+   */
+  readonly isAssumed: boolean;
+  /** The innermost branch that it is in or starts. The lines of one branch share the object. */
+  readonly branch: Branch | undefined;
+}
+
+interface Branch {
+  /** Its `if`, `elif` or `for`, as it is written. An `else` has that of the branch before it. */
+  readonly guard: string;
+  readonly outer: Branch | undefined;
+  /** Whether it, or a branch before or around it, names an assumed variable. */
+  readonly isAssumed: boolean;
+}
+
+const tag = /\{\{[^]{0,2000}?\}\}|\{%[^]{0,2000}?%\}/g;
+
+/** The most lines that are searched in the rendered text, which keeps the work linear. */
+const maxSearched = 2000;
+
+/** `renderings` has what the templates in `texts` gave. `assumedNames` are undefined, unless something unread sets them. */
+export function judgeTemplate(
+  texts: Both<string>,
+  renderings: Both<string>,
+  assumedNames: ReadonlySet<string>,
+): Fate {
+  const lines = mapBoth(texts, (text) =>
+    readLines(text, assumedNames).filter((line) => line.text.trim() !== ''),
+  );
+  const edited = findEditedLines(lines, ({ isAssumed }) => isAssumed);
+  if (edited.old.length + edited.new.length > maxSearched)
+    return withoutEffect('its text changes, but no file does');
+  const fates = (['new', 'old'] as const).flatMap((side) =>
+    edited[side].map(({ text, isAssumed }): Fate => {
+      const isRendered = isIn(renderings[side], text);
+      if (isRendered && !isIn(renderings[otherOf(side)], text))
+        return withoutEffect('its text changes, but no file does');
+      if (isAssumed || (!isRendered && assumedNames.size > 0)) return hangsOnUndefined;
+      return isRendered ? rewritten : idle('no host renders the edited lines');
+    }),
+  );
+  return (
+    fates.find(({ kind }) => kind === 'unexplained') ??
+    fates.find(({ kind }) => kind === 'idle') ??
+    rewritten
+  );
+}
+
+/**
+ * If the hosts are not known, the unseen inventory may take any branch. Only an edit of comments and of the layout
+ * inside tags is harmless then. `isShown` says that the review has a file which the template changes, and
+ * `isPrinted` whether it has a word.
+ */
+export function judgeWithoutHosts(
+  texts: Both<string>,
+  renderings: Both<string>,
+  {
+    isShown,
+    isPrinted,
+  }: { readonly isShown: boolean; readonly isPrinted: (word: string) => boolean },
+): Fate {
+  const plain = mapBoth(texts, (text) =>
+    keepsTags.test(text) ? text : tidyTemplate(text.replaceAll(plainComment, '')),
+  );
+  if (plain.old === plain.new) return harmless;
+  const lines = mapBoth(texts, (text) => readLines(text, new Set()));
+  const edited = findEditedLines(lines, ({ branch }) => tidyTemplate(branch?.guard ?? ''));
+  const [hidden] = (['new', 'old'] as const).flatMap((side) =>
+    listHiddenBranches(lines[side], edited[side], renderings[side], isPrinted),
+  );
+  if (hidden !== undefined)
+    return unexplained(`it may change a file, depending on \`${showCondition(hidden.guard)}\``);
+  return isShown ? shown : rewritten;
+}
+
+/**
+ * Lists the branches around edited lines that no host is seen to take, because their fixed text is not in the
+ * rendering. A branch of an `if` with nothing but `{{ … }}` has no such text, so it counts as taken if the review
+ * prints one of its variables.
+ */
+function listHiddenBranches(
+  lines: readonly TemplateLine[],
+  edited: readonly TemplateLine[],
+  rendering: string,
+  isPrinted: (word: string) => boolean,
+): readonly Branch[] {
+  const around = reachableFrom(
+    edited.flatMap(({ branch }) => branch ?? []),
+    ({ outer }) => outer && [outer],
+  );
+  const inside = lines.filter(({ branch }) => branch !== undefined && around.has(branch));
+  const byBranch = groupedBy(inside.slice(0, maxSearched), ({ branch }) => branch);
+  return [...around].filter((branch) => {
+    const texts = byBranch.get(branch)?.map(({ text }) => text) ?? [];
+    const whole = texts.join('\n');
+    const hasOnlyTags = whole.replaceAll(tag, '').trim() === '' && !/^\W*for\b/.test(branch.guard);
+    const names = hasOnlyTags ? whole.match(/(?<=\{\{-?)\w+/g) : null;
+    return !(names?.some(isPrinted) ?? texts.every((text) => isIn(rendering, text)));
+  });
+}
+
+/** In `raw`, and with other delimiters, what looks like a tag or a comment is text. */
+const keepsTags = /^#jinja2:|\{%[-+]?\s*raw\b/;
+
+/** A comment that removes no white space, with the line break that Ansible drops after it. */
+const plainComment = /\{#(?![-+])(?:(?!#\})[^]){0,20000}(?<![-+])#\}\n?/g;
+
+/** Whether a rendered text has all that stands outside the tags of a line. */
+function isIn(rendering: string, line: string): boolean {
+  return line.split(tag).every((piece) => rendering.includes(piece.trim()));
+}
+
+/** A line is edited too if it moves to where `placeOf` gives another answer. */
+function findEditedLines(
+  lines: Both<readonly TemplateLine[]>,
+  placeOf: (line: TemplateLine) => string | boolean,
+): Both<readonly TemplateLine[]> {
+  const keyOf = (line: TemplateLine): string => `${placeOf(line)} ${line.text}`;
+  return mapBoth(lines, (list, side) => {
+    const spare = new Map<string, number>();
+    for (const line of lines[otherOf(side)])
+      spare.set(keyOf(line), (spare.get(keyOf(line)) ?? 0) + 1);
+    return list.filter((line) => {
+      const count = spare.get(keyOf(line)) ?? 0;
+      spare.set(keyOf(line), count - 1);
+      return count <= 0;
+    });
+  });
+}
+
+function readLines(template: string, assumedNames: ReadonlySet<string>): readonly TemplateLine[] {
+  const namesAssumed = (code: string): boolean =>
+    (code.match(/\w+/g) ?? []).some((word) => assumedNames.has(word));
+  const uncommented = template.replaceAll(/\{#[^]{0,20000}?#\}/g, '');
+  const written = uncommented.match(tag) ?? [];
+  let tagCount = 0;
+  /** The current branch of each open `if` and `for`. */
+  const blocks: Branch[] = [];
+  return tidyTemplate(uncommented)
+    .split('\n')
+    .map((text) => {
+      let branch = blocks.at(-1);
+      let isAssumed = branch?.isAssumed ?? false;
+      for (const [code] of text.matchAll(tag)) {
+        const asWritten = written[tagCount++] ?? code;
+        const [, word] = /^\{%[-+]?(if|for|elif|else|endif|endfor)\b/.exec(code) ?? [];
+        const closed = word?.startsWith('e') ? blocks.pop() : undefined;
+        isAssumed ||= namesAssumed(code);
+        if (word === undefined || word.startsWith('end')) continue;
+        const guard = tidyTemplate(asWritten) === code ? asWritten : code;
+        branch = {
+          outer: blocks.at(-1),
+          guard: word === 'else' ? (closed?.guard ?? guard) : guard,
+          isAssumed: ((closed ?? blocks.at(-1))?.isAssumed ?? false) || namesAssumed(code),
+        };
+        blocks.push(branch);
+      }
+      return { text, isAssumed, branch };
+    });
+}

@@ -1,0 +1,82 @@
+/** Joins the evidence of all compared inventories. An edit needs an explanation from only one of them. */
+import type { Project } from '../../analysis/playbooks/model.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { mapBoth, type Both } from '../both.js';
+import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../evidence.js';
+import type { SideKey } from '../model.js';
+import type { PlacedUnit } from './find-edits.js';
+
+/** All paths are real paths. `Evidence` explains the answers. */
+export interface JoinedEvidence {
+  readonly projects: Both<readonly Project[]>;
+  readonly gained: Both<readonly string[]>;
+  /** False if any inventory has stand-ins. */
+  readonly areHostsKnown: boolean;
+  readonly isSource: (path: string) => boolean;
+  readonly kindOf: (path: string) => ReturnType<Evidence['kinds']['get']>;
+  readonly isLoaded: (path: string) => boolean;
+  readonly isNested: (path: string) => boolean;
+  /** For a variable, it is about the task that has it. */
+  readonly ofStep: (unit: PlacedUnit) => Finding | undefined;
+  /** Whether the review lists the task or the play of a variable as added, or as no longer run. */
+  readonly isInLoneStep: (unit: PlacedUnit) => boolean;
+  readonly ofVariable: (name: string) => Finding | undefined;
+  /** Whether a task is a `set_fact`, and one of its facts is a cause of a difference. */
+  readonly feedsDifference: (unit: PlacedUnit) => boolean;
+  readonly ofFile: (path: string) => Finding | undefined;
+  readonly listSurroundings: (unit: PlacedUnit) => readonly Node[];
+  readonly renderingOf: (side: SideKey, path: string) => string | undefined;
+  /** Whether a host skips an include near this file only because of an undefined name. */
+  readonly mayBeIncluded: (path: string) => boolean;
+  readonly isCompared: (keyword: string) => boolean;
+  readonly isPrinted: (word: string) => boolean;
+  readonly showsMove: boolean;
+}
+
+export function openEvidence(all: readonly Evidence[]): JoinedEvidence {
+  const join = (find: (evidence: Evidence) => Finding | undefined): Finding | undefined =>
+    all
+      .flatMap((evidence) => find(evidence) ?? [])
+      .reduce<Finding | undefined>(joinFindings, undefined);
+  const placeOf = ({ path, span, task = span }: PlacedUnit): string => keyOfPlace(path, task.start);
+  const sides = { old: all, new: all };
+  return {
+    projects: mapBoth(sides, (list, side) => list.map(({ projects }) => projects[side])),
+    gained: mapBoth(sides, (list, side) => [
+      ...new Set(list.flatMap(({ gained }) => [...gained[side]])),
+    ]),
+    areHostsKnown: all.every(({ areHostsKnown }) => areHostsKnown),
+    isSource: (path) => all.some(({ sources }) => sources.has(path)),
+    kindOf: (path) => all.flatMap(({ kinds }) => kinds.get(path) ?? [])[0],
+    isLoaded: (path) => all.some(({ loaded }) => loaded.has(path)),
+    isNested: (path) => all.some(({ nested }) => nested.has(path)),
+    ofStep: (unit) => join(({ steps }) => steps[unit.side].get(placeOf(unit))),
+    isInLoneStep: ({ side, path, span, task, play }) =>
+      [span, task, play].some(
+        (part) => part && all.some(({ lone }) => lone[side].has(keyOfPlace(path, part.start))),
+      ),
+    ofVariable: (name) => join(({ variables }) => variables.get(name)),
+    feedsDifference: oncePerObject(({ leaves }: PlacedUnit) =>
+      leaves.some(
+        ({ scope, keys: [name = ''] }) =>
+          scope === 'set_fact' &&
+          all.some(({ variables }) => variables.get(name)?.stage === 'differs'),
+      ),
+    ),
+    ofFile: (path) => join(({ files }) => files.get(path)),
+    listSurroundings: (unit) =>
+      all.flatMap(({ surroundings }) => [...(surroundings[unit.side].get(placeOf(unit)) ?? [])]),
+    renderingOf(side, path) {
+      const texts = all.flatMap(({ renderings }) => renderings[side].get(path) ?? []);
+      return texts.length === 0 ? undefined : texts.join('\n');
+    },
+    mayBeIncluded: (path) =>
+      all.some(({ assumingRoles }) =>
+        [...assumingRoles].some((role) => role === undefined || path.startsWith(`${role}/`)),
+      ),
+    isCompared: (keyword) => all.every(({ comparedKeywords }) => comparedKeywords.has(keyword)),
+    isPrinted: (word) => all.some(({ printedWords }) => printedWords.has(word)),
+    showsMove: all.some(({ showsMove }) => showsMove),
+  };
+}

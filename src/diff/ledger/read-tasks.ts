@@ -1,0 +1,178 @@
+/** Cuts one item of a list of tasks into units: the task or block, its variables, and the tasks inside it. */
+import { pushAll } from '../../base/data/arrays.js';
+import { textAt } from '../../analysis/playbooks/nodes.js';
+import { spanOf } from '../../base/source/source.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import {
+  flatten,
+  listItems,
+  readArgument,
+  readKeyword,
+  readVariables,
+  shortName,
+  taskKeywords,
+} from './leaves.js';
+import type { Leaf, Unit } from './model.js';
+
+const blockSections = new Set(['block', 'rescue', 'always']);
+const includes = /^(?:include|(?:include|import)_(?:tasks|role)|include_vars)$/;
+const commands = /^(?:(?:win_)?(?:command|shell)|raw|script)$/;
+const loops =
+  /^(?:loop|with_(?:items|list|dict|nested|together|subelements|sequence|indexed_items|flattened|fileglob|first_found))$/;
+const loopControls = /^(?:loop_var|index_var|label|extended)$/;
+/** Ansible refuses a dynamic include that has any other keyword. */
+const ofDynamicInclude =
+  /^(?:name|tags|when|vars|args|loop|loop_control|with_\w+|register|no_log|run_once|listen)$/;
+
+export function readTasks(node: Node, isHandler: boolean): readonly Unit[] {
+  if (node.kind !== 'map')
+    return [{ kind: 'task', name: '', span: node, leaves: flatten('task', [], node, 'value') }];
+  const entries = node.entries.flatMap(spellOutAction);
+  const isBlock = entries.some(({ key }) => key === 'block');
+  const call = isBlock ? undefined : entries.find(isModule);
+  const module = shortName(call?.key ?? '');
+  const scope = /^(?:include|import)_role$/.test(module) ? 'role entry' : 'task';
+  const mayLoop = !isBlock && !module.startsWith('import_');
+  const leaves: Leaf[] = [];
+  const inner: Unit[] = [];
+  for (const entry of entries) {
+    const { key, value } = entry;
+    if (isBlock && blockSections.has(key))
+      pushAll(
+        inner,
+        listItems(value).flatMap((task) => readTasks(task, isHandler)),
+      );
+    else if (key === 'vars' && value.kind === 'map')
+      pushAll(inner, readVariables(value.entries, node));
+    else if (hasArguments(entry, call)) {
+      const args = listArguments(module, entry);
+      if (module === 'set_fact') pushAll(inner, readVariables(args.filter(isFact), node));
+      pushAll(
+        leaves,
+        args.flatMap((argument) => readArgumentOf(module, scope, argument)),
+      );
+    } else if (key === 'name' && isHandler)
+      pushAll(leaves, flatten(scope, [key], value, 'plumbing'));
+    else pushAll(leaves, readLoopOrKeyword(scope, entry, mayLoop));
+  }
+  if (call !== undefined) {
+    const role = isPlumbing(module, node, call, isHandler) ? 'plumbing' : 'value';
+    leaves.push({ scope: 'module', keys: [module], value: textAt(call, ''), role });
+  }
+  return [{ kind: isBlock ? 'block' : 'task', name: '', span: node, leaves }, ...inner];
+}
+
+function isModule({ key }: Entry): boolean {
+  return !taskKeywords.has(key) && !key.startsWith('with_');
+}
+
+function hasArguments(entry: Entry, call: Entry | undefined): boolean {
+  return entry === call || (entry.key === 'args' && call !== undefined);
+}
+
+function readLoopOrKeyword(scope: string, entry: Entry, mayLoop: boolean): readonly Leaf[] {
+  return (mayLoop ? readLoop(entry) : undefined) ?? readKeyword(scope, entry);
+}
+
+/** Whether a module only steers, and is used in a way that Ansible accepts for both includes and imports. */
+function isPlumbing(
+  module: string,
+  { entries }: MapNode,
+  call: Entry,
+  isHandler: boolean,
+): boolean {
+  if (module === 'set_fact' || module === 'include_vars') return true;
+  if (!includes.test(module) || isHandler) return false;
+  const others = entries.filter(({ key }) => key !== call.key);
+  if (module.startsWith('include')) return others.every(({ key }) => ofDynamicInclude.test(key));
+  const isTemplated = flatten('', [], call.value, 'value').some(
+    ({ value }) => value.kind === 'string' && value.value.includes('{{'),
+  );
+  return !isTemplated && !others.some(({ key }) => /^(?:loop|with_)/.test(key));
+}
+
+function isFact({ key }: Entry): boolean {
+  return key !== 'cacheable' && key !== 'cmd';
+}
+
+function readArgumentOf(module: string, scope: string, argument: Entry): readonly Leaf[] {
+  const { key, value } = argument;
+  // The value of a fact is a unit of its own.
+  if (module === 'set_fact' && isFact(argument))
+    return flatten(module, [key], textAt(argument, ''), 'plumbing');
+  if (!includes.test(module)) return readArgument(module, argument);
+  if (key === 'apply' && value.kind === 'map')
+    return value.entries.flatMap((entry) => readKeyword(scope, entry));
+  const isTarget = /^(?:cmd|file|name|tasks_from)$/.test(key);
+  return flatten(scope, [key === 'cmd' ? 'file' : key], value, isTarget ? 'plumbing' : 'value');
+}
+
+/** Undefined for any other keyword. The items have the same keys in all kinds of loops. */
+function readLoop(entry: Entry): readonly Leaf[] | undefined {
+  const { key, value } = entry;
+  if (loops.test(key))
+    return [
+      ...flatten('task', [key], textAt(entry, ''), 'plumbing'),
+      ...flatten('task', ['loop'], value, 'plumbing'),
+    ];
+  if (key !== 'loop_control' || value.kind !== 'map') return undefined;
+  return value.entries.flatMap((control) =>
+    flatten(
+      'task',
+      [key, control.key],
+      control.value,
+      loopControls.test(control.key) ? 'plumbing' : 'value',
+    ),
+  );
+}
+
+/** Turns `local_action: command ls` into `command: ls` and `delegate_to: localhost`. */
+function spellOutAction(entry: Entry): readonly Entry[] {
+  const { key, value } = entry;
+  if (key !== 'action' && key !== 'local_action') return [entry];
+  const delegation =
+    key === 'local_action'
+      ? [{ ...entry, key: 'delegate_to', value: textAt(value, 'localhost') }]
+      : [];
+  if (value.kind === 'string') {
+    const [, module = '', rest = ''] = /^\s*(\S*)(.*)$/s.exec(value.value) ?? [];
+    return [{ ...entry, key: module, value: textAt(value, rest) }, ...delegation];
+  }
+  const module =
+    value.kind === 'map' ? value.entries.find((part) => part.key === 'module') : undefined;
+  if (value.kind !== 'map' || module?.value.kind !== 'string') return [entry];
+  const args = { ...value, entries: value.entries.filter((part) => part !== module) };
+  return [{ ...entry, key: module.value.value, value: args }, ...delegation];
+}
+
+/** A word of `key=value` text. Quotes and Jinja's tags may have spaces inside. */
+const word =
+  /(?:\{\{[^]{0,2000}?\}\}|\{%[^]{0,2000}?%\}|"(?:[^"\\]|\\.){0,2000}"|'[^']{0,2000}'|\S)+/g;
+
+/** `key=value` gives texts, and the words that are left are the argument `cmd`. */
+function listArguments(module: string, call: Entry): readonly Entry[] {
+  const { value } = call;
+  if (value.kind === 'map') return value.entries;
+  if (value.kind === 'null') return [];
+  if (value.kind !== 'string') return [{ ...call, key: 'cmd' }];
+  const pair = commands.test(module)
+    ? /^(chdir|creates|removes|executable|stdin|warn)=(.*)$/s
+    : /^([A-Za-z_][\w-]*)=(.*)$/s;
+  const args: Entry[] = [];
+  const rest: string[] = [];
+  for (const [text] of value.value.matchAll(word)) {
+    const [, key, given = ''] = pair.exec(text) ?? [];
+    if (key === undefined) rest.push(text);
+    else
+      args.push({
+        ...spanOf(value),
+        key,
+        value: textAt(value, given.replace(/^(["'])(.*)\1$/s, '$2')),
+      });
+  }
+  // In a script, a line break means something else than a space.
+  const command = args.length === 0 ? value.value.trim() : rest.join(' ');
+  return command === ''
+    ? args
+    : [...args, { ...spanOf(value), key: 'cmd', value: textAt(value, command) }];
+}

@@ -1,0 +1,111 @@
+/**
+ * The ledger's stricter rules if the hosts are not known. The unseen inventory can override any default, so equal calls
+ * prove nothing. An edit then passes only if it is harmless by its text alone, or if no play reaches it. A new name of a
+ * task passes, for example, but a renamed variable does not.
+ */
+import type { Files } from '../../ansible/files/files.js';
+import { maxLength } from '../../analysis/playbooks/project-files.js';
+import type { Span } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { mapBoth, type Both } from '../both.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import { listUnits, type PlacedUnit } from './find-edits.js';
+import { strayTemplate, unexplained, withoutEffect, type Fate } from './model.js';
+import type { JoinedEvidence } from './open-evidence.js';
+import { spell } from './spelling.js';
+
+/**
+ * The fate of an edit that changes no call with the variables in Git, but may do so with those of the unseen inventory.
+ */
+export const noChangeWithGitVariables = withoutEffect('with the variables in Git, no call changes');
+
+export function withoutHosts(fate: Fate): Fate {
+  if (fate.kind === 'rewritten') return noChangeWithGitVariables;
+  if (fate.kind !== 'idle' || fate.isUnreached) return fate;
+  return fate === strayTemplate
+    ? unexplained('no task names it, but a variable of the inventory may')
+    : unexplained(`with the variables in Git, ${fate.reason}`);
+}
+
+/**
+ * The units that keep their text but not their place, and that the review does not show. Elsewhere, a variable has
+ * another precedence, and a task other conditions. `pairs` are those of one file, or with `changesFile` those that leave one for another.
+ */
+export function listDisplaced(
+  pairs: readonly Both<PlacedUnit>[],
+  changesFile: boolean,
+  evidence: JoinedEvidence,
+): readonly { readonly pair: Both<PlacedUnit>; readonly fate: Fate }[] {
+  const keptBlocks = mapBoth(
+    { old: pairs, new: pairs },
+    (list, side) =>
+      new Set(list.flatMap((pair) => (pair[side].kind === 'block' ? pair[side].span.start : []))),
+  );
+  const partners = new Map(pairs.map((pair) => [pair.old.span.start, pair.new.span.start]));
+  const changesBlock = (pair: Both<PlacedUnit>): boolean => {
+    const around = mapBoth(pair, (unit, side) =>
+      evidence
+        .listSurroundings(unit)
+        .filter(({ source, start }) => source === unit.span.source && keptBlocks[side].has(start))
+        .map(({ start }) => (side === 'old' ? partners.get(start) : start)),
+    );
+    return around.old.join() !== around.new.join();
+  };
+  return pairs.flatMap((pair) => {
+    const unit = pair.new;
+    if (unit.kind === 'variable' && unit.task === undefined)
+      return changesFile && evidence.ofVariable(unit.name)?.stage !== 'differs'
+        ? { pair, fate: unexplained('it moves, so another value may win on some host') }
+        : [];
+    const isQuiet =
+      unit.kind === 'task' &&
+      evidence.ofStep(unit)?.stage !== 'differs' &&
+      !evidence.feedsDifference(unit);
+    return isQuiet && (changesFile || changesBlock(pair))
+      ? { pair, fate: unexplained('it moves, so other conditions may apply to it') }
+      : [];
+  });
+}
+
+/** Whether a file has the same units in the same places on both sides, apart from their labels and spelling. */
+export function isSameByText(files: Both<Files>, file: ChangedFile): boolean {
+  const { old, new: current } = mapBoth(file, (path, side) => {
+    const source = files[side].read(path, maxLength);
+    const root = source.ok ? files[side].parse(source.value) : undefined;
+    const units = listUnits(files[side], side, path) ?? [];
+    const outlines = units.flatMap((unit) => (root?.ok ? outline(root.value, unit) : []));
+    // The order of the variables in a file means nothing.
+    return (root?.ok && root.value.kind === 'map' ? outlines.sort() : outlines).join('\n');
+  });
+  return old === current;
+}
+
+/** Empty for a unit with nothing but labels, such as `galaxy_info`. */
+function outline(root: Node, { kind, name, span, leaves }: PlacedUnit): readonly string[] {
+  const texts = leaves
+    .filter(({ role }) => role !== 'label')
+    .map((leaf) => JSON.stringify([leaf.scope, leaf.keys, spell(leaf)]));
+  if (texts.length === 0 && kind === 'metadata') return [];
+  // A template can see the order of the keys in a variable.
+  const content = kind === 'variable' ? [name, ...texts] : texts.sort();
+  return [JSON.stringify([kind, listKeysAbove(root, span), content])];
+}
+
+/** Such as `tasks`, `block` for a task in a block of a play. */
+function listKeysAbove(root: Node, { start }: Span): readonly string[] {
+  const keys: string[] = [];
+  const holds = (part: Span): boolean => part.start <= start && start < part.end;
+  for (let node: Node | undefined = root; node !== undefined;) {
+    if (node.kind === 'list') node = node.items.find(holds);
+    else if (node.kind === 'map' && node.start < start) {
+      const entry: { readonly key: string; readonly value: Node } | undefined = node.entries.find(
+        ({ value }) => holds(value),
+      );
+      keys.push(entry?.key ?? '');
+      node = entry?.value;
+    } else break;
+  }
+  return keys.filter((key) =>
+    /^(?:(?:pre_|post_)?tasks|handlers|block|rescue|always|vars)$/.test(key),
+  );
+}

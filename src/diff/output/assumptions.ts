@@ -1,0 +1,106 @@
+/** What a review takes for granted, as the sentences that JSON lists under `assumptions`. */
+import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { listSome } from '../change-line.js';
+import type { RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } from '../review.js';
+import type { Quote } from '../host-words.js';
+import { selectDoubts } from './pool.js';
+
+type Kind = ShownDoubt['kind'];
+type Wording<Wanted extends Kind> = (
+  doubts: readonly Extract<ShownDoubt, { readonly kind: Wanted }>[],
+) => string | undefined;
+
+/** A sentence that ends with some of the names. */
+function naming(sentence: string): (doubts: readonly { readonly name: string }[]) => string {
+  return (doubts) => `${sentence}: ${listSome([...new Set(doubts.map(({ name }) => name))])}`;
+}
+
+/** A sentence about roles outside the search path, which ends with the settings that they need. */
+function describeGuess(doubts: readonly RoleOffPath[]): string {
+  const names = [...new Set(doubts.map(({ name }) => name))];
+  const advice = adviseOnSettings(
+    doubts.map(({ needs }) => needs),
+    String,
+  );
+  const roles = `the ${names.length === 1 ? 'role' : 'roles'} ${listSome(names)}`;
+  return `Ansible does not find ${roles}, so this review reads a guess: ${advice}`;
+}
+
+/** Such as "aws_ec2.yml was not run". */
+export function describeUnreadSources(
+  sources: readonly UnreadSource[],
+  quote: Quote = String,
+): string {
+  const clauses = Array.from(
+    groupedBy(sources, ({ cause }) => cause),
+    ([cause, alike]) =>
+      `${listSome(alike.map(({ file }) => quote(file)))} ${causeWords[cause][alike.length === 1 ? 0 : 1]}`,
+  );
+  return clauses.length === 0 ? 'The project has no inventory' : clauses.join(', and ');
+}
+
+/** For one source, and for several. */
+const causeWords: Readonly<Record<UnreadSource['cause'], readonly [string, string]>> = {
+  'not run': ['was not run', 'were not run'],
+  missing: ['does not exist', 'do not exist'],
+  submodule: [
+    'is in a submodule that is not checked out',
+    'are in a submodule that is not checked out',
+  ],
+  private: ['is kept out of Git and was not read', 'are kept out of Git and were not read'],
+};
+
+/** In the order of the JSON. */
+const wordings: { readonly [Each in Kind]?: Wording<Each> } = {
+  'unknown-hosts': (doubts) =>
+    `${describeUnreadSources(doubts.flatMap(({ sources }) => sources))}, so this compares any host of each group, with the variables in Git`,
+  'private-source': (doubts) =>
+    `Both sides read ${listSome(doubts.map(({ name }) => name))} from outside Git, so ${doubts.length === 1 ? 'its' : 'their'} own changes are not compared`,
+  'other-repository': (doubts) =>
+    `The revisions are those of the Git repository ${listSome(doubts.map(({ name }) => name))}, so edits outside it are not compared`,
+  'lost-role': (doubts) => `After this change, ${describeGuess(doubts)}`,
+  'regained-role': naming(
+    'Ansible now finds what was outside its search path, and was only guessed',
+  ),
+  'guessed-role': describeGuess,
+  'missing-code': (doubts) =>
+    doubts.some(({ weight }) => weight === 'assumption')
+      ? naming(
+          'What is not installed is assumed to read only the files that a variable names, and the templates/, files/ and vars/ of its playbook',
+        )(doubts)
+      : undefined,
+  'unread-reader': naming(
+    'What is missing or could not be read might also read the changed values or groups of other hosts',
+  ),
+  'assumed-undefined': naming(
+    'What is missing or could not be read is assumed not to set the undefined variables of these tasks',
+  ),
+  'unread-vault': (doubts) =>
+    `${naming('Encrypted files are assumed to override no visible value')(doubts)} (${doubts.every(({ isGitCrypt }) => isGitCrypt) ? 'those of git-crypt are not read' : '--vault-password-file reads them'})`,
+  'other-playbook': naming(
+    'These playbooks are assumed to run only with the inventory of their own folder',
+  ),
+  'left-out-guest': naming(
+    'These groups and hosts may get other results, but were too many to compare',
+  ),
+};
+
+/** Undefined if the review makes no assumption of this kind. */
+export function wordAssumption(
+  review: Pick<ShownRemainder, 'doubts'>,
+  kind: Kind,
+): string | undefined {
+  const doubts = selectDoubts(review, kind);
+  return doubts.length === 0 ? undefined : wordingOf(kind)?.(doubts);
+}
+
+function wordingOf<Each extends Kind>(kind: Each): Wording<Each> | undefined {
+  return wordings[kind];
+}
+
+export function wordAssumptions(review: ShownRemainder): readonly string[] {
+  return (Object.keys(wordings) as readonly Kind[]).flatMap(
+    (kind) => wordAssumption(review, kind) ?? [],
+  );
+}

@@ -1,0 +1,34 @@
+/** The values that change through templates, as details of the change that causes them. */
+import { counted } from '../../base/text/counted.js';
+import { isStandInName } from '../../base/text/stand-in-names.js';
+import { describeHosts, nameHosts } from '../host-words.js';
+import type { ShownDerived, ShownResult } from '../review.js';
+import { aside, detail, remark, type Entry } from './page.js';
+import { pairRows } from './part-rows.js';
+
+export function derivedRows(derived: ShownDerived | undefined): Entry {
+  if (derived === undefined) return [];
+  const { isInPlays, results, notes } = derived;
+  return [
+    remark(isInPlays ? 'through templates:' : "through templates, with the inventory's values:"),
+    ...results.flatMap((result) => resultRows(result, [])),
+    ...notes.map((note) => remark(`note: ${note}`)),
+  ];
+}
+
+/** Its hosts are left out if they are those of the heading. */
+export function resultRows(
+  { name, words, hosts, exampleOf }: ShownResult,
+  ofHeading: readonly string[],
+): Entry {
+  const count = hosts.some(isStandInName) ? 'several hosts' : counted(exampleOf ?? 0, 'host');
+  const where =
+    exampleOf === undefined
+      ? describeHosts(hosts)
+      : `${count}, shown for ${nameHosts(hosts.slice(0, 1))}`;
+  const cells =
+    exampleOf === undefined && hosts.join() === ofHeading.join() ? [] : [aside(`on ${where}`)];
+  return typeof words === 'string'
+    ? [detail('~', [name, words, ...cells])]
+    : pairRows(name, words, cells, { isDetail: true });
+}

@@ -1,0 +1,158 @@
+/** The section "Fails". One cause is one entry: a name that is not defined stands once, with all tasks that need it. */
+import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { counted, plural } from '../../base/text/counted.js';
+import { shorten } from '../../base/text/shorten.js';
+import { joinWithAnd } from '../../base/text/some-names.js';
+import { findMissingName, type MissingName, type ShownFile, type ShownTask } from '../review.js';
+import { describeWays } from './conditions.js';
+import { at, detail, nameSome, remark, row, showLine, type Entry } from './page.js';
+import {
+  describeScope,
+  joinScopes,
+  selectDoubts,
+  unite,
+  type Group,
+  type Pool,
+  type Pooled,
+} from './pool.js';
+import { countPlaces, titleOf } from './task-entries.js';
+
+type Failing = Pooled<ShownTask> | Pooled<ShownFile>;
+
+export function isFailing(entry: ShownTask | ShownFile): boolean {
+  return entry.status === 'fails' && entry.missingName?.isExpected !== true;
+}
+
+export function listFailing({ tasks, files }: Pool): readonly Failing[] {
+  return [...tasks, ...files].filter(isFailing);
+}
+
+export function listFailures(pool: Pool): readonly Entry[] {
+  const byCause = groupedBy(listFailing(pool), (failing) => {
+    const missingName = findMissingName(failing);
+    return missingName
+      ? (missingName.loss ?? missingName.name)
+      : failing.place.text + reasonOf(failing);
+  });
+  const entries = Array.from(byCause.values(), (group) =>
+    findMissingName(group[0]) ? describeMissing(pool, group) : describeOther(pool, group),
+  );
+  const unloaded = pool.loadFailures.map((failure) => [
+    row('x', [
+      failure.reason,
+      failure.hosts.length > 0 ? `on ${describeScope(pool, failure)}` : '',
+      at(failure.place),
+    ]),
+  ]);
+  return [...listLostRoles(pool), ...unloaded, ...entries];
+}
+
+function listLostRoles(pool: Pool): readonly Entry[] {
+  const lost = selectDoubts(pool, 'lost-role');
+  const names = unite(lost, ({ name }) => [name]);
+  if (lost.length === 0) return [];
+  const advice = adviseOnSettings(
+    lost.map(({ needs }) => needs),
+    String,
+  );
+  return [
+    [
+      row('x', [
+        `Ansible no longer finds the ${plural(names.length, 'role')} ${nameSome(names)}, so this review reads a guess`,
+      ]),
+      remark(`to mend it: ${advice}`),
+    ],
+  ];
+}
+
+function reasonOf(failing: Failing): string {
+  return 'path' in failing ? failing.remarks.join('; ') : (failing.reason ?? '');
+}
+
+function nameOf(failing: Failing): string {
+  if ('path' in failing) return failing.path;
+  return failing.name === undefined ? titleOf(failing) : `"${shorten(failing.name, 60)}"`;
+}
+
+/** The changed arguments of an edited task, which are never folded. */
+function listEdits(pool: Pool, group: Group<Failing>): Entry {
+  const [first] = group;
+  return 'path' in first || !(first.isEdited || pool.isUnfolded) ? [] : first.lines.map(showLine);
+}
+
+/** A task, file or playbook that fails for another reason than an undefined name. */
+function describeOther(pool: Pool, group: Group<Failing>): Entry {
+  const [first] = group;
+  const playbooks = unite(group, (failing) => ('path' in failing ? [] : failing.playbooks));
+  const title = 'path' in first ? nameSome(group.map(nameOf)) : titleOf(first);
+  const isPlaybook = 'kind' in first && first.kind === 'playbook';
+  return [
+    row('x', [
+      isPlaybook ? `${plural(playbooks.length, 'playbook')} ${nameSome(playbooks)}` : title,
+      ...describeWhere(pool, group),
+      at(first.place),
+    ]),
+    ...first.lines.map(showLine),
+    remark(reasonOf(first)),
+  ];
+}
+
+function describeWhere(pool: Pool, group: Group<Failing>): readonly string[] {
+  const tags = 'path' in group[0] ? undefined : group[0].onlyWith;
+  return [
+    `on ${describeScope(pool, joinScopes(group))}`,
+    ...describeWays(group, pool.isUnfolded),
+    tags ? `only with --tags ${tags.join(',')}` : '',
+  ];
+}
+
+/** The undefined names, and then their users: the tasks and files that need them. Edited ones are listed, and others counted. */
+function describeMissing(pool: Pool, group: Group<Failing>): Entry {
+  const missing = group.flatMap((failing) => findMissingName(failing) ?? []);
+  // A user has one finding for each way on which hosts and playbooks get to it.
+  const users = [...groupedBy(group, ({ place }) => place.text).values()];
+  const isListed = (ways: Group<Failing>): boolean =>
+    pool.isUnfolded || users.length === 1 || listEdits(pool, ways).length > 0;
+  const listed = users
+    .filter(isListed)
+    .flatMap((ways) => [
+      detail(' ', [nameSome(ways.map(nameOf)), ...describeWhere(pool, ways), at(ways[0].place)]),
+      ...listEdits(pool, ways),
+    ]);
+  return [
+    ...describeNames(missing, pool.isUnfolded),
+    ...listed,
+    ...countUsers(pool, users.filter((ways) => !isListed(ways)).flat()),
+  ];
+}
+
+function describeNames(missing: readonly MissingName[], isUnfolded: boolean): Entry {
+  const names = unite(missing, ({ name }) => [name]);
+  const places = unite(missing, ({ wasAt }) => (wasAt === undefined ? [] : [wasAt]));
+  const subject = `${nameSome(names, isUnfolded ? Infinity : 3)} ${plural(names.length, 'is', 'are')}`;
+  const loss = missing[0]?.loss;
+  if (loss !== undefined)
+    return [
+      row('x', [`${subject} no longer defined: ${loss}`]),
+      remark(`set at ${nameSome(places, isUnfolded ? Infinity : 1)}`),
+    ];
+  if (places.length > 0)
+    return [row('x', [`${subject} no longer defined (it was at ${nameSome(places)})`])];
+  return [row('x', [`${subject} not defined (if a run gives it, add -e ${names.join()}=VALUE)`])];
+}
+
+/** Such as `3 tasks on shop[1:2], such as "Fetch prices"`. */
+function countUsers(pool: Pool, users: readonly Failing[]): Entry {
+  const [example] = users;
+  if (example === undefined) return [];
+  const byNoun = groupedBy(users, (user) => ('path' in user ? 'file' : 'task'));
+  const counts = Array.from(byNoun, ([noun, alike]) => counted(countPlaces(alike), noun));
+  const where = describeScope(pool, joinScopes(users));
+  return [
+    detail(' ', [
+      `${joinWithAnd(counts)} on ${where}, such as ${nameOf(example)}`,
+      at(example.place),
+    ]),
+  ];
+}

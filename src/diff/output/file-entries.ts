@@ -1,0 +1,87 @@
+/** The entries of the files that change on hosts. Files with the same changed lines share one, across hosts and destinations. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { ShownFile } from '../review.js';
+import { describeNotified, describeWays } from './conditions.js';
+import { keyOfScope, type Effect } from './effects.js';
+import { aside, detail, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
+import { joinScopes, unite, type Group, type Pool, type Pooled } from './pool.js';
+import { describeExpected } from './task-entries.js';
+
+type File = Pooled<ShownFile>;
+
+/** In the order of the output. */
+const signs: Readonly<Record<ShownFile['status'], Sign>> = {
+  changed: '~',
+  added: '+',
+  'no longer written': '-',
+  'may change': '?',
+  fails: '?',
+};
+
+export function listFileEffects(pool: Pool, files: readonly File[]): readonly Effect[] {
+  const order = Object.keys(signs);
+  return [...groupedBy(files, keyOfResult).values()]
+    .flatMap(splitOverlapping)
+    .sort(([left], [right]) => order.indexOf(left.status) - order.indexOf(right.status))
+    .map((group) => {
+      const [{ status, path }] = group;
+      return {
+        ...joinScopes(group),
+        rows: describeFiles(pool, group),
+        sign: signs[status],
+        noun: 'file',
+        names: unite(group, (file) => [file.path]),
+        // Its template may be the edit.
+        isEdited: status === 'changed' || status === 'may change',
+        origin: `${status} ${group[0].source ?? path}`,
+      };
+    });
+}
+
+function keyOfResult(file: File): string {
+  const { status, notifies, remarks, lines, place, conditions } = file;
+  if (status === 'no longer written') return keyOfScope(file);
+  return JSON.stringify([status, notifies, remarks, lines, conditions, place.text]);
+}
+
+/**
+ * Hosts that each get their own destinations may share an entry. But if `a` gains one file, and the new host `b` gains
+ * that and another, one entry would say that both gain both.
+ */
+function splitOverlapping(group: Group<File>): readonly Group<File>[] {
+  if (group.every(({ path }) => path === group[0].path)) return [group];
+  const parts = [...groupedBy(group, keyOfScope).values()];
+  const hosts = parts.flatMap(([file]) => file.hosts);
+  return new Set(hosts).size === hosts.length ? [group] : parts;
+}
+
+function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
+  const [{ status, lines, remarks, isHidden, isCopy, missingName }] = group;
+  const paths = nameSome(
+    group.map(({ path }) => path),
+    isUnfolded || group.length <= 8 ? Infinity : 3,
+  );
+  if (status === 'no longer written')
+    return [row('-', [paths, status]), ...unite(group, (file) => file.remarks).map(remark)];
+  const isBrief = status === 'added' || (remarks.length === 1 && isHidden === true);
+  const namesSource =
+    isCopy || isUnfolded || (status === 'may change' && group[0].labels.length > 0);
+  const sources = group.flatMap(({ source, path }) =>
+    namesSource || path.includes('⟦') ? (source ?? []) : [],
+  );
+  const below = missingName?.isExpected ? [describeExpected(missingName.name)] : remarks;
+  return [
+    row(signs[status], [
+      paths,
+      isBrief ? remarks.join(', ') : '',
+      ...describeWays([group[0]], isUnfolded),
+      describeNotified(group),
+      aside(sources.length === 0 ? '' : `from ${nameSome(sources)}`),
+    ]),
+    // A line without a sign is a heading of the file, such as `[Service]`.
+    ...lines.map((line) =>
+      line.sign === ' ' ? detail(' ', [aside(`  ${line.text}`)]) : showLine(line),
+    ),
+    ...(isBrief ? [] : below).map(remark),
+  ];
+}

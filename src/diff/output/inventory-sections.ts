@@ -1,0 +1,285 @@
+/**
+ * The sections on the inventory's own changes, such as its hosts, tags and services. Without `--tasks`, its variables
+ * stand here too, under rows with the sign `@` that name their hosts and their cause.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { counted } from '../../base/text/counted.js';
+import { namesText } from '../../base/text/fold-ranges.js';
+import { pathText } from '../../base/text/path-text.js';
+import { contrast } from '../change-line.js';
+import { describeHosts, nameHosts } from '../host-words.js';
+import type { ChangeHead, HostGroup, ShownChange, Subject } from '../review.js';
+import { causeText, reachText } from './cause-text.js';
+import { derivedRows } from './derived-rows.js';
+import { describeDefinition, listPlayEntries } from './notice-entries.js';
+import {
+  aside,
+  detail,
+  keepFirst,
+  nameSome,
+  remark,
+  row,
+  section,
+  type Cell,
+  type Entry,
+  type Section,
+} from './page.js';
+import { gather, type Group, type Pool, type Pooled } from './pool.js';
+import { pairRows } from './part-rows.js';
+import { signs, valueRows, valueText } from './value-rows.js';
+import { titleOfVariable } from './variable-entries.js';
+
+type VariableGroup = HostGroup<ShownChange>;
+
+/** In the order of the output. */
+const titles: Readonly<Record<Subject, string>> = {
+  option: 'Options',
+  host: 'Hosts',
+  tag: 'Tags',
+  group: 'Groups',
+  service: 'Services',
+  secret_source: 'Secret sources',
+  export: 'Exports',
+  upstream: 'Upstreams',
+  file: 'Files that cannot be read',
+  variable: 'Variables',
+  play: 'Plays',
+  definition: 'Variables that are no longer set or read',
+};
+
+export function listInventorySections(pool: Pool): readonly Section[] {
+  return (Object.keys(titles) as Subject[]).flatMap((subject) => listSectionsOn(pool, subject));
+}
+
+function listSectionsOn(
+  { reviews, depth, isUnfolded }: Pool,
+  subject: Subject,
+): readonly Section[] {
+  const title = titles[subject];
+  const select = <Change extends ChangeHead>(changes: readonly Change[]): readonly Change[] =>
+    changes.filter((change) => change.subject === subject);
+  if (subject === 'host') {
+    const groups = gather(reviews, ({ changes, isOrdinary }) =>
+      changes.hosts.map((group) => ({ ...group, noun: isOrdinary ? 'groups' : 'tags' })),
+    );
+    return byInventories(title, groups, (alike) =>
+      alike.map(({ changes, derived, noun }) => [
+        ...describeHostChanges(changes, noun),
+        ...derivedRows(derived),
+      ]),
+    );
+  }
+  if (subject === 'variable') {
+    const groups = depth === 'tasks' ? [] : gather(reviews, ({ changes }) => changes.variables);
+    return byInventories(title, groups, (alike) => {
+      const owner = reviews.find(
+        ({ inventories }) => inventories.join() === alike[0].inventories.join(),
+      );
+      const hostCount = owner?.verdict.areHostsKnown ? owner.hosts.new : undefined;
+      const sorted = connectionsFirst(alike, ({ changes }) => changes);
+      return joinHostFiles(sorted).map((joined) => describeVariables(joined, hostCount));
+    });
+  }
+  if (subject === 'play' || subject === 'definition') {
+    const notices = gather(reviews, ({ changes }) =>
+      select([...changes.others, ...changes.notices]),
+    );
+    return byInventories(title, notices, (alike) =>
+      keepFirst(
+        subject === 'play' ? listPlayEntries(alike) : alike.map(describeDefinition),
+        isUnfolded ? Infinity : 12,
+      ),
+    );
+  }
+  return byInventories(
+    title,
+    gather(reviews, ({ changes }) => select(changes.others)),
+    (alike) => connectionsFirst(alike, (change) => [change]).map(describeChange),
+  );
+}
+
+/** One section for each set of inventories that have the same changes. */
+function byInventories<Item>(
+  title: string,
+  items: readonly Pooled<Item>[],
+  describe: (alike: Group<Pooled<Item>>) => readonly Entry[],
+): readonly Section[] {
+  return [...groupedBy(items, ({ inventories }) => inventories.join('\n')).values()].flatMap(
+    (alike) => {
+      const [{ inventories }] = alike;
+      return section(
+        (quote) =>
+          inventories.length === 0 ? title : `${title} in ${nameSome(inventories.map(quote))}`,
+        describe(alike),
+      );
+    },
+  );
+}
+
+/** Moves what changes a connection variable through a template to the front. */
+function connectionsFirst<T>(
+  items: readonly T[],
+  changesOf: (item: T) => readonly ShownChange[],
+): readonly T[] {
+  const first = new Set(
+    items.filter((item) => changesOf(item).some(({ derived }) => derived?.movesConnection)),
+  );
+  return [...first, ...items.filter((item) => !first.has(item))];
+}
+
+/** Puts the groups together that have the same cause in the own files of their hosts. */
+function joinHostFiles(groups: readonly VariableGroup[]): readonly Group<VariableGroup>[] {
+  const keyOf = (group: VariableGroup): unknown =>
+    group.cause?.kind === 'host_vars' && group.differ === 'nothing'
+      ? causeText(group.cause) + reachText(group.cause)
+      : group;
+  return [...groupedBy(groups, keyOf).values()];
+}
+
+/** Hosts with the same action and the same tags share a row. */
+function describeHostChanges(similar: Group<ChangeHead>, noun: string): Entry {
+  const [first] = similar;
+  if (first.action === 'renamed')
+    return [
+      row('~', [
+        `${first.old?.name ?? ''} → ${first.name}`,
+        `same address ${first.new?.value ?? ''}`,
+        placesOf(first),
+      ]),
+    ];
+  if (first.action === 'moved')
+    return [
+      row('~', [namesText(first.hosts ?? [], 12), 'moved in the host order', placesOf(first)]),
+    ];
+  const { switched } = first;
+  const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
+  const tags =
+    (first.tags ?? []).length === 0 ? `no ${noun}` : `${noun} ${(first.tags ?? []).join(', ')}`;
+  return [
+    row(signs[first.action], [
+      `${namesText(
+        similar.map(({ name }) => name),
+        12,
+      )}${count}`,
+      ...(switched ? [[switched.to, switched.reason].filter(Boolean).join(': ')] : []),
+      tags,
+      placesOf(first, similar.length > 1),
+    ]),
+  ];
+}
+
+/** A change of a tag, group, service, export or the like. */
+export function describeChange(change: ShownChange): Entry {
+  return [...describeSubject(change), ...derivedRows(change.derived)];
+}
+
+function describeSubject(change: ShownChange): Entry {
+  const { subject, action, name, keys, hosts, old, new: current } = change;
+  const prefix = `${subject.replace('_', ' ')} `;
+  const subjectName = `${prefix}${[name, ...(keys.length === 0 ? [] : [pathText(keys)])].join(' ')}`;
+  if (action === 'joined' || action === 'left') return describeMembers(change, subjectName);
+  if (keys[0] === 'listed') return describeListing(change);
+  if (action === 'moved')
+    return pairRows(`group ${name}, order of hosts`, contrast(valueText(old), valueText(current)), [
+      placesOf({ new: current }),
+    ]);
+  const title = action === 'renamed' ? `${prefix}${old?.name ?? ''} → ${name}` : subjectName;
+  const effects = Object.entries(change.effects ?? {}).filter(([, units]) => units.length > 0);
+  return [
+    ...valueRows(change, title, [hosts && affectedHostsText(subject, hosts), placesOf(change)]),
+    ...effects.map(([verb, units]) => remark(`${verb} ${units.join(', ')}`)),
+    ...change.origins.map(remark),
+    ...consumerRows(change),
+  ];
+}
+
+function affectedHostsText(subject: Subject, hosts: readonly string[]): string {
+  if (hosts.length > 0) return `on ${describeHosts(hosts)}`;
+  return subject === 'group' ? '' : 'on no host';
+}
+
+function describeMembers(
+  { action, hosts = [], tags, cause, old, new: current, subject }: ShownChange,
+  title: string,
+): Entry {
+  const through = tags === undefined ? '' : `through ${tags.join(', which includes ')}`;
+  const state = subject === 'service' && (current ?? old)?.value === 'absent' ? ' (absent)' : '';
+  const reason = cause === undefined ? through : `because of ${causeText(cause, 'gives')}`;
+  return [
+    row(signs[action], [
+      `${title}${state}`,
+      `on ${describeHosts(hosts, 6)}`,
+      reason,
+      placesOf({ new: current ?? old }, hosts.length > 1 && subject === 'tag'),
+    ]),
+  ];
+}
+
+/** Describes hosts that have the tag on both sides, but list it directly on only one side. */
+function describeListing({ name, hosts = [], tags, new: current }: ShownChange): Entry {
+  const description =
+    tags === undefined
+      ? 'now assigned directly, not only included by other tags'
+      : `no longer assigned directly, but still included through ${tags.join(', which includes ')}`;
+  return [
+    row('~', [
+      `tag ${name}`,
+      description,
+      `on ${describeHosts(hosts, 6)}`,
+      placesOf({ new: current }),
+    ]),
+  ];
+}
+
+function consumerRows({ consumers }: ShownChange): Entry {
+  if (consumers === undefined) return [];
+  if (consumers.length === 0) return [remark('no inventory uses it')];
+  return consumers.map(({ reference, place }) =>
+    detail(' ', [`used as ${reference}`, aside(place.text)]),
+  );
+}
+
+/** The groups have one cause, and share the heading. */
+function describeVariables(groups: Group<VariableGroup>, hostCount: number | undefined): Entry {
+  const [{ cause, changes: first, differ }] = groups;
+  // "A host of web" says whose `group_vars` these are.
+  const isPlain =
+    hostCount === undefined &&
+    cause?.reason === 'edited' &&
+    /^(?:group|host)_vars$/.test(cause.kind) &&
+    cause.plays === undefined;
+  const reason =
+    cause === undefined || isPlain ? '' : `, because of ${causeText(cause)}${reachText(cause)}`;
+  const example =
+    differ === 'nothing'
+      ? ''
+      : `; ${differ} differ by host, shown for ${nameHosts(first[0]?.hosts?.slice(0, 1) ?? [])}`;
+  const all = [...new Set(groups.flatMap(({ hosts }) => hosts))];
+  const subject =
+    hostCount === undefined ? nameHosts(all) : `${all.length} of ${counted(hostCount, 'host')}`;
+  const isNamed = hostCount === undefined && groups.length === 1;
+  return [
+    row('@', [`${subject}${reason}${example}`]),
+    ...groups.flatMap(({ hosts, possibleHosts, changes }) => {
+      const possible = new Set(possibleHosts);
+      const certain = hosts.filter((host) => !possible.has(host));
+      return [
+        ...(certain.length === 0 || isNamed ? [] : [remark(nameHosts(certain, 6))]),
+        ...(possible.size === 0 ? [] : [remark(`possibly ${nameHosts(possibleHosts, 6)}`)]),
+        ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
+          ...valueRows(change, titleOfVariable(change), [placesOf(change)]),
+          ...derivedRows(change.derived),
+        ]),
+      ];
+    }),
+  ];
+}
+
+/** With `isExample`, there are more places. */
+function placesOf(
+  { old, new: current }: Partial<Pick<ChangeHead, 'old' | 'new'>>,
+  isExample = false,
+): Cell {
+  const places = new Set([old?.place?.text ?? [], current?.place?.text ?? []].flat());
+  return aside([...places].join(' → ') + (isExample ? ' …' : ''));
+}

@@ -1,0 +1,125 @@
+/** The two lines that close a review: what was compared, and what is left out. */
+import { joinWithAnd } from '../../base/text/some-names.js';
+import type { Review, SideName } from '../review.js';
+import { describeUnreadSources } from './assumptions.js';
+import { nameSome, type Prose, type Section } from './page.js';
+import { selectDoubts, unite, type Pool } from './pool.js';
+import type { Quote } from '../host-words.js';
+
+/** `folded` counts what only `-v` shows, such as "2 assumptions". */
+export function listLastLines(
+  pool: Pool,
+  sections: readonly Section[],
+  folded: readonly string[],
+): readonly Prose[] {
+  const cells = sections.flatMap(({ entries }) => entries.flat().flatMap((row) => row.cells));
+  const shown = new Set(cells.map(({ text }) => text));
+  const lines: readonly ((quote: Quote) => readonly string[])[] = [
+    (quote) => [
+      describeSides(pool, quote),
+      describeStandIns(pool, quote),
+      describeOtherFiles(pool, quote),
+    ],
+    (quote) => [
+      warnOfLeftovers(pool),
+      explainTemplates(pool, shown, quote),
+      explainHidden(pool),
+      ...unite(pool.reviews, ({ changes: { derived } }) =>
+        derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [],
+      ),
+      folded.length === 0 ? '' : `${quote('-v')} adds ${joinWithAnd(folded)}`,
+    ],
+  ];
+  return lines
+    .map(
+      (list): Prose =>
+        (quote) =>
+          list(quote)
+            .flatMap((sentence) => (sentence ? `${sentence}.` : []))
+            .join(' '),
+    )
+    .filter((line) => line(String) !== '');
+}
+
+function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): string {
+  if (review === undefined) return '';
+  const { old, new: current } = review.names;
+  const nameVersion = ({ kind, name, commit = '' }: SideName): string => {
+    if (kind === 'working tree') return 'the working tree';
+    // Of several inventories, the first stands for the folder that has them all.
+    const suffix = `/${review.inventories.join()}`;
+    if (kind === 'path' && name.endsWith(suffix)) return quote(name.slice(0, -suffix.length));
+    // A job in CI names revisions by their whole hashes.
+    if (name === commit) return quote(commit.slice(0, 10));
+    const base = name.includes('...') ? 'the merge base of ' : '';
+    return base + quote(name) + (isUnfolded && commit ? ` (${commit.slice(0, 10)})` : '');
+  };
+  const nameInventory = (side: SideName): string => {
+    const { kind, path, exists, isSearchedFolder, otherSources = 0 } = side;
+    if (path === '' || (isSearchedFolder && kind !== 'path')) return 'no inventory';
+    const others = otherSources > 0 ? ` (merged with ${otherSources} more)` : '';
+    return quote(path) + others + (exists ? '' : ' (does not exist)');
+  };
+  const nameSide = (side: SideName): string =>
+    nameInventory(side) + (side.kind === 'path' ? '' : ` in ${nameVersion(side)}`);
+  const versions = `Compared ${nameVersion(old)} with ${nameVersion(current)}`;
+  const isSame = old.kind !== 'path' && nameInventory(old) === nameInventory(current);
+  if (review.inventories.length > 0 || (isSame && (old.path === '' || !old.exists)))
+    return versions;
+  return isSame
+    ? `${versions} in ${nameInventory(current)}`
+    : `Compared ${nameSide(old)} with ${nameSide(current)}`;
+}
+
+function describeStandIns(pool: Pool, quote: Quote): string {
+  const accepted = selectDoubts(pool, 'unknown-hosts').filter(({ isAccepted }) => isAccepted);
+  const sources = accepted.flatMap((doubt) => doubt.sources);
+  return accepted.length === 0
+    ? ''
+    : `${describeUnreadSources(sources, quote)}, so the hosts are not known`;
+}
+
+function describeOtherFiles(pool: Pool, quote: Quote): string {
+  const files = selectDoubts(pool, 'other-file').map(({ file }) => quote(file));
+  return files.length === 0 ? '' : `Also changed: ${nameSome(files, pool.isUnfolded ? 100 : 3)}`;
+}
+
+function warnOfLeftovers({ tasks, files }: Pool): string {
+  const hasStops = [...tasks, ...files].some(
+    ({ status }) => status === 'no longer run' || status === 'no longer written',
+  );
+  return hasStops ? 'Ansible does not undo what no longer runs' : '';
+}
+
+function explainTemplates(
+  { tasks, files }: Pool,
+  shown: ReadonlySet<string>,
+  quote: Quote,
+): string {
+  const hasTemplates = [...tasks, ...files].some(({ lines }) =>
+    lines.some(({ text }) => text.includes('{{') && shown.has(text)),
+  );
+  return hasTemplates ? `${quote('{{ … }}')} hides unchanged text, which may be a secret` : '';
+}
+
+function explainHidden({ reviews }: Pool): string {
+  const hiding = reviews.filter(({ hiddenSides }) => hiddenSides.length > 0);
+  if (hiding.length === 0) return '';
+  const sides = (['old', 'new'] as const).filter((key) =>
+    hiding.some(({ hiddenSides }) => hiddenSides.includes(key)),
+  );
+  const reasons = unite(hiding, (review) => [
+    hasUnreadEdit(review)
+      ? 'a file that cannot be read has changed'
+      : 'they may be the plain text of a secret',
+  ]);
+  return `Some ${sides.join(' and ')} values are hidden because ${reasons.join(', or because ')}`;
+}
+
+/** Such an edit may have added or removed a secret. */
+function hasUnreadEdit({ changes, tasks }: Review): boolean {
+  return (
+    tasks.some(({ kind }) => kind === 'vault') ||
+    changes.others.some(({ subject, action }) => subject === 'file' && action === 'changed')
+  );
+}

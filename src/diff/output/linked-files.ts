@@ -1,0 +1,78 @@
+/**
+ * Renames the findings in a file that environments reach through different links. They get the name of the file itself,
+ * which is the one that Git shows, so that the joined review has one entry for each edit.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { ChangeHead, Place, Review, SeveralReviews } from '../review.js';
+import { reviewOf } from './inventories.js';
+import { unite } from './pool.js';
+
+/**
+ * Returns the reviews with one name for each linked file. `follow` gives the absolute path and the display name of the
+ * file to which a display name leads.
+ */
+export function joinLinkedFiles(
+  several: SeveralReviews,
+  follow: (file: string) => Pick<Place, 'file' | 'path'>,
+): SeveralReviews {
+  const reviews = several.inventories.flatMap((inventory) => reviewOf(inventory) ?? []);
+  if (reviews.length < 2) return several;
+  const byTarget = groupedBy(unite(reviews, listFiles), (file) => follow(file).path);
+  const targets = new Map(
+    [...byTarget.values()]
+      .flatMap((names) => (names.length > 1 ? names : []))
+      .map((name) => [name, follow(name)]),
+  );
+  if (targets.size === 0) return several;
+  const inventories = several.inventories.map((inventory) => {
+    const { outcome } = inventory;
+    if (outcome.status === 'unaffected' || outcome.result === undefined) return inventory;
+    return { ...inventory, outcome: { ...outcome, result: rename(outcome.result, targets) } };
+  });
+  return { ...several, inventories };
+}
+
+function listFiles({ tasks, files, taskNotices, warnings }: Review): readonly string[] {
+  return [
+    ...[...tasks, ...files, ...taskNotices, ...warnings].map(({ place }) => place.file),
+    ...tasks.flatMap(({ playbooks }) => playbooks),
+  ];
+}
+
+function rename(
+  review: Review,
+  targets: ReadonlyMap<string, Pick<Place, 'file' | 'path'>>,
+): Review {
+  const renamePlace = <Finding extends { readonly place: Place }>(finding: Finding): Finding => {
+    const { place } = finding;
+    const target = targets.get(place.file);
+    if (target === undefined) return finding;
+    const text = target.file + place.text.slice(place.file.length);
+    return { ...finding, place: { ...place, ...target, text } };
+  };
+  const renameSide = (side: ChangeHead['old']): ChangeHead['old'] =>
+    side?.place === undefined ? side : renamePlace({ ...side, place: side.place });
+  const renamePlay = <Change extends ChangeHead>(change: Change): Change => {
+    const file = (change.new ?? change.old)?.place?.file ?? '';
+    const target = change.subject === 'play' ? targets.get(file) : undefined;
+    if (target === undefined) return change;
+    const name = change.name.replace(file, () => target.file);
+    return { ...change, name, old: renameSide(change.old), new: renameSide(change.new) };
+  };
+  const { others, notices } = review.changes;
+  return {
+    ...review,
+    changes: {
+      ...review.changes,
+      others: others.map(renamePlay),
+      notices: notices.map(renamePlay),
+    },
+    tasks: review.tasks.map((task) => ({
+      ...renamePlace(task),
+      playbooks: task.playbooks.map((name) => targets.get(name)?.file ?? name),
+    })),
+    files: review.files.map(renamePlace),
+    taskNotices: review.taskNotices.map(renamePlace),
+    warnings: review.warnings.map(renamePlace),
+  };
+}

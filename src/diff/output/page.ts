@@ -1,0 +1,109 @@
+/**
+ * A review as people read it. `compose-page.ts` chooses all words and their order, and text and Markdown only lay them out.
+ *
+ *     1 file changes on 2 of 3 hosts.                     the verdict
+ *
+ *     On shop[1:2]                                        the title of a section
+ *     ~ /etc/screen.conf  notifies "Restart screen"       the first row of an entry, with two cells
+ *         - dim=30                                        its details
+ *         + dim=40
+ *
+ *     Compared HEAD~1 with HEAD in hosts.ini.             the closing lines
+ */
+import { counted } from '../../base/text/counted.js';
+import { joinWithAnd } from '../../base/text/some-names.js';
+import type { ChangeLine } from '../change-line.js';
+import type { Place } from '../review.js';
+import type { Quote } from '../host-words.js';
+
+export interface Page {
+  readonly verdict: Prose;
+  readonly sections: readonly Section[];
+  readonly closing: readonly Prose[];
+}
+
+/** Text outside the entries. It passes all that comes from the project through `quote`, so that none of it becomes markup. */
+export type Prose = (quote: Quote) => string;
+
+export interface Section {
+  readonly title: Prose;
+  readonly entries: readonly Entry[];
+}
+
+export type Entry = readonly Row[];
+
+export type Sign = ChangeLine['sign'];
+
+export interface Row {
+  readonly sign: Sign;
+  readonly isDetail: boolean;
+  readonly cells: readonly Cell[];
+}
+
+export interface Cell {
+  /** A `value` is bright, and is never wrapped. An `aside`, such as a place, is dim. */
+  readonly kind: 'words' | 'value' | 'aside';
+  readonly text: string;
+}
+
+/** A string stands for words. Empty cells are left out. */
+export type Cells = readonly (Cell | string | undefined)[];
+
+export function row(sign: Sign, cells: Cells): Row {
+  const all = cells.map((cell): Cell =>
+    typeof cell === 'object' ? cell : { kind: 'words', text: cell ?? '' },
+  );
+  return { sign, isDetail: false, cells: all.filter(({ text }) => text !== '') };
+}
+
+export function detail(sign: Sign, cells: Cells): Row {
+  return { ...row(sign, cells), isDetail: true };
+}
+
+/** A detail in words. */
+export function remark(text: string): Row {
+  return detail(' ', [text]);
+}
+
+export function value(text: string): Cell {
+  return { kind: 'value', text };
+}
+
+export function aside(text: string): Cell {
+  return { kind: 'aside', text };
+}
+
+/** Such as `site.yml:3`. */
+export function at(place: Place | undefined): Cell {
+  return aside(place ? `${place.file}:${place.line}` : '');
+}
+
+/** A line of a file, or a changed argument of a task. */
+export function showLine({ sign, text, isRemark }: ChangeLine): Row {
+  return detail(sign, [isRemark ? text : value(text)]);
+}
+
+/** Empty if there are no entries. */
+export function section(title: Prose | string, entries: readonly Entry[]): readonly Section[] {
+  if (entries.length === 0) return [];
+  return [{ title: typeof title === 'string' ? () => title : title, entries }];
+}
+
+/** Such as "a, b and c", or "a, b, c and 2 more". Each name counts once. */
+export function nameSome(names: readonly string[], max = 3): string {
+  const distinct = [...new Set(names)];
+  const rest = distinct.length > max ? [`${distinct.length - max} more`] : [];
+  return joinWithAnd([...distinct.slice(0, max), ...rest]);
+}
+
+/** The first entries of a long list, and one that counts the rest. */
+export function keepFirst(entries: readonly Entry[], max: number): readonly Entry[] {
+  if (entries.length <= max + 1) return entries;
+  const rest = counted(entries.length - max, 'more entry', 'more entries');
+  return [...entries.slice(0, max), [row(' ', [`… and ${rest}; -v lists all`])]];
+}
+
+/** What the reader can type to learn what is not known. */
+export function toFindOut(advice: string | undefined): Entry {
+  return advice === undefined ? [] : [remark(`to find out: ${advice}`)];
+}

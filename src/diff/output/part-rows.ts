@@ -1,0 +1,75 @@
+/** Formats the change of a long list or text as the items, keys or lines that differ. */
+import { counted } from '../../base/text/counted.js';
+import { shorten } from '../../base/text/shorten.js';
+import { contrast, maxShortChange, maxValueLength } from '../change-line.js';
+import type { ItemChange, ItemChanges, PartDifference } from '../review.js';
+import { aside, detail, remark, row, value, type Cells, type Entry } from './page.js';
+
+/** The maximum number of items or lines shown for one change. */
+const maxParts = 20;
+
+export function partRows(parts: ItemChanges | PartDifference): Entry {
+  if (parts.unit !== 'keys') return wholePartRows(parts);
+  const shown = parts.changes.slice(0, 2 * maxParts);
+  const summary = describeRest(parts.changes.length - shown.length, parts.counts, 'items');
+  const order = parts.isReordered ? ', in a different order' : '';
+  return [...shown.flatMap(itemRows), detail(' ', [aside(summary + order)])];
+}
+
+function itemRows({ path, old, new: current }: ItemChange): Entry {
+  if (old === undefined || current === undefined)
+    return [
+      detail(old === undefined ? '+' : '-', [
+        path,
+        value(shorten(old ?? current ?? '', maxValueLength)),
+      ]),
+    ];
+  if (old === current) return [detail('~', [path, 'different value (not shown)'])];
+  return pairRows(path, contrast(old, current), [], { isDetail: true });
+}
+
+/** A changed value. It starts an entry, unless it is a detail of one. */
+export function pairRows(
+  title: string,
+  [before, after]: readonly [string, string],
+  cells: Cells,
+  { isDetail = false } = {},
+): Entry {
+  const [lead, indent] = isDetail ? [detail, '  '] : [row, ''];
+  return before.length + after.length <= maxShortChange
+    ? [lead('~', [title, value(`${before} → ${after}`), ...cells])]
+    : [
+        lead('~', [title, ...cells]),
+        detail('-', [value(indent + before)]),
+        detail('+', [value(indent + after)]),
+      ];
+}
+
+function wholePartRows({ unit, counts, removed, added }: PartDifference): Entry {
+  if (removed.length + added.length === 0)
+    return [remark(`same ${counts[0]} ${unit} in a different order`)];
+  const rest = Math.max(0, removed.length - maxParts) + Math.max(0, added.length - maxParts);
+  const [before, after] = [removed.slice(0, maxParts), added.slice(0, maxParts)];
+  return [
+    ...before.map((text) => detail('-', [value(cutAgainst(text, after))])),
+    ...after.map((text) => detail('+', [value(cutAgainst(text, before))])),
+    detail(' ', [aside(describeRest(rest, counts, unit))]),
+  ];
+}
+
+/** A text that would look like one of the other side is cut to the place where they differ. */
+function cutAgainst(text: string, others: readonly string[]): string {
+  const start = shorten(text, maxValueLength);
+  const lookalike = others.find((other) => shorten(other, maxValueLength) === start);
+  return lookalike === undefined ? start : contrast(text, lookalike)[0];
+}
+
+function describeRest(
+  omitted: number,
+  [before, after]: readonly [number, number],
+  unit: string,
+): string {
+  const size =
+    before === after ? `of ${counted(before, unit.slice(0, -1))}` : `${before} → ${after} ${unit}`;
+  return omitted === 0 ? size : `and ${omitted} more; ${size}`;
+}

@@ -1,0 +1,138 @@
+/**
+ * Lays out the page of a review as a comment. The user's text stands in a fence or a code span that is longer than any run
+ * of backticks in it, so that it never becomes markup. Lines that do not fit the limit are counted.
+ */
+import { maxOf } from '../../base/data/arrays.js';
+import { counted } from '../../base/text/counted.js';
+import { shorten } from '../../base/text/shorten.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import type { Page, Row, Section } from './page.js';
+import { layOutCells } from './render-text.js';
+
+/** GitHub accepts 65,536 characters; this leaves room for other text in the comment. */
+export const maxMarkdownLength = 60_000;
+
+/** A section with more lines than this is collapsed at first. */
+const maxOpenLines = 60;
+/** A section gets at least this much room, or is left out. */
+const minSectionLength = 600;
+/** A comment shows about this many columns of a fence, and does not wrap it. */
+const width = 110;
+
+export interface MarkdownOptions {
+  /** The maximum number of characters of the result. */
+  readonly limit?: number;
+  /** The command line that prints the whole review. */
+  readonly command?: string;
+  /** Words for programs, which end the comment invisibly. */
+  readonly markers?: readonly string[];
+}
+
+export function renderMarkdown(page: Page, options: MarkdownOptions = {}): string {
+  const { limit = maxMarkdownLength, command = 'inventory-script diff', markers = [] } = options;
+  const head = `**${page.verdict(quote)}**\n`;
+  const end =
+    page.closing.map((line) => `\n${line(quote)}\n`).join('') +
+    (markers.length === 0 ? '' : '\n') +
+    markers.map((marker) => `<!-- inventory-script: ${marker} -->\n`).join('');
+  const noteRest = (count: number): string =>
+    `\n… and ${counted(count, 'more line')}, too many for a comment. To see all changes, run ${quote(command)}.\n`;
+  const blocks = page.sections.map(toBlock);
+  const shares = shareRoom(
+    blocks.map((block) => fence(block, block.lines).length),
+    limit - head.length - end.length - noteRest(Number.MAX_SAFE_INTEGER).length,
+  );
+  const parts = blocks.map((block, index) => cut(block, shares[index] ?? 0));
+  const omitted = parts.reduce((sum, part) => sum + part.omitted, 0);
+  return (
+    head + parts.map(({ text }) => text).join('') + (omitted === 0 ? '' : noteRest(omitted)) + end
+  );
+}
+
+interface Block {
+  readonly title: string;
+  readonly lines: readonly string[];
+  readonly ticks: string;
+}
+
+function toBlock({ title, entries }: Section): Block {
+  const lines = entries.flat().map(toLine);
+  return {
+    title: `**${title(quote)}**`,
+    lines,
+    ticks: ticksAround(lines.join('\n')).padEnd(3, '`'),
+  };
+}
+
+/** GitHub colours a line by its first character, and uses `!` for changes. */
+function toLine(row: Row): string {
+  const mark = row.sign.replace('~', '!').replace('@', '@@');
+  return layOutCells(mark + (row.isDetail ? '   ' : ' '), row, {
+    paint: (_style, text) => text,
+    width,
+  });
+}
+
+function fence({ title, ticks }: Block, lines: readonly string[]): string {
+  const code = `${ticks}diff\n${lines.join('\n')}\n${ticks}\n`;
+  if (lines.length <= maxOpenLines) return `\n${title}\n\n${code}`;
+  return `\n${title}\n\n<details><summary>${lines.length} lines</summary>\n\n${code}\n</details>\n`;
+}
+
+/** As many lines of a section as fit. */
+function cut(block: Block, room: number): { readonly text: string; readonly omitted: number } {
+  const { lines } = block;
+  const whole = fence(block, lines);
+  if (whole.length <= room) return { text: whole, omitted: 0 };
+  const noteRest = (count: number): string => `  … ${counted(count, 'more line')}`;
+  let left = room - (whole.length - lines.join('\n').length) - noteRest(lines.length).length;
+  if (left < 0) return { text: '', omitted: lines.length };
+  const kept = lines.filter(({ length }) => (left -= length + 1) >= 0);
+  const omitted = lines.length - kept.length;
+  return { text: fence(block, [...kept, noteRest(omitted)]), omitted };
+}
+
+/**
+ * Small sections get all that they need, and the larger ones share the rest equally. If there are too many, those in
+ * the middle get nothing, since the first has the failures and the last what is not known.
+ * The first stays whole if it needs at most a quarter of the room.
+ */
+function shareRoom(lengths: readonly number[], room: number): readonly number[] {
+  const all = [...lengths.entries()];
+  const [first = 0] = lengths;
+  const reserved = first <= room / 4 ? first : 0;
+  let free = room;
+  const admitted = [...all.slice(0, 1), ...all.slice(1).slice(-1), ...all.slice(1, -1)]
+    .filter(
+      ([index, length]) =>
+        (free -= Math.max(index === 0 ? reserved : 0, Math.min(length, minSectionLength))) >= 0 ||
+        index === 0,
+    )
+    .map(([index, length]) => [index, index === 0 ? length - reserved : length] as const)
+    .sort(([, left], [, right]) => left - right);
+  const shares: number[] = [];
+  let remaining = room - reserved;
+  for (const [rank, [index, length]] of admitted.entries()) {
+    const share = Math.min(length, Math.floor(remaining / (admitted.length - rank)));
+    shares[index] = index === 0 ? share + reserved : share;
+    remaining -= share;
+  }
+  return shares;
+}
+
+/** One backtick more than the longest run of them in the text. */
+function ticksAround(text: string): string {
+  return '`'.repeat(
+    maxOf(
+      Array.from(text.matchAll(/`+/g), ([run]) => run.length),
+      0,
+    ) + 1,
+  );
+}
+
+/** A code span, even if the name has backticks. */
+function quote(name: string): string {
+  const text = escapeControls(shorten(name, 400));
+  const pad = /^`|`$|^ .* $/.test(text) ? ' ' : '';
+  return `${ticksAround(text)}${pad}${text}${pad}${ticksAround(text)}`;
+}

@@ -1,0 +1,265 @@
+/** The entries of the tasks that change. One cause is one entry, such as a role that a play gains or a keyword that its tasks inherit. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { counted } from '../../base/text/counted.js';
+import { shorten } from '../../base/text/shorten.js';
+import {
+  findMissingName,
+  findUncertainty,
+  isCertain,
+  nameModule,
+  startsOrStops,
+  type ShownTask,
+} from '../review.js';
+import { listLabels, describeNotified, describeWays } from './conditions.js';
+import { keyOfScope, maxLoneRows, type Effect } from './effects.js';
+import { aside, at, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
+import { describeScope, joinScopes, unite, type Group, type Pool, type Pooled } from './pool.js';
+import { keepShared } from '../../query/render/describe-conditions.js';
+
+type Task = Pooled<ShownTask>;
+
+/** A task with one result, and all the ways on which hosts and playbooks get to it. */
+type Joined = Task & {
+  readonly ways: Group<Task>;
+  /** Set if it starts to run here, and stops there. */
+  readonly movedFrom?: Joined | undefined;
+};
+
+const signs: Readonly<Record<ShownTask['status'], Sign>> = {
+  changed: '~',
+  moved: '~',
+  'may change': '?',
+  added: '+',
+  'no longer run': '-',
+  fails: '?',
+  'works again': '+',
+};
+
+/** A task that is not edited shows this many changed values, such as the items of its loop. */
+const maxLines = 20;
+
+export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Effect[] {
+  const byCause = groupedBy(joinTasks(tasks), (task) =>
+    pool.isUnfolded ? task : keyOfCause(task),
+  );
+  let room = maxLoneRows;
+  const groups = [...byCause.values()].flatMap((group): readonly Group<Joined>[] => {
+    // The tasks of a newly written role are news, as long as there is room for them.
+    const size = group.reduce((sum, { lines }) => sum + 1 + lines.length, 0);
+    if (size > room || !isNewlyWritten(group[0])) return [group];
+    room -= size;
+    return group.map((task) => [task]);
+  });
+  return groups.map((group) => toEffect(pool, group));
+}
+
+/** One for each task and result. A task that has moved stands only where it now runs. */
+export function joinTasks(tasks: readonly Task[]): readonly Joined[] {
+  return pairMoves(joinWays(tasks));
+}
+
+function isNewlyWritten({ status, isEdited, movedFrom }: Joined): boolean {
+  return status === 'added' && isEdited && movedFrom === undefined;
+}
+
+function joinWays(tasks: readonly Task[]): readonly Joined[] {
+  const byResult = groupedBy(tasks, (task) => {
+    const { place, status, kind, name, lines, reason, standIn, onlyWith } = task;
+    const subject = [place.text, kind, nameModule(task), name];
+    return JSON.stringify([subject, status, lines, reason, standIn === undefined, onlyWith]);
+  });
+  return Array.from(byResult.values(), (ways) => ({
+    ...ways[0],
+    ...joinScopes(ways),
+    ways,
+    playbooks: unite(ways, ({ playbooks }) => playbooks),
+    isOfRole: ways.every(({ isOfRole }) => isOfRole),
+  }));
+}
+
+/** A task that stops on some hosts or in some playbook, and starts alike elsewhere, has moved. */
+function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
+  const identify = (task: Joined): string | undefined =>
+    startsOrStops(task) && task.textNumber !== undefined
+      ? JSON.stringify([task.textNumber, task.inventories, task.name, task.role, task.lines])
+      : undefined;
+  const sources = new Map<Joined, Joined>();
+  for (const alike of groupedBy(tasks.filter(startsOrStops), identify).values()) {
+    const stopping = alike.filter(({ status }) => status === 'no longer run');
+    const starting = alike.filter(({ status }) => status === 'added');
+    for (const [index, task] of starting.length === stopping.length ? starting.entries() : []) {
+      const source = stopping[index];
+      if (source && keyOfRun(source) !== keyOfRun(task)) sources.set(task, source);
+    }
+  }
+  const gone = new Set(sources.values());
+  return tasks
+    .filter((task) => !gone.has(task))
+    .map((task) => ({ ...task, movedFrom: sources.get(task) }));
+}
+
+function keyOfRun(task: Joined): string {
+  return keyOfScope(task) + task.playbooks.join();
+}
+
+function findInheritedCondition(task: ShownTask): string | undefined {
+  return startsOrStops(task) ? task.inheritedCondition : undefined;
+}
+
+/** Equal for the tasks that share an entry. */
+function keyOfCause(task: Joined): unknown {
+  const { status, role, lines, kind, movedFrom } = task;
+  const inheritedCondition = findInheritedCondition(task);
+  const key = (...parts: readonly unknown[]): string =>
+    JSON.stringify([status, keyOfScope(task), parts]);
+  if (movedFrom) return key(role, keyOfRun(movedFrom), task.playbooks);
+  if (
+    status === 'may change' &&
+    lines.length === 0 &&
+    !task.isEdited &&
+    !findUncertainty(task, 'edited')
+  )
+    return key(explain(task));
+  if (kind === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
+  if (inheritedCondition !== undefined) return key(role, inheritedCondition);
+  if (!task.isOfRole || kind === 'play') return task;
+  return startsOrStops(task)
+    ? JSON.stringify([status, role, isNewlyWritten(task)])
+    : key(role, lines);
+}
+
+function toEffect(pool: Pool, group: Group<Joined>): Effect {
+  const [first] = group;
+  const playbooks = unite(group, (task) => task.playbooks);
+  const isSameRun = first.movedFrom && keyOfScope(first.movedFrom) === keyOfScope(first);
+  const sign = isSameRun ? '~' : signs[first.status];
+  const isSingle = group.length === 1;
+  return {
+    ...joinScopes(group),
+    rows: isSingle ? describeTask(pool, sign, first) : describeGroup(pool, sign, group),
+    sign,
+    noun: 'task',
+    names: group.map(titleOf),
+    playbooks,
+    liesInPlaybook: isSingle && playbooks.every((playbook) => playbook === first.place.file),
+    isEdited: first.isEdited && !first.isOfRole,
+    ...(isSingle && { origin: first.status + first.place.text }),
+  };
+}
+
+/** As Ansible prints it, such as `nginx : Install`. */
+export function titleOf(task: ShownTask): string {
+  const { role, name } = task;
+  const noun = nounOf(task);
+  if (noun === 'task')
+    return (role === undefined ? '' : `${role} : `) + shorten(name ?? nameModule(task), 80);
+  if (name === undefined) return noun;
+  return `${noun} ${noun === 'play' ? `"${shorten(name, 80)}"` : name}`;
+}
+
+/** What an entry counts as. A `play` stands for the keywords and the connection of a play. */
+export function nounOf({ kind }: ShownTask): 'task' | 'play' | 'playbook' | 'role' {
+  return kind === 'vault' || kind === 'unread' ? 'task' : kind;
+}
+
+function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
+  const { status, name, onlyWith, ways } = task;
+  const lines = [...task.lines, ...(findUncertainty(task, 'edited')?.edit ?? [])];
+  const shown = pool.isUnfolded || task.isEdited ? lines : lines.slice(0, maxLines);
+  const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
+  const editedWhen = lines.find(({ key }) => key === 'when')?.text;
+  const [label, condition] = describeWays(ways, pool.isUnfolded, editedWhen);
+  const namesModule = name !== undefined && nounOf(task) === 'task';
+  const remarks = [
+    shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
+    explain(task),
+    readers.length === 0
+      ? ''
+      : `its result is read by ${nameSome(readers, pool.isUnfolded ? Infinity : 3)}`,
+  ];
+  return [
+    row(sign, [
+      titleOf(task),
+      namesModule ? nameModule(task).replace(/^.*\./, '') : '',
+      describeCourse(pool, [task]),
+      label,
+      // "no longer runs  if x" would say that it still runs otherwise.
+      status === 'no longer run' && condition !== '' ? `(it ran ${condition})` : condition,
+      onlyWith && `only with --tags ${onlyWith.join(',')}`,
+      status === 'no longer run' ? '' : describeNotified(ways),
+      at(task.place),
+    ]),
+    ...shown.map(showLine),
+    ...remarks.filter(Boolean).map(remark),
+  ];
+}
+
+function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
+  const [first] = group;
+  const roles = group.every(({ role }) => role) ? unite(group, ({ role = '' }) => [role]) : [];
+  const count = counted(countPlaces(group), first.kind === 'play' ? 'play' : 'task');
+  const names = group.map((task) =>
+    task.name === undefined ? nameModule(task) : `"${shorten(task.name, 40)}"`,
+  );
+  const shared = startsOrStops(first)
+    ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)
+    : first.lines;
+  const isShared = (guard: string): boolean =>
+    group.every(({ guards, newGuards }) => [...guards, ...newGuards].includes(guard));
+  const guards = first.guards.filter(isShared);
+  const labels = keepShared(group.map(({ ways }) => listLabels(ways)));
+  const newGuards = first.newGuards.filter(isShared);
+  return [
+    row(sign, [
+      roles.length === 0 ? count : `${nameSome(roles)} : ${count}`,
+      describeCourse(pool, group),
+      ...(first.status === 'added' && shared.length === 0
+        ? describeWays([{ hosts: [], conditions: guards, guards, newGuards, labels }], false)
+        : []),
+      aside(nameSome(names)),
+      countPlaces(group) === 1 ? at(first.place) : '',
+    ]),
+    ...shared.map(showLine),
+    ...[explain(first)].filter(Boolean).map(remark),
+  ];
+}
+
+export function countPlaces(tasks: readonly Pick<ShownTask, 'place'>[]): number {
+  return new Set(tasks.map(({ place }) => place.text)).size;
+}
+
+/** What happens to the tasks, if their sign does not say it. */
+function describeCourse(pool: Pool, group: Group<Joined>): string {
+  const [task] = group;
+  const { status, movedFrom } = task;
+  const runs = countPlaces(group) === 1 ? 'runs' : 'run';
+  if (movedFrom !== undefined) {
+    const hosts =
+      keyOfScope(movedFrom) === keyOfScope(task) ? [] : [describeScope(pool, movedFrom)];
+    const playbooks =
+      movedFrom.playbooks.join() === task.playbooks.join() ? [] : [nameSome(movedFrom.playbooks)];
+    return `moved here from ${[...hosts, ...playbooks].join(' in ')}`;
+  }
+  if (
+    startsOrStops(task) &&
+    group.every(({ ways }) => ways.every((way) => startsOrStops(way) && way.isOfItems))
+  )
+    return status === 'added' ? `${runs} for more items` : `no longer ${runs} for some items`;
+  if (status === 'no longer run')
+    return `no longer ${runs}${group.every((member) => startsOrStops(member) && member.isRepeat) ? ' in this play, but another play has the role' : ''}`;
+  if (status === 'moved') return `${isCertain(task) ? runs : 'may run'} in another order`;
+  return status === 'works again' ? 'loads again' : '';
+}
+
+function explain(task: ShownTask): string {
+  const { status, reason } = task;
+  const missingName = findMissingName(task);
+  if (missingName?.isExpected) return describeExpected(missingName.name);
+  if (status !== 'may change' || reason === undefined) return reason ?? '';
+  const changed = findUncertainty(task, 'changed inputs');
+  return `may change, because ${changed ? `${nameSome(changed.names)} changed` : reason}`;
+}
+
+export function describeExpected(name: string): string {
+  return `needs ${name}, which the play expects from the run, as with -e ${name}=VALUE`;
+}

@@ -1,0 +1,79 @@
+/** The entries of the changed files whose effect is not known. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { UncomparedFile } from '../review.js';
+import { nameSome, remark, row, toFindOut, type Entry } from './page.js';
+import {
+  describeScope,
+  joinScopes,
+  selectDoubts,
+  type Group,
+  type Pool,
+  type Pooled,
+} from './pool.js';
+
+type File = Pooled<UncomparedFile>;
+
+/** The files of a role share an entry. If there are more files than this, so do those of a folder. */
+const maxSingle = 12;
+
+/** Those that reach no host come last. */
+export function listUncomparedFiles(pool: Pool): readonly Entry[] {
+  const files = selectDoubts(pool, 'uncompared-file')
+    .map(({ uncompared, inventories }) => ({ ...uncompared, inventories }))
+    .filter(({ hasOnlyBumps }) => !hasOnlyBumps);
+  const folderOf = ({ file, role }: File): string => {
+    if (pool.isUnfolded) return file;
+    if (role !== undefined && file.startsWith(`${role}/`)) return `${role}/`;
+    return files.length > maxSingle ? file.slice(0, file.lastIndexOf('/') + 1) : file;
+  };
+  const rank = ([{ isUncertain, hosts }]: Group<File>): number =>
+    isUncertain ? 2 : Number(hosts.length === 0);
+  const byFolder = groupedBy(files, (file) =>
+    [folderOf(file), file.reason, file.isUncertain].join(),
+  );
+  const groups = [...byFolder.values()].sort((left, right) => rank(left) - rank(right));
+  // One flag helps with all of them, so only the last says so, or the first of a list that may be cut short.
+  const helped = groups.filter((group) => advise(pool, group).length > 0);
+  const advised = helped.at(groups.length > maxSingle ? 0 : -1);
+  return groups.map((group) => [
+    ...describeFiles(pool, group, folderOf(group[0])),
+    ...(group === advised ? advise(pool, files) : []),
+  ]);
+}
+
+function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
+  const [{ reason, isUncertain, file: first }] = group;
+  const start = group.every(({ file }) => file === first) ? '' : folder;
+  const names = nameSome(group.map((file) => file.file.slice(start.length) + remarkOn(file)));
+  const title = start === '' ? names : `${start}: ${names}`;
+  const scope = joinScopes(group);
+  if (reason !== undefined)
+    return [row('?', [title, 'cannot tell what this changes on hosts']), remark(reason)];
+  if (isUncertain) return [row('?', [title, 'changed, but no play is known to load it'])];
+  if (scope.hosts.length === 0) return [row('?', [title, 'changed, but reaches no host'])];
+  return [row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`])];
+}
+
+function advise({ depth, comparesPlays }: Pool, all: readonly File[]): Entry {
+  const files = all.filter(
+    ({ kind, reason, isUncertain }) =>
+      !reason && !isUncertain && kind !== 'settings' && kind !== 'source',
+  );
+  if (depth === 'tasks' || files.length === 0) return [];
+  const hasVariables = files.some(
+    ({ kind, reordered }) => (kind === 'variables' && !reordered) || kind === 'playbook',
+  );
+  return toFindOut(
+    `add --tasks${hasVariables && !comparesPlays ? ', or --all-playbooks for the variables of plays and roles' : ''}`,
+  );
+}
+
+function remarkOn(file: UncomparedFile): string {
+  const { action, kind, reordered, isPartlyCompared, isStillNamed } = file;
+  if (reordered !== undefined) return ` (the order of keys in ${nameSome(reordered)})`;
+  if (isStillNamed) return ' (removed, but a play may still need it)';
+  if (isPartlyCompared && kind === 'settings') return ' (edits other than those versions)';
+  if (isPartlyCompared)
+    return ` (compared only for ${kind === 'content' ? 'some tasks' : 'other plays'})`;
+  return action === 'changed' ? '' : ` (${action})`;
+}

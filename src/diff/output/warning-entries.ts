@@ -1,0 +1,45 @@
+/** The section "Warnings". Those with one code, subject and description are one entry, with all their places. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { ShownWarning } from '../review.js';
+import { aside, at, keepFirst, nameSome, remark, row, type Entry } from './page.js';
+import { unite, type Group, type Pool, type Pooled } from './pool.js';
+
+/** Without `-v`, the section has at most this many entries. */
+const maxEntries = 20;
+
+const howToAccept =
+  'to accept a warning, add `# inventory-script: ignore CODE` above its line of YAML, or `CODE = hint` below `[inventory_script_lint]` in ansible.cfg';
+
+export function groupWarnings({ warnings }: Pool): readonly Group<Pooled<ShownWarning>>[] {
+  const groups = groupedBy(
+    warnings,
+    ({ code, subject, place, description }) => `${code} ${subject ?? place.text} ${description}`,
+  );
+  return [...groups.values()];
+}
+
+export function listWarningEntries(pool: Pool): readonly Entry[] {
+  const entries = groupWarnings(pool).map((group) => describeWarning(pool, group));
+  if (entries.length === 0) return [];
+  return [
+    ...keepFirst(entries, pool.isUnfolded ? Infinity : maxEntries),
+    [row(' ', [howToAccept])],
+  ];
+}
+
+function describeWarning(pool: Pool, group: Group<Pooled<ShownWarning>>): Entry {
+  const [{ code, subject, suggestion, description }] = group;
+  const inventories = unite(group, (warning) => warning.inventories);
+  const isInSome = inventories.length > 0 && inventories.length < pool.reviews.length;
+  const places = group.map(({ place }) => at(place).text);
+  const meant = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
+  return [
+    row('?', [
+      subject === undefined ? code + meant : `${code}: ${subject}${meant}`,
+      isInSome ? `in ${nameSome(inventories)}` : '',
+      aside(nameSome(places, pool.isUnfolded ? Infinity : 3)),
+    ]),
+    remark(description),
+    ...unite(group, (warning) => (warning.remark ? [warning.remark] : [])).map(remark),
+  ];
+}

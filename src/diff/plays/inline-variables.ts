@@ -1,0 +1,80 @@
+/** The variables that an inventory sets on each group, as in `[web:vars]` or through `group_variables`, whether or not the group has hosts. */
+import { listAllGroupLayers, listOrdinaryFiles } from '../../ansible/layers/open-inventory.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { MapNode } from '../../formats/yaml/node.js';
+import { readInventory, type PlaySide } from './play-side.js';
+import { listFillers, type Created } from '../../analysis/playbooks/run-time.js';
+import { mapBoth, type Both } from '../both.js';
+import { findChangedInMaps } from './changed-names.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { haveSameText } from './changed-folders.js';
+
+export function listInlineVariables({
+  inventory,
+}: PlaySide): ReadonlyMap<string, readonly MapNode[]> {
+  const layers = listAllGroupLayers(inventory).filter(
+    ({ kind, vars }) => kind === 'group' && vars.entries.length > 0,
+  );
+  const byGroup = groupedBy(layers, ({ name }) => name ?? '');
+  return new Map([...byGroup].map(([group, ofGroup]) => [group, ofGroup.map(({ vars }) => vars)]));
+}
+
+export interface EditedGroup {
+  readonly group: string;
+  /** The variables that differ. */
+  readonly names: readonly string[];
+  /** The source that sets one of them. */
+  readonly path: string;
+  /** True if that source is a file of a typed inventory. */
+  readonly isTyped: boolean;
+  /** The `group_by` and `add_host` that may put a host into the group. This reads the playbooks. */
+  readonly listFillers: () => readonly Created[];
+}
+
+/** The comparison of the inventories shows such an edit only if a member gets the value. A play can add other members. */
+export const listEditedGroups = oncePerObject((sides: Both<PlaySide>): readonly EditedGroup[] => {
+  const paths = mapBoth(sides, ({ inventory }) => inventory.sourceFiles.map(({ path }) => path));
+  // After a conversion, tags have the values of the groups.
+  const isConversion = sides.old.inventory.format !== sides.new.inventory.format;
+  // A typed inventory also takes values from its upstreams.
+  const isUnchanged = sides.new.inventory.format !== 'typed' && haveSameText(sides, paths);
+  if (isConversion || isUnchanged) return [];
+  const inline = mapBoth(sides, listInlineVariables);
+  return [...new Set([...inline.old.keys(), ...inline.new.keys()])].flatMap((group) => {
+    const maps = mapBoth(inline, (byGroup) => byGroup.get(group) ?? []);
+    const names = findChangedInMaps(maps);
+    const entry = [...maps.new, ...maps.old]
+      .flatMap(({ entries }) => entries)
+      .find(({ key }) => key === names[0]);
+    if (entry === undefined) return [];
+    const isTyped = [sides.old, sides.new].every(
+      ({ inventory }) =>
+        !listOrdinaryFiles(inventory).some(({ path }) => path === entry.source.path),
+    );
+    return {
+      group,
+      names,
+      path: entry.source.path,
+      isTyped,
+      listFillers: () => findFillers(sides.new, group),
+    };
+  });
+});
+
+/** The groups of the tags with edited values that a task may put hosts into. */
+export function listEditedTags(sides: Both<PlaySide>): readonly string[] {
+  const hasValues = [sides.old, sides.new].some(
+    ({ side }) => side.resolved.inventory.ansible.groupVariables !== undefined,
+  );
+  return (hasValues ? listEditedGroups(sides) : []).flatMap((edited) =>
+    edited.isTyped && edited.group !== 'all' && edited.listFillers().length > 0 ? edited.group : [],
+  );
+}
+
+function findFillers(side: PlaySide, group: string): readonly Created[] {
+  return listFillers(
+    side.plays().project,
+    group,
+    (name) => readInventory(side).groups.get(name)?.children,
+  );
+}

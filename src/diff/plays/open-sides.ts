@@ -1,0 +1,39 @@
+/** Opens the projects of two loaded sides, so that a renamed playbook is the same on both. */
+import type { System } from '../../base/platform/system.js';
+import { runFolder } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { mapBoth, type Both } from '../both.js';
+import type { LoadedSide, SideOrigin } from '../sides/side.js';
+import { openPlaySides, type OpenSide, type PlaySide } from './play-side.js';
+import { findRenamedPlaybooks } from './renamed-playbooks.js';
+
+interface SidePaths {
+  /** The playbooks that the user has named. */
+  readonly playbooks: readonly string[];
+  /** The paths that Git shows as changed. */
+  readonly inGit: readonly string[];
+}
+
+/** Undefined if a side lacks the inventory. */
+export function openLoadedSides(
+  system: System,
+  loaded: Both<LoadedSide>,
+  origins: Both<SideOrigin>,
+  { playbooks, inGit }: SidePaths,
+): Both<PlaySide> | undefined {
+  const { old, new: current } = mapBoth(loaded, (side, key) => openSide(side, origins[key]));
+  if (old === undefined || current === undefined) return undefined;
+  const sides = openPlaySides(system, { old, new: current }, playbooks);
+  const renamed = findRenamedPlaybooks(sides, inGit);
+  return renamed.length === 0 ? sides : openPlaySides(system, sides, playbooks, renamed);
+}
+
+function openSide(
+  { side, inventory, unreadSources: unread, replacedFiles = [] }: LoadedSide,
+  { tree, isInstalled, repository, privateSources, analysis }: SideOrigin,
+): OpenSide | undefined {
+  const unreadSources = [...unread.map(({ span }) => span.source.path), ...replacedFiles];
+  const isOutside = privateSources && repository && !isWithin(repository.root, side.folder);
+  const home = isOutside === true ? runFolder(analysis.files.system) : undefined;
+  return inventory && { side, inventory, tree, isInstalled, unreadSources, home };
+}

@@ -1,0 +1,159 @@
+/** One side of `diff`, with the project around its inventory. */
+import { dirname, resolve, join, basename } from 'node:path';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
+import { openPlays, openProjectOf, type Plays } from '../../analysis/questions/plays/open-plays.js';
+import { readBack } from '../../ansible/output/read-back.js';
+import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import type { Play } from '../../analysis/playbooks/model.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
+import type { RevisionTree } from '../../base/git/revision-tree.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import type { Side, SideKey } from '../model.js';
+
+export interface OpenSide {
+  readonly side: Side;
+  readonly inventory: OpenInventory;
+  readonly tree: RevisionTree | undefined;
+  /** Whether a path is in a role or collection that Git ignores. */
+  readonly isInstalled: (path: string) => boolean;
+  /** The paths of the inventory's sources that were not read, and of the files that those read. */
+  readonly unreadSources: readonly string[];
+  /** Where its project is looked for, if the inventory is not in it. */
+  readonly home?: string | undefined;
+}
+
+export interface PlaySide extends OpenSide {
+  readonly root: string;
+  /** Reads the playbooks on its first call. */
+  readonly plays: () => Plays;
+  /** With the playbooks that the user has not named. */
+  readonly allPlays: () => Plays;
+  /** Whether the `group_vars` and `host_vars` in a folder are compared for all who read them. */
+  readonly isCompared: (folder: string) => boolean;
+  /** The same for a file and its counterpart on the other side. A renamed playbook has its new name. */
+  readonly identify: (path: string) => string;
+  /** The old and the new path of each playbook that the change renames or moves. Both sides have the same list. */
+  readonly renamedPlaybooks: readonly Both<string>[];
+}
+
+/** `system` is this machine. */
+export function openPlaySides(
+  system: System,
+  sides: Both<OpenSide>,
+  playbooks: readonly string[],
+  renamedPlaybooks: readonly Both<string>[] = [],
+): Both<PlaySide> {
+  const roots = findRoots(system, sides);
+  const named = playbooks
+    .map((path) => resolve(system.cwd, path))
+    .map((path) => join(system.realPath(dirname(path)), basename(path)));
+  return mapBoth(sides, (open, key) => {
+    const { inventory, side } = open;
+    const root = roots[key];
+    const otherRoot = roots[otherOf(key)];
+    const toThisRoot = (path: string): string =>
+      !isWithin(root, path) && isWithin(otherRoot, path)
+        ? join(root, relativePath(otherRoot, path))
+        : path;
+    const renames = new Map(
+      renamedPlaybooks.flatMap((paths) =>
+        [paths.old, paths.new].map((path) => [toThisRoot(path), paths] as const),
+      ),
+    );
+    const namedOnSide = named.map(toThisRoot).map((path) => renames.get(path)?.[key] ?? path);
+    const folders = inventory
+      .readSettings(undefined)
+      .inventoryFolders.map((folder) => inventory.files.system.realPath(folder));
+    const identify = (path: string): string => {
+      const index = folders.findIndex(
+        (folder) =>
+          isWithin(join(folder, 'group_vars'), path) || isWithin(join(folder, 'host_vars'), path),
+      );
+      if (index >= 0) return `${index}:${relativePath(folders[index] ?? '', path)}`;
+      const renamed = renames.get(path);
+      const latest = renamed ? toThisRoot(renamed.new) : path;
+      return isWithin(root, latest) ? relativePath(root, latest) : latest;
+    };
+    const opener = (paths: readonly string[]): (() => Plays) =>
+      once(() =>
+        openPlays(openProjectOf(inventory, { root, playbooks: paths }), inventory, side.resolved),
+      );
+    const plays = opener(namedOnSide);
+    const isCompared = (folder: string): boolean =>
+      namedOnSide.length === 0 ||
+      folders.includes(folder) ||
+      plays().project.plays.some((play) => play.folder.path === folder);
+    return {
+      ...open,
+      root,
+      plays,
+      allPlays: namedOnSide.length === 0 ? plays : opener([]),
+      isCompared,
+      identify,
+      renamedPlaybooks,
+    };
+  });
+}
+
+export const readInventory = oncePerObject(({ side }: PlaySide) => readBack(side.resolved));
+
+export function targetsLocalhost({ node }: Play): boolean {
+  return stringsIn(itemsOf(nodeAt(node, 'hosts'))).some((text) =>
+    /\blocalhost\b|127\.0\.0\.1/.test(text),
+  );
+}
+
+/**
+ * Two copies of a project in one folder, such as `old/inventory/hosts` and `new/inventory/hosts`, each
+ * have their own root. Two inventories of one project, which have no playbooks of their own, share it.
+ */
+function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
+  const folders = mapBoth(sides, ({ side, home }) => system.realPath(home ?? side.folder));
+  const areInTwoTrees = workTreeOf(system, folders.old) !== workTreeOf(system, folders.new);
+  const roots = mapBoth(folders, (folder, key) => {
+    const { files } = sides[key].inventory;
+    const { project } = files.system;
+    const mayBeCopy = areInTwoTrees && project === undefined;
+    return findRoot(overlay(system, { project }), folder, files.config(), mayBeCopy);
+  });
+  const areApart =
+    roots.old !== roots.new && isWithin(roots.old, folders.old) && isWithin(roots.new, folders.new);
+  const copies = areApart ? undefined : findCopies(system, sides);
+  if (copies === undefined) return roots;
+  const hasPlaybooks = (key: SideKey): boolean =>
+    openProjectOf(sides[key].inventory, { root: copies[key], services: [] }).plays.length > 0;
+  return hasPlaybooks('old') && hasPlaybooks('new') ? copies : roots;
+}
+
+/** The innermost folders around the inventories, or around two named projects, whose names differ, unless one holds the other. */
+export function findCopies(system: System, sides: Both<OpenSide>): Both<string> | undefined {
+  const projects = mapBoth(sides, ({ inventory }) => inventory.files.system.project);
+  const areTwo = projects.old !== projects.new;
+  const parents = mapBoth(sides, ({ side }, key) =>
+    pathAndParents(system.realPath((areTwo ? projects[key] : undefined) ?? side.folder)),
+  );
+  const depth = parents.new.findIndex(
+    (folder, index) => basename(folder) !== basename(parents.old[index] ?? ''),
+  );
+  const [old, current] = [parents.old[depth], parents.new[depth]];
+  if (old === undefined || current === undefined) return undefined;
+  return isWithin(old, current) || isWithin(current, old) ? undefined : { old, new: current };
+}
+
+const rankHosts = oncePerObject(
+  ({ inventory }: PlaySide) => new Map(inventory.listHosts().map((host, rank) => [host, rank])),
+);
+
+/** Hosts that the inventory lacks come last. */
+export function inHostOrder(side: PlaySide, hosts: readonly string[]): readonly string[] {
+  const ranks = rankHosts(side);
+  return [...new Set(hosts)].sort(
+    (a, b) => (ranks.get(a) ?? ranks.size) - (ranks.get(b) ?? ranks.size),
+  );
+}

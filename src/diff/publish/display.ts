@@ -1,0 +1,116 @@
+/**
+ * Formats values for display: vault text and sensitive values are redacted, and unknown values show
+ * the reference that they depend on.
+ */
+import { dataToJson, nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
+import type { Data } from '../../inventory/model/component-data.js';
+import { isSpecial } from '../../inventory/model/component-data.js';
+import { holdsRedacted, isRedacted, redacted, secrecyOf } from '../../base/secrecy/secrecy.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { holdsUnlogged } from '../../analysis/templates/origin.js';
+import { mayBeSecret, mirrorSecrets } from './mirror-secrets.js';
+import { holdsPlainText, jsonOfNode } from '../inventory/compared-values.js';
+import type { Aspect, Change, ComparedValue } from '../model.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
+
+export interface DisplayValue {
+  /** JSON on one line; secrets are `"<redacted>"`. */
+  readonly json: string;
+  /** The value as text for people, which hides unencrypted secrets too. */
+  readonly words: string;
+  /** True if a part is redacted, in which case different values may look the same. */
+  readonly isSecret: boolean;
+  /** True if it shows a string or number that could be the plain text of a secret. */
+  readonly holdsPlainText?: boolean;
+  /** The value itself, the same without its secrets, and its path. Only `shown` may be printed. */
+  readonly nodes?: {
+    readonly compared: Node;
+    readonly shown: Node;
+    readonly keys: readonly string[] | undefined;
+  };
+  /** The text of a field or a file. */
+  readonly text?: string | undefined;
+}
+
+export type DisplayedChange = Change<DisplayValue>;
+
+const json: JsonStyle = { unit: '', redact: true, markTemplates: false };
+const words: JsonStyle = { ...json, inWords: true, showsKeyTypes: true };
+
+/** The text for redacted values. */
+export const redactedDisplay: DisplayValue = {
+  json: JSON.stringify(redacted),
+  words: redacted,
+  isSecret: true,
+};
+
+export function displayChange(change: Change): DisplayedChange {
+  const display = (aspect: Aspect | undefined): Aspect<DisplayValue> | undefined =>
+    aspect && {
+      ...aspect,
+      type: aspect.type && displayValue(aspect.type),
+      value: aspect.value && displayValue(aspect.value),
+    };
+  return { ...change, old: display(change.old), new: display(change.new) };
+}
+
+/** A value that is encrypted or sensitive on the other side is redacted here too, and so is one that `no_log` hides on either side. */
+function displayValue(value: ComparedValue): DisplayValue {
+  switch (value.kind) {
+    case 'secret':
+      return redactedDisplay;
+    case 'label':
+      return {
+        json: value.json,
+        words: value.words,
+        isSecret: false,
+        holdsPlainText: value.holdsPlainText,
+      };
+    case 'data':
+      return { ...displayData(value.data), holdsPlainText: value.holdsPlainText };
+    case 'node':
+      return mayBeSecret(value.node, value.counterpart) ||
+        [value.node, value.counterpart].some((node) => node && holdsUnlogged(node))
+        ? redactedDisplay
+        : displayNode(mirrorSecrets(value.node, value.counterpart), value.keys);
+  }
+}
+
+/**
+ * Formats a merged value, to which `keys` lead. Only its words hide unencrypted secrets, and the parts that
+ * are sensitive in `marked`.
+ */
+export function displayNode(
+  node: Node,
+  keys?: readonly string[],
+  marked: Node = node,
+): DisplayValue {
+  const shown = hidePlainSecrets(marked, keys);
+  return {
+    json: jsonOfNode(node),
+    words: wordsOf(shown),
+    isSecret: holdsRedacted(node),
+    holdsPlainText: holdsPlainText(node),
+    nodes: { compared: node, shown, keys },
+  };
+}
+
+export function wordsOf(node: Node): string {
+  if (node.kind === 'unknown' || node.kind === 'unset') return nodeToJson(node, words, '');
+  if (secrecyOf(node) === 'vault-text') return `!vault ${redacted}`;
+  if (isRedacted(node)) return redacted;
+  return node.kind === 'unsafe'
+    ? `!unsafe ${JSON.stringify(node.value)}`
+    : nodeToJson(node, words, '');
+}
+
+/** Formats a field of a component. */
+function displayData(data: Data): DisplayValue {
+  if (isSpecial(data)) return displayNode(data.special);
+  return {
+    json: dataToJson(data, json, ''),
+    words: dataToJson(data, words, ''),
+    isSecret: false,
+    text: typeof data === 'string' ? data : undefined,
+  };
+}

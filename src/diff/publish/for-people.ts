@@ -1,0 +1,86 @@
+/** The changes for text and Markdown. They are grouped first, so that only the values which are printed are prepared. */
+import { isOldCoreNote } from '../../analysis/templates/notes.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { redacted } from '../../base/secrecy/secrecy.js';
+import { exportOriginText } from '../../query/explain/explain-text.js';
+import { maxShortChange } from '../change-line.js';
+import type { ChangesForPeople, ShownChange } from '../review.js';
+import { createSecretTest, type SecretPath, type SecretTest } from '../secret-paths.js';
+import type { DisplayedChange, DisplayValue } from './display.js';
+import { hideVariables } from './hide-variables.js';
+import { groupByHosts, withoutEchoes } from './host-groups.js';
+import { compareItems, listItems } from './item-differences.js';
+import { partDifference } from './part-differences.js';
+import { headOf } from './places.js';
+import { showDerived } from './show-derived.js';
+
+/** `secrets` are the variables that any part of the output takes for secrets. */
+export function showChanges(
+  displayed: readonly DisplayedChange[],
+  notices: readonly DisplayedChange[],
+  secrets: readonly SecretPath[],
+): ChangesForPeople {
+  const isSecret = createSecretTest(secrets);
+  const changes = secrets.length === 0 ? displayed : hideVariables(displayed, isSecret);
+  const bySubject = groupedBy(changes, ({ subject }) =>
+    subject === 'host' || subject === 'variable' ? subject : 'other',
+  );
+  const similarHosts = groupedBy(
+    bySubject.get('host') ?? [],
+    ({ action, name, switched, tags = [] }) =>
+      action === 'renamed' ? `renamed ${name}` : JSON.stringify([action, switched, tags]),
+  );
+  const show = (change: DisplayedChange): ShownChange => showChange(change, isSecret);
+  return {
+    hosts: [...similarHosts.values()].map(([first, ...others]) => ({
+      changes: [headOf(first, 'words'), ...others.map((change) => headOf(change, 'words'))],
+      derived: showDerived([first, ...others], isSecret),
+    })),
+    variables: groupByHosts(withoutEchoes(bySubject.get('variable') ?? [])).map((group) => ({
+      ...group,
+      changes: group.changes.map(show),
+    })),
+    others: bySubject.get('other')?.map(show) ?? [],
+    notices: notices.map((notice) => headOf(notice, 'words')),
+    derived: countDerived(changes),
+  };
+}
+
+function showChange(change: DisplayedChange, isSecret: SecretTest): ShownChange {
+  const [old, current] = [change.old?.value, change.new?.value];
+  const isHidden = showsNothing([old, current]);
+  const isLong = (old?.words.length ?? 0) + (current?.words.length ?? 0) > maxShortChange;
+  return {
+    ...headOf(change, 'words'),
+    isHidden,
+    parts:
+      old && current && isLong && !isHidden
+        ? (compareItems(old, current) ?? partDifference(old, current))
+        : undefined,
+    origins: change.origins?.map(exportOriginText) ?? [],
+    derived: showDerived([change], isSecret),
+  };
+}
+
+/** Beside a side that is hidden, a list with secrets would show all its items, also those that stay. */
+function showsNothing(
+  values: readonly [DisplayValue | undefined, DisplayValue | undefined],
+): boolean {
+  if (!values.every((value) => value?.isSecret === true || value?.words === redacted)) return false;
+  const hasItems = values.some((value) => value && (listItems(value)?.length ?? 0) > 1);
+  return (
+    values[0]?.words === values[1]?.words ||
+    (hasItems && values.some((value) => value?.words === redacted))
+  );
+}
+
+function countDerived(changes: readonly DisplayedChange[]): ChangesForPeople['derived'] {
+  const values = changes.flatMap(({ derived = [] }) => derived);
+  return {
+    count: new Set(values.map(({ name }) => name)).size,
+    connections: [
+      ...new Set(values.flatMap(({ name, isConnection }) => (isConnection ? name : []))),
+    ],
+    note: values.flatMap(({ notes }) => notes).find(isOldCoreNote)?.text,
+  };
+}

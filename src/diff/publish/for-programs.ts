@@ -1,0 +1,48 @@
+/** The changes for JSON. Only encrypted and sensitive values are hidden, and templates have their whole results. */
+import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
+import { originData } from '../../query/explain/explain-text.js';
+import type { Allowance } from '../derived/allowance.js';
+import { joinResults } from '../derived/collect.js';
+import { jsonOfNode } from '../inventory/compared-values.js';
+import { listPossibleHosts, type DerivedValue, type TemplateResult } from '../model.js';
+import type { ChangesForPrograms, ListedChange, ListedDerived, ListedResult } from '../review.js';
+import type { DisplayedChange } from './display.js';
+import { headOf } from './places.js';
+
+export function listChanges(
+  changes: readonly DisplayedChange[],
+  notices: readonly DisplayedChange[],
+  allowance: Allowance,
+): ChangesForPrograms {
+  const list = (change: DisplayedChange): ListedChange => ({
+    ...headOf(change, 'json'),
+    possibleHosts: listPossibleHosts(change),
+    origins: change.origins?.map(originData),
+    derived: change.derived?.map((value) => listDerived(value, allowance)),
+  });
+  return { changes: changes.map(list), notices: notices.map(list) };
+}
+
+function listDerived(
+  { name, keys, isConnection, notes, results }: DerivedValue,
+  allowance: Allowance,
+): ListedDerived {
+  return {
+    name,
+    keys,
+    isConnection,
+    notes: notes.map(({ text }) => text),
+    results: (joinResults(results) ?? []).map((result) => {
+      const [old, current] = allowance(result.old, result.new);
+      return { old: listResult(old), new: listResult(current), hosts: result.hosts };
+    }),
+  };
+}
+
+function listResult(result: TemplateResult): ListedResult {
+  if (result.kind === 'value')
+    return { kind: 'value', json: jsonOfNode(withoutUnsafeMarks(result.node)) };
+  return result.kind === 'unknown'
+    ? { kind: 'unknown', reason: result.reason }
+    : { kind: result.kind };
+}

@@ -1,0 +1,170 @@
+/**
+ * Replaces the result of `lookup('template', …)` with the parts of that template, so that its changed lines are shown
+ * by the rules for any template. As one value, it would be hidden like the content of a file. The same goes for the
+ * result of a `{% set %}` or `{% filter %}` block.
+ */
+import {
+  createInputTest,
+  holdsSecret,
+  type Inputs,
+  type Segment,
+} from '../../analysis/questions/host-files/model.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { listInputs } from '../../formats/jinja/template-files.js';
+import { mapBoth, type Both } from '../both.js';
+import { splitLines } from '../file-lines.js';
+import type { Publicity } from './publish-lines.js';
+import { classifyName } from '../../base/secrecy/secret-names.js';
+
+type Contents = Both<readonly Segment[]>;
+
+export interface OpenedTemplates {
+  /** For the lines of the review. */
+  readonly shown: Contents;
+  /** The same, unless a filter may undo a difference. */
+  readonly exact: Contents;
+  /** Says so if the lines are not yet those that the host gets. */
+  readonly remarks: readonly string[];
+}
+
+/**
+ * The lookup alone, or with filters that keep its text readable: `lookup('template', 'a.j2') | trim`, but not
+ * `| b64encode`.
+ */
+const lookup =
+  /^lookup\( ?["'](?:ansible\.builtin\.)?template["'](?:[^()]|\([^()]*\))*\)((?: ?\| ?(?:trim|string|from_yaml(?:_all)?|from_json|list|indent)(?:\([^()]*\))?)*)$/;
+
+const maxCode = 400;
+
+/** So many blocks and lookups inside each other are opened. */
+const maxDepth = 4;
+
+const holdsRendering = createInputTest(({ kind }) => kind === 'rendered');
+
+export function openTemplates(
+  contents: Contents,
+  publicity: Publicity,
+  depth = 0,
+): OpenedTemplates {
+  const closed = { shown: contents, exact: contents, remarks: [] };
+  if (depth === maxDepth) return closed;
+  const opened = mapBoth(contents, (segments) =>
+    segments.map(
+      (segment) =>
+        openBlock(segment, segments, publicity) ?? openTemplate(segment, segments, publicity),
+    ),
+  );
+  if (![...opened.old, ...opened.new].some(Boolean)) return closed;
+  const filters = mapBoth(opened, (parts) => parts.map((part) => part?.filters ?? '').join(''));
+  // Against nothing, every line of a template would be a changed one.
+  const isEmpty = [contents.old, contents.new].some(
+    (segments) => splitLines(segments).length === 0,
+  );
+  if (isEmpty || filters.old !== filters.new) return closed;
+  const shown = mapBoth(contents, (segments, key) =>
+    segments.flatMap((segment, index) => opened[key][index]?.segments ?? segment),
+  );
+  const inner = openTemplates(shown, publicity, depth + 1);
+  const remarks = opened.new.some((part) => part?.isBlock && part.filters !== '')
+    ? ['the lines of a block are shown without its filters']
+    : inner.remarks;
+  return { shown: inner.shown, exact: filters.new === '' ? inner.exact : contents, remarks };
+}
+
+interface Opened {
+  readonly segments: readonly Segment[];
+  /** The filters that are still to be applied to them. */
+  readonly filters: string;
+  readonly isBlock?: boolean;
+}
+
+/** A name or the word `filter`, with filters that mostly keep the lines of a block: `body | trim` or `filter indent(2)`. */
+const blockOutput =
+  /^(\w+)((?:(?: ?\| ?| )(?:trim|string|indent|comment|lower|upper|(?:regex_)?replace|(?:from|to|to_nice)_(?:yaml|json))(?:\((?:[^()'"]|'[^']*'|"[^"]*")*\))?)*)$/;
+
+/** A block that reads no text is shown whole, and needs no opening. */
+const readsText = createInputTest(
+  ({ kind }) => kind === 'string' || kind === 'file' || kind === 'secret',
+);
+
+function openBlock(
+  segment: Segment,
+  all: readonly Segment[],
+  { isSecret }: Publicity,
+): Opened | undefined {
+  if (!('written' in segment) || segment.written.length > maxCode) return undefined;
+  const [, word, filters = ''] = blockOutput.exec(segment.written) ?? [];
+  if (word === undefined || !holdsRendering(segment.inputs)) return undefined;
+  if (segment.kind === 'value' && !readsText(segment.inputs)) return undefined;
+  // Deeper inputs are those of a name that was set again, perhaps to the encoded text.
+  const block = segment.inputs
+    .filter((input) => 'kind' in input)
+    .find(({ kind, name }) => kind === 'rendered' && name.split(' ')[0] === word);
+  if (!block?.rendering || findLabelled(all).has(segment)) return undefined;
+  if (isSecret({ kind: 'string', name: word, text: '' }) || classifyName(word)) return undefined;
+  // The text before the block must not look like a part of its first line, which a filter may treat otherwise.
+  const start = filters === '' ? [] : [{ kind: 'text', text: '\n' } as const];
+  return { segments: [...start, ...block.rendering.segments], filters, isBlock: true };
+}
+
+function openTemplate(
+  segment: Segment,
+  all: readonly Segment[],
+  { isSecret }: Publicity,
+): Opened | undefined {
+  if (segment.kind !== 'value' && segment.kind !== 'hole') return undefined;
+  const isVariable = /^[\w.]+$/.test(segment.written);
+  if (!isVariable && !segment.written.startsWith('lookup(')) return undefined;
+  if (!holdsRendering(segment.inputs)) return undefined;
+  const inputs = listInputs(segment.inputs);
+  const rendering = inputs.find(({ kind, name }) => kind === 'rendered' && name === '')?.rendering;
+  if (rendering === undefined || findLabelled(all).has(segment)) return undefined;
+  const definition = inputs.find(({ kind, name }) => kind === 'string' && name === segment.written);
+  if (
+    isVariable &&
+    (definition === undefined || isSecret(definition) || holdsSecret(segment.inputs))
+  )
+    return undefined;
+  const code = definition ? definition.text.trim().slice(2, -2).trim() : segment.written;
+  const filters =
+    code.length > maxCode ? undefined : lookup.exec(code.replaceAll(/\s+/g, ' '))?.[1];
+  if (filters === undefined) return undefined;
+  const { segments, hasGivenVariables } = rendering;
+  const parts = hasGivenVariables ? withInputs(segments, segment.inputs) : segments;
+  const names = filters.replaceAll(' ', '');
+  return names === '|trim'
+    ? { segments: trimEnds(parts), filters: '' }
+    : { segments: parts, filters: names };
+}
+
+/** The segments that the text before them labels as secrets, as `--password` does. */
+const findLabelled = oncePerObject((segments: readonly Segment[]): ReadonlySet<Segment> => {
+  const pieces = splitLines(segments).flatMap((fileLine) => fileLine.pieces);
+  return new Set(
+    Array.from(groupedBy(pieces, ({ segment }) => segment)).flatMap(([segment, [first]]) =>
+      first.secrets.some(({ start }) => start === 0 || segment.kind === 'hole') ? segment : [],
+    ),
+  );
+});
+
+function trimEnds(segments: readonly Segment[]): readonly Segment[] {
+  return segments.map((segment, index) => {
+    if (!('text' in segment)) return segment;
+    const text = index === 0 ? segment.text.trimStart() : segment.text;
+    return { ...segment, text: index === segments.length - 1 ? text.trimEnd() : text };
+  });
+}
+
+/** Each value then counts as having read all that the lookup has read, and so stays as it is written. */
+function withInputs(segments: readonly Segment[], inputs: Inputs): readonly Segment[] {
+  return segments.map((segment) => {
+    if (segment.kind === 'value') return { ...segment, inputs: [segment.inputs, inputs] };
+    if (segment.kind !== 'open') return segment;
+    const branches = segment.branches.map((branch) => ({
+      ...branch,
+      segments: withInputs(branch.segments, inputs),
+    }));
+    return { ...segment, branches };
+  });
+}

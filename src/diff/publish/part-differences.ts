@@ -1,0 +1,52 @@
+/**
+ * Compares two lists, or the lines of two strings, and returns the parts that only one of them has.
+ * If there are none, only the order differs.
+ */
+import { isRedacted } from '../../base/secrecy/secrecy.js';
+import type { PartDifference } from '../review.js';
+import { wordsOf, type DisplayValue } from './display.js';
+
+/** Undefined for values of different kinds, and for those that have too little in common. */
+export function partDifference(
+  old: DisplayValue,
+  current: DisplayValue,
+): PartDifference | undefined {
+  const [oldParts, newParts] = [splitValue(old), splitValue(current)];
+  if (oldParts === undefined || oldParts.unit !== newParts?.unit) return undefined;
+  const [before, after] = [oldParts.texts, newParts.texts];
+  if (before.length === after.length && before.every((text, index) => text === after[index]))
+    return undefined;
+  const [removed, added] = [without(before, after), without(after, before)];
+  const isAlike = removed.length + added.length <= (before.length + after.length) / 2;
+  return isAlike
+    ? { unit: oldParts.unit, counts: [before.length, after.length], removed, added }
+    : undefined;
+}
+
+/** The items of a list, or the lines of a text with several. Undefined if it holds an encrypted or sensitive value. */
+function splitValue({
+  nodes,
+  text,
+  isSecret,
+}: DisplayValue):
+  | { readonly unit: PartDifference['unit']; readonly texts: readonly string[] }
+  | undefined {
+  const shown = nodes?.shown;
+  if (isSecret || (shown && isRedacted(shown))) return undefined;
+  if (shown?.kind === 'list') return { unit: 'items', texts: shown.items.map(wordsOf) };
+  const whole = shown?.kind === 'string' || shown?.kind === 'unsafe' ? shown.value : text;
+  return whole?.trimEnd().includes('\n')
+    ? { unit: 'lines', texts: whole.replace(/\n$/, '').split('\n') }
+    : undefined;
+}
+
+/** Multiset difference: removes one occurrence from `texts` for each item of `excluded`. */
+function without(texts: readonly string[], excluded: readonly string[]): readonly string[] {
+  const counts = new Map<string, number>();
+  for (const text of excluded) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return texts.filter((text) => {
+    const count = counts.get(text) ?? 0;
+    if (count > 0) counts.set(text, count - 1);
+    return count === 0;
+  });
+}

@@ -1,0 +1,281 @@
+/** Decides what is shown of the arguments of a task. Each leaf is published like a small file, by the same rules. */
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import type { Argument } from '../../analysis/questions/host-files/model.js';
+import { textOf } from '../../analysis/playbooks/fields.js';
+import { findLoop, listLoopVariables } from '../../analysis/playbooks/tasks.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { redacted } from '../../base/secrecy/secrecy.js';
+import { shorten } from '../../base/text/shorten.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
+import type { Segment } from '../../formats/jinja/template-files.js';
+import { listLeaves } from '../../analysis/questions/host-files/arguments.js';
+import { callOf } from '../../analysis/questions/catalog/keywords.js';
+import { showCode } from '../../query/render/show-content.js';
+import { findSecretLeaves, isCommandKey, typedValue } from '../../query/tasks/show-arguments.js';
+import { mapBoth, type Both } from '../both.js';
+import {
+  arrowLine,
+  contrast,
+  listSome,
+  line,
+  remarkLine,
+  maxValueLength,
+  type ChangeLine,
+} from '../change-line.js';
+import { nameOf } from '../../analysis/questions/host-files/contents.js';
+import { type Published, isUndefinedName, publishLines, type Publicity } from './publish-lines.js';
+import { splitLines } from '../file-lines.js';
+import { actionOf, type SideKey } from '../model.js';
+import { listChain } from '../../analysis/questions/plays/steps.js';
+import { openTemplates } from './looked-up-templates.js';
+import { publishChecks, publishCondition } from './publish-conditions.js';
+import { findEditedTemplate, withEditedTemplates } from './written-items.js';
+import {
+  listLabelledSecrets,
+  listRenderedSecrets,
+  listSecretsOfSecretFile,
+} from './rendered-secrets.js';
+import type { SecretPath } from '../secret-paths.js';
+import { partsOfCall, typeOfLeaf, type PartChange } from '../call-parts.js';
+
+/** The leaves that are secrets because of their keys. */
+const secretsOf = oncePerObject(
+  (call: Call) =>
+    new Set(
+      Object.values(partsOfCall(call)).flatMap((entries) => [
+        ...findSecretLeaves({ kind: 'map', entries }),
+      ]),
+    ),
+);
+
+/** The variables that a call uses as secrets. */
+export function listSecretsOfCall(call: Call): readonly SecretPath[] {
+  const { args, keywords } = partsOfCall(call);
+  const lines = new Set([args.get('line'), args.get('block')]);
+  return [
+    ...[...secretsOf(call)].flatMap((secret) =>
+      listLeaves(secret).flatMap(lines.has(secret) ? listSecretsOfSecretFile : listLabelledSecrets),
+    ),
+    ...[...args, ...keywords].flatMap(([key, value]) =>
+      listLeaves(value).flatMap((leaf) => listRenderedSecrets(leaf, holdsCommand(key, value))),
+    ),
+  ];
+}
+
+function holdsCommand(key: string, value: Argument): boolean {
+  return value.kind === 'leaf' && isCommandKey(key);
+}
+
+/** The publicity for a value under a key. */
+function forArgument(publicity: Publicity, key: string, value: Argument): Publicity {
+  return { ...publicity, isCommand: holdsCommand(key, value) };
+}
+
+/** A longer pair of values takes a line for each. */
+const maxShort = 90;
+
+export function publishPart(
+  calls: Both<Call>,
+  change: PartChange,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const { old, new: current, keys } = change;
+  const label = keys.join('.').replace('_raw_params', '');
+  const checks = mapBoth(calls, (call) => call.checks?.get(label) ?? []);
+  const ofChecks = publishChecks(label, checks, publicity);
+  if (ofChecks.length > 0) return ofChecks;
+  const isSecret =
+    (old !== undefined && secretsOf(calls.old).has(old)) ||
+    (current !== undefined && secretsOf(calls.new).has(current));
+  if (isSecret && isSameCode(old, current)) return [];
+  if (isSecret) return [line(' ', [label, `${actionOf(old, current)} (not shown)`])];
+  if (old?.kind === 'list' && current?.kind === 'list')
+    return [line(' ', [label, 'its items change their order'])];
+  if (old?.kind === 'leaf' && current?.kind === 'leaf')
+    return publishLeaves(
+      label,
+      { old: old.segments, new: current.segments },
+      forArgument(publicity, keys.join(), old),
+    );
+  return publishWholes(
+    label,
+    mapBoth(
+      change,
+      (part, key) =>
+        part && publishWhole(calls[key], part, key, forArgument(publicity, keys.join(), part)),
+    ),
+  );
+}
+
+/** A value that only one side has, or two of different kinds. */
+function publishWholes(
+  label: string,
+  { old, new: current }: Both<string | undefined>,
+): readonly ChangeLine[] {
+  if (old === undefined || current === undefined)
+    return [line(old === undefined ? '+' : '-', [label, shorten(old ?? current ?? '', 160)])];
+  const [before, after] = contrast(old, current);
+  return [line('-', [label, before]), line('+', [label, after])];
+}
+
+/** Whether two leaves are holes that differ only in what they depend on. */
+function isSameCode(...leaves: readonly (Argument | undefined)[]): boolean {
+  const [old, current] = leaves.map((leaf) =>
+    leaf?.kind === 'leaf' && leaf.segments.every(({ kind }) => kind === 'hole')
+      ? nameOf(leaf.segments)
+      : undefined,
+  );
+  return old !== undefined && old === current;
+}
+
+function publishLeaves(
+  label: string,
+  leaves: Both<readonly Segment[]>,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const { shown, remarks } = openTemplates(mapBoth(leaves, asYaml), publicity);
+  const lines = publishOpened(label, leaves, shown, publicity);
+  return lines.length === 0 ? [] : [...lines, ...remarks.map(remarkLine)];
+}
+
+function publishOpened(
+  label: string,
+  leaves: Both<readonly Segment[]>,
+  shown: Both<readonly Segment[]>,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const { lines, hiddenChanges } = publishWithTemplates(shown, publicity);
+  const types = mapBoth(leaves, typeOfLeaf);
+  const hidden =
+    hiddenChanges.length === 0 ? '' : `${listSome(hiddenChanges, 4)} changed (not shown)`;
+  const [first, second, third] = lines;
+  if (first === undefined) {
+    if (types.old !== types.new) return [line(' ', [label, `${types.old} → ${types.new}`])];
+    return nameOf(shown.old) === nameOf(shown.new)
+      ? []
+      : [line(' ', [label, 'its last newline changes'])];
+  }
+  if (second === undefined)
+    return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hidden])];
+  if (
+    third === undefined &&
+    first.sign === '-' &&
+    second.sign === '+' &&
+    first.text.length + second.text.length <= maxShort
+  )
+    return [arrowLine(label, first.text.trim() || '""', second.text.trim() || '""')];
+  if (third === undefined && hidden === '')
+    return lines.map(({ sign, text }) => line(sign, [label, text]));
+  return [
+    line(' ', [label, hidden]),
+    ...lines.map(({ sign, text }) => ({ sign, text: `  ${text}` })),
+  ];
+}
+
+/** If a changed value stays hidden, as `{{ item.path }}` may, the edited template that gave it is shown in its place. */
+function publishWithTemplates(leaves: Both<readonly Segment[]>, publicity: Publicity): Published {
+  const published = publishLines(leaves, publicity, maxValueLength);
+  if (published.hiddenChanges.length === 0) return published;
+  const written = mapBoth(leaves, (segments, key) =>
+    listLeaves(withEditedTemplates({ kind: 'leaf', segments }, key, publicity)).flat(),
+  );
+  return publishLines(written, publicity, maxValueLength);
+}
+
+/** Jinja would write `True` and nothing. */
+function asYaml(segments: readonly Segment[]): readonly Segment[] {
+  const value = typedValue(segments);
+  return typeof value === 'boolean' || value === null
+    ? [{ kind: 'text', text: String(value) }]
+    : segments;
+}
+
+/** A value that only one side has, on one line. */
+function publishWhole(call: Call, argument: Argument, key: SideKey, publicity: Publicity): string {
+  const inner = (part: Argument): string => publishWhole(call, part, key, publicity);
+  if (argument.kind === 'list') return `[${argument.items.map(inner).join(', ')}]`;
+  if (argument.kind === 'map')
+    return `{${Array.from(argument.entries, ([name, part]) => `${name}: ${inner(part)}`).join(', ')}}`;
+  const isUndefined = argument.segments.length === 1 && argument.segments.every(isUndefinedName);
+  if (secretsOf(call).has(argument) && !isUndefined) return redacted;
+  const text = publishLeaf(argument, key, publicity);
+  return text.includes('{{')
+    ? publishLeaf(withEditedTemplates(argument, key, publicity), key, publicity)
+    : text;
+}
+
+function publishLeaf(leaf: Argument, key: SideKey, publicity: Publicity): string {
+  const segments = asYaml(listLeaves(leaf).flat());
+  const { lines } = publishLines({ old: [], new: [], [key]: segments }, publicity);
+  return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
+}
+
+/** Whether an argument has a secret by its label, as after `--password`. That may be the item of the loop. */
+function readsItemAsSecret(call: Call): boolean {
+  return [...call.args.values()]
+    .flatMap(listLeaves)
+    .flatMap((segments) => splitLines(segments))
+    .some(({ pieces }) => pieces.some(({ secrets }) => secrets.length > 0));
+}
+
+/** Whether any argument has a secret, by its key or by a label in its text. */
+export function hasSecretArgument(call: Call): boolean {
+  return secretsOf(call).size > 0 || readsItemAsSecret(call);
+}
+
+/** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those with a value of the change. */
+export function publishCall(
+  call: Call,
+  key: SideKey,
+  isEdited: boolean,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const { task } = call.step;
+  const written = new Map(
+    (task ? [...entriesOf(nodeAt(task.node, 'args')), ...callOf(task).entries] : []).map(
+      (entry) => [entry.key, entry.value],
+    ),
+  );
+  const isTouched = (segment: Segment): boolean =>
+    segment.kind === 'value' &&
+    /\w/.test(segment.text) &&
+    (publicity.isEdited(segment.text, key) ||
+      findEditedTemplate(segment, key, publicity) !== undefined);
+  const isInLoop = listChain(call.step).some((step) => step.task && findLoop(step.task));
+  const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
+    const isFreeForm = name === 'cmd' || name === '_raw_params';
+    const isShown = isEdited
+      ? task === undefined || isFreeForm || written.has(name)
+      : isInLoop && listLeaves(value).flat().some(isTouched);
+    if (!isShown) return [];
+    const checks = call.checks
+      ?.get(name)
+      ?.map((check) => publishCondition(check.written, key, publicity));
+    if (checks) return shorten(`${name}=[${checks.join(', ')}]`, 400);
+    const [text, code] = [
+      publishWhole(call, value, key, forArgument(publicity, name, value)),
+      textOf(written.get(name)),
+    ];
+    const shown =
+      value.kind !== 'leaf' && code !== undefined && text.includes('{{')
+        ? showCode(code, true)
+        : text;
+    return shorten(isFreeForm ? shown : `${name}=${shown}`, 160);
+  });
+  // An argument that stays as it is written does not tell the items apart.
+  const [itemName] = task ? listLoopVariables(task) : [];
+  const hidesItem = texts.some((text) =>
+    text
+      .split('{{')
+      .slice(1)
+      .some((code) => code.split(/\W+/).includes(itemName ?? ' ')),
+  );
+  if (
+    (texts.length === 0 || (hidesItem && !readsItemAsSecret(call))) &&
+    call.item &&
+    secretsOf(call).size === 0 &&
+    listLeaves(call.item).flat().some(isTouched)
+  )
+    texts.push(`(item=${shorten(publishWhole(call, call.item, key, publicity), 160)})`);
+  return texts.length === 0 ? [] : [line(' ', [shorten(texts.join(' '), 400)])];
+}

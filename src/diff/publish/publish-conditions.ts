@@ -1,0 +1,126 @@
+/** Shows conditions as they are written: those of `when`, of `assert`, and of keywords such as `failed_when`. */
+import type { Check } from '../../analysis/questions/catalog/model.js';
+import { shorten } from '../../base/text/shorten.js';
+import { showCode, showCondition } from '../../query/render/show-content.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import { contrast, line, type ChangeLine } from '../change-line.js';
+import type { SideKey } from '../model.js';
+import type { Publicity } from './publish-lines.js';
+import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
+
+const maxLength = 160;
+
+const stringOrName = /'[^']*'|"[^"]*"|\w+/g;
+
+/** A longer pair of conditions takes a line for each. */
+const maxShort = 90;
+
+/** A side that may have the plain text of a secret shows no strings. */
+export function publishCondition(
+  code: string,
+  key: SideKey,
+  { hiddenSides, hideCopies }: Publicity,
+): string {
+  const shown = hideCopies[key](showCondition(code));
+  return hiddenSides.has(key) ? showCode(shown, true) : shown;
+}
+
+/** The conditions that only one side has. */
+function publishEdited(
+  conditions: Both<readonly string[]>,
+  publicity: Publicity,
+): Both<readonly string[]> {
+  const sets = mapBoth(conditions, (codes) => new Set(codes));
+  return mapBoth(conditions, (codes, key) =>
+    codes.flatMap((code) =>
+      sets[otherOf(key)].has(code) ? [] : publishCondition(code, key, publicity),
+    ),
+  );
+}
+
+/** Says how the conditions under which a task runs have changed. Undefined if both sides have the same. */
+export function publishWhen(
+  conditions: Both<readonly string[]>,
+  publicity: Publicity,
+): string | undefined {
+  // A string of a `when` may be the plain text of a secret only if a variable has taken its place.
+  const names = mapBoth(conditions, (codes) => new Set(codes.join(' ').match(stringOrName)));
+  const hiddenSides = new Set(
+    [...publicity.hiddenSides].filter((key) =>
+      [...names[otherOf(key)]].some((name) => /^\w/.test(name) && !names[key].has(name)),
+    ),
+  );
+  const { old, new: current } = mapBoth(
+    publishEdited(conditions, { ...publicity, hiddenSides }),
+    (codes) =>
+      codes
+        .map((code) => (codes.length > 1 && code.includes(' or ') ? `(${code})` : code))
+        .join(' and '),
+  );
+  if (old === current) return old === '' ? undefined : 'when  changed (not shown)';
+  const { isForPeople } = publicity;
+  if (old === '' || current === '')
+    return `${old === '' ? 'now' : 'no longer'} only if ${shorten(old + current, isForPeople ? Infinity : maxLength)}`;
+  return `when  ${(isForPeople ? [old, current] : contrast(old, current)).join(' → ')}`;
+}
+
+/** The conditions of a list that come or go, and those that stay and get another result. From `[a, b]` to `[a, c]`, that is `b` and `c`. */
+export function publishChecks(
+  label: string,
+  checks: Both<readonly Check[]>,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const codes = mapBoth(checks, (list) => list.map(({ written }) => written));
+  const before = new Map(checks.old.map(({ written, holds }) => [written, holds]));
+  const results = checks.new.flatMap(({ written, holds }) => {
+    const held = before.get(written);
+    const isNewlyViolated = label === 'that' && holds === false && held !== false;
+    const hasTurned = holds !== undefined && held === !holds;
+    const code = shorten(publishCondition(written, 'new', publicity), maxLength);
+    return isNewlyViolated || hasTurned ? line(' ', [label, code, `is now ${String(holds)}`]) : [];
+  });
+  return [...listEdits(label, publishEdited(codes, publicity)), ...results];
+}
+
+function listEdits(
+  label: string,
+  { old, new: current }: Both<readonly string[]>,
+): readonly ChangeLine[] {
+  if (old.length !== 1 || current.length !== 1)
+    return [
+      ...old.map((code, index) => line('-', [label, cut(code, current[index])])),
+      ...current.map((code, index) => line('+', [label, cut(code, old[index])])),
+    ];
+  const [before, after] = contrast(old.join(), current.join());
+  if (before === after) return [line(' ', [label, before, 'changed (not shown)'])];
+  return before.length + after.length <= maxShort
+    ? [line(' ', [label, `${before} → ${after}`])]
+    : [line('-', [label, before]), line('+', [label, after])];
+}
+
+function cut(code: string, counterpart = ''): string {
+  return code.length <= maxLength ? code : contrast(code, counterpart)[0];
+}
+
+/** How Ansible's users would call the conditions that no `when` states. The other kinds only appear with `-v`. */
+const labels: Readonly<Partial<Record<NonNullable<OpenCondition['kind']>, string>>> = {
+  play: 'hosts chosen during the run',
+  choice: 'file chosen during the run',
+  meta: 'after a conditional meta task',
+  rescue: 'rescue',
+  once: 'run_once',
+  kept: 'force: false',
+};
+
+/** Divides conditions into those that the project has written as `when`, and labels for the others. */
+export function publishGuards(conditions: readonly OpenCondition[]): {
+  readonly guards: readonly string[];
+  readonly labels: readonly string[];
+} {
+  return {
+    guards: conditions.flatMap(({ when, kind, written }) =>
+      when || kind === 'when' ? showCondition(written) : [],
+    ),
+    labels: [...new Set(conditions.flatMap(({ kind }) => (kind && labels[kind]) ?? []))],
+  };
+}

@@ -1,0 +1,70 @@
+/** Decides what is shown of the values that an added role gets: its parameters, and the changed variables of its play. */
+import { isPrivate } from '../../analysis/questions/catalog/make-call.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import type { Argument } from '../../analysis/questions/host-files/model.js';
+import { mapBoth, type Both } from '../both.js';
+import { line, type ChangeLine } from '../change-line.js';
+import type { SideKey } from '../model.js';
+import type { PartChange } from '../call-parts.js';
+import { publishPart } from './publish-arguments.js';
+import type { Publicity } from './publish-lines.js';
+
+/** Empty unless the change adds or removes the text of the entry or task, since an untouched value may be a credential. */
+export function publishParameters(
+  call: Call,
+  key: SideKey,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const { source, start, end } = call.span;
+  if (!publicity.isEdited(source.text.slice(start, end).trim(), key)) return [];
+  return [...call.args].flatMap(([name, value]) => {
+    const part = { old: undefined, new: undefined, [key]: value, keys: [name], isKeyword: false };
+    return publishInput({ old: call, new: call }, part, publicity);
+  });
+}
+
+/** The arguments of `calls` are the variables, and `parts` are their differences. `role` is the call that gets them. */
+export function publishPlayVariables(
+  role: Call,
+  calls: Both<Call>,
+  parts: readonly PartChange[],
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  const lines = parts.flatMap((part) =>
+    isPrivate(role.keywords) ? hide(part) : publishInput(calls, part, publicity),
+  );
+  return lines.length === 0
+    ? []
+    : [
+        line(' ', ['changed variables of its play:']),
+        ...lines.map(({ sign, text }) => ({ sign, text: `  ${text}` })),
+      ];
+}
+
+/** A map or a list of maps that only one side has takes a line for each value. */
+export function publishInput(
+  calls: Both<Call>,
+  part: PartChange,
+  publicity: Publicity,
+): readonly ChangeLine[] {
+  if (publicity.isSecret({ kind: 'string', name: part.keys.join('.'), text: 'value' }))
+    return hide(part);
+  const lone = part.old && part.new ? undefined : (part.old ?? part.new);
+  const inner = lone ? listInner(lone) : [];
+  if (inner.length === 0) return publishPart(calls, part, publicity);
+  return inner.flatMap(([keys, value]) => {
+    const sides = mapBoth(part, (side) => side && value);
+    return publishInput(calls, { ...part, ...sides, keys: [...part.keys, ...keys] }, publicity);
+  });
+}
+
+function listInner(argument: Argument): readonly (readonly [readonly string[], Argument])[] {
+  if (argument.kind === 'map') return [...argument.entries].map(([key, value]) => [[key], value]);
+  return argument.kind === 'list' && argument.items.some(({ kind }) => kind === 'map')
+    ? argument.items.map((item, index) => [[String(index)], item])
+    : [];
+}
+
+function hide({ keys: [name = ''] }: PartChange): readonly ChangeLine[] {
+  return [line(' ', [name, '(not shown)'])];
+}

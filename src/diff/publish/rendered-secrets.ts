@@ -1,0 +1,132 @@
+/** Relates the secrets in rendered files to the variables that they come from. */
+import {
+  inBrackets,
+  type FileWrite,
+  type Input,
+  type Segment,
+} from '../../analysis/questions/host-files/model.js';
+import { nameOf } from '../../analysis/questions/host-files/contents.js';
+import { listInputs } from '../../formats/jinja/template-files.js';
+import { lineOf } from '../../analysis/playbooks/model.js';
+import type { Path } from '../../analysis/templates/convert-value.js';
+import { findCopies, redactCopies } from '../../base/secrecy/redact-text.js';
+import { endsWithSecret } from '../../base/secrecy/secret-files.js';
+import { unquoted } from '../../base/yaml-tokens/scalars.js';
+import { splitLines } from '../file-lines.js';
+import { unnamedLabel, type SecretPath, type SecretTest } from '../secret-paths.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { namesFetchedSecret } from '../../base/secrecy/fetched-secrets.js';
+
+/** The variables whose values stand where a file has a secret, also after a label that is computed. */
+export function listRenderedSecrets(
+  segments: readonly Segment[],
+  isCommand = false,
+): readonly SecretPath[] {
+  const hidden = splitLines(segments, isCommand).flatMap(({ text: line, pieces }) => {
+    let end = 0;
+    return pieces.filter(({ text, secrets }) => {
+      end += text.length;
+      return secrets.length > 0 && !namesFetchedSecret(line, { start: end - text.length, end });
+    });
+  });
+  return [...groupedBy(hidden, ({ segment }) => segment)].flatMap(([leaf, pieces]) => {
+    if (leaf.kind !== 'value') return [];
+    const texts = new Set(
+      pieces.flatMap(({ text, secrets }) =>
+        secrets.map(({ start, end }) => text.slice(start, end).trim()),
+      ),
+    );
+    const isHidden = (text: string): boolean =>
+      text
+        .trim()
+        .split('\n')
+        .every((line) => texts.has(line.trim()));
+    const inputs = listInputs(leaf.inputs).filter(isVariable);
+    const verbatim = inputs.filter(({ text }) => isHidden(text));
+    const isComputed = verbatim.length === 0 && isHidden(leaf.text);
+    return (isComputed ? inputs : verbatim).map((input) => ({
+      // The items of a list move.
+      keys: pathOf(input).map((key) => (typeof key === 'number' ? null : key)),
+      label: unnamedLabel,
+    }));
+  });
+}
+
+/** The same for a file that its name calls a secret. The other values in it, such as the name of a host, stay public. */
+export function listSecretsOfSecretFile(segments: readonly Segment[]): readonly SecretPath[] {
+  return splitLines(segments).flatMap(({ text, pieces }) => {
+    const last = pieces.findLast(({ segment }) => segment.kind === 'value');
+    return last && endsWithSecret(text) ? listLabelledSecrets([last.segment]) : [];
+  });
+}
+
+/** The variables in a value that is a secret as a whole. */
+export function listLabelledSecrets(segments: readonly Segment[]): readonly SecretPath[] {
+  return listRenderedSecrets([{ kind: 'text', text: 'password: ' }, ...segments]);
+}
+
+export function isSecretInput(input: Input, isSecret: SecretTest): boolean {
+  return isVariable(input) && isSecret(pathOf(input), { kind: 'unsafe', value: input.text });
+}
+
+/** Gives the destination of a file as it may be printed. */
+export type ShowPath = (write: FileWrite) => string;
+
+/** With `hidesPrivate`, the destination of a task with `diff: false` shows no string that it reads. */
+export function createPathPrinter(
+  { isSecret }: { readonly isSecret: (input: Input) => boolean },
+  hidesPrivate: boolean,
+): ShowPath {
+  return (write) =>
+    publishPath(
+      write,
+      write.isPrivate && hidesPrivate ? ({ kind }) => kind === 'string' : isSecret,
+    );
+}
+
+/** The destination of a file, with the code in place of each value that reads a secret. With `no_log`, only its task is named. */
+export function publishPath(
+  { path, dest = [], isUnlogged, span }: FileWrite,
+  isSecret: (input: Input) => boolean,
+): string {
+  if (isUnlogged === true) return inBrackets(`no_log: dest of ${lineOf(span)}`);
+  return hideValues(path, dest, isSecret);
+}
+
+/** The same for an attribute of a file, such as its owner. */
+export function publishName(
+  segments: readonly Segment[],
+  isSecret: (input: Input) => boolean,
+): string {
+  return hideValues(nameOf(segments), segments, isSecret);
+}
+
+function hideValues(
+  text: string,
+  segments: readonly Segment[],
+  isSecret: (input: Input) => boolean,
+): string {
+  const values = segments.filter((segment) => segment.kind === 'value');
+  let shown = text;
+  for (const value of values) {
+    if (value.text === '' || !listInputs(value.inputs).some(isSecret)) continue;
+    const [copies, code] = [findCopies(shown, value.text), inBrackets(value.written)];
+    // Where the template itself puts the value, the text around it says nothing about the value.
+    const isOnlyInPlace = copies.length <= values.filter(({ text }) => text === value.text).length;
+    shown = isOnlyInPlace
+      ? shown.replaceAll(value.text, () => code)
+      : redactCopies(shown, copies, code);
+  }
+  return shown;
+}
+
+function isVariable({ kind, name }: Input): boolean {
+  return (kind === 'string' || kind === 'scalar') && name !== '';
+}
+
+/** Splits a name such as `peers[0].key`. */
+function pathOf({ name }: Input): Path {
+  return Array.from(name.matchAll(/\[(\d+)\]|"(?:[^"\\]|\\.)*"|[^.[\]"]+/g), ([key, index]) =>
+    index === undefined ? unquoted(key) : Number(index),
+  );
+}

@@ -1,0 +1,101 @@
+/** What people see of the values that change through templates. */
+import { isOldCoreNote } from '../../analysis/templates/notes.js';
+import { memo } from '../../base/data/memo.js';
+import { withoutWrittenSecrets } from '../../base/diagnostics/conceal-plain.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
+import { redacted } from '../../base/secrecy/secrecy.js';
+import { shorten } from '../../base/text/shorten.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { mapScalars } from '../../formats/yaml/walk.js';
+import { contrast, maxValueLength } from '../change-line.js';
+import { joinDerived, joinResults, keyOfWholeResult } from '../derived/collect.js';
+import type { Change, DerivedResult, DerivedValue, Note, TemplateResult } from '../model.js';
+import type { ShownDerived, ShownResult } from '../review.js';
+import type { SecretTest } from '../secret-paths.js';
+import { displayNode } from './display.js';
+import { hideNode } from './hide-variables.js';
+import { explainUnknown, outlineResult } from './outline-results.js';
+
+/** With more different results than this, one of them is shown as an example. */
+const maxResults = 3;
+
+/** For changes that are shown as one. Undefined if no template reads them. */
+export function showDerived(
+  changes: readonly Pick<Change, 'derived' | 'cause'>[],
+  isSecret: SecretTest,
+): ShownDerived | undefined {
+  const values = joinDerived(changes.flatMap(({ derived = [] }) => derived));
+  if (values.length === 0) return undefined;
+  const isInPlays = changes.some(({ cause }) => cause?.plays !== undefined);
+  const notes = values.flatMap((value) => value.notes.filter((note) => !isOldCoreNote(note)));
+  return {
+    isInPlays,
+    movesConnection: values.some(({ isConnection }) => isConnection),
+    results: values.flatMap((value) => showResults(value, isInPlays, isSecret)),
+    notes: [...new Set(notes.map(hideComputedName))],
+  };
+}
+
+function showResults(
+  { name, keys, results }: DerivedValue,
+  isInPlays: boolean,
+  isSecret: SecretTest,
+): readonly ShownResult[] {
+  const [first] = results;
+  const byResult = new Map<string, ShownResult['words']>();
+  const show = (result: DerivedResult): ShownResult => ({
+    name,
+    words: memo(byResult, keyOfWholeResult(result), () => describe(result, keys, isSecret)),
+    hosts: result.hosts,
+  });
+  const joined = joinResults(results, (result) => JSON.stringify(show(result).words), maxResults);
+  if (first === undefined || joined !== undefined) return joined?.map(show) ?? [];
+  // Several plays may report a host.
+  const exampleOf = isInPlays
+    ? new Set(results.flatMap(({ hosts }) => hosts)).size
+    : results.reduce((sum, { hosts }) => sum + hosts.length, 0);
+  return [{ ...show(first), exampleOf }];
+}
+
+function describe(
+  { old, new: current }: DerivedResult,
+  keys: readonly string[],
+  isSecret: SecretTest,
+): ShownResult['words'] {
+  if (old.kind === 'secret' && current.kind === 'secret') return 'may change (secret, not shown)';
+  if ((old.kind === 'unknown' || old.kind === 'secret') && current.kind === 'unknown')
+    return `may change (not known: ${shorten(explainUnknown(current, isSecret), maxValueLength)})`;
+  if (old.kind === 'too-large' && current.kind === 'too-large')
+    return 'different value (too large to show)';
+  const [before, after] = [wordsOf(old, keys, isSecret), wordsOf(current, keys, isSecret)];
+  return before === after ? 'different value (not shown)' : contrast(before, after);
+}
+
+function wordsOf(result: TemplateResult, keys: readonly string[], isSecret: SecretTest): string {
+  switch (result.kind) {
+    case 'value': {
+      const outline = hideNode(outlineResult(result.origin, isSecret), keys, isSecret);
+      // While it is marked as unsafe, text with `{{ … }}` can be recognised as a password.
+      return displayNode(mapScalars(hidePlainSecrets(outline, keys), toPublishedScalar)).words;
+    }
+    case 'unknown':
+      return `(not known: ${explainUnknown(result, isSecret)})`;
+    case 'too-large':
+      return '(too large to show)';
+    case 'omit':
+      return '(omitted)';
+    case 'secret':
+      return redacted;
+  }
+}
+
+/** The text of a template may be a whole configuration file, with `password = …` in it. */
+function toPublishedScalar(node: Node): Node {
+  return node.kind === 'string' || node.kind === 'unsafe'
+    ? { ...node, kind: 'string', value: withoutWrittenSecrets(node.value) }
+    : node;
+}
+
+function hideComputedName({ text, computedName }: Note): string {
+  return computedName === undefined ? text : text.replace(`\`${computedName}\``, redacted);
+}

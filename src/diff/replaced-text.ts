@@ -1,0 +1,28 @@
+/** Hides the copies of the plain text that a reference to a secret replaces, or is replaced by. */
+import { textRedactor } from '../base/secrecy/redact-text.js';
+import { redacted } from '../base/secrecy/secrecy.js';
+import { otherOf, type Both } from './both.js';
+import type { ReplacedText, SideKey } from './model.js';
+
+/** Replaces the copies in a text. Returns the same text if it has none. */
+export type HideCopies = (text: string) => string;
+
+/** Returns the function for each side. A short text, such as `12`, counts only as a whole word. */
+export function createCopyHiders(texts: readonly ReplacedText[]): Both<HideCopies> {
+  const forSide = (key: SideKey): HideCopies => {
+    const hidden = new Set(
+      texts
+        .filter(({ side, isSuspected }) => isSuspected !== true || side !== otherOf(key))
+        .map(({ text }) => text),
+    );
+    if (hidden.size === 0) return (text) => text;
+    const redact = textRedactor(hidden, (text, matches) => [
+      ...matches,
+      ...[...text.matchAll(/(?<![\w.])\w{1,3}(?![\w.])/g)].flatMap(({ 0: word, index }) =>
+        hidden.has(word) ? { start: index, end: index + word.length } : [],
+      ),
+    ]);
+    return (text) => (hidden.has(text) ? redacted : redact(text));
+  };
+  return { old: forSide('old'), new: forSide('new') };
+}

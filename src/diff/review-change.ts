@@ -1,0 +1,319 @@
+/**
+ * The whole way from two sides to a review. `compare` loads the sides and finds their differences, which may hold
+ * secrets. `review` accounts for the changed files and edits, and publishes the result without those secrets.
+ */
+import { basename } from 'node:path';
+import { listMissingValues, isOfEncryptedFile } from '../analysis/questions/missing-values.js';
+import type { OpenInventory } from '../ansible/layers/open-inventory.js';
+import { ok, type Result } from '../base/data/result.js';
+import type { Diagnostic, Outcome } from '../base/diagnostics/diagnostic.js';
+import type { GitFailure } from '../base/git/repository.js';
+import type { System } from '../base/platform/system.js';
+import { isNowhere } from '../base/source/source.js';
+import { anyHost } from '../base/text/stand-in-names.js';
+import { withoutUnpicked } from './account/unclaimed-files.js';
+import { accountForChange, type Claimant } from './account-for-change.js';
+import { listLockedFiles } from './account/locked-files.js';
+import { compareLoneInventory } from './account/lone-inventory.js';
+import { listOwnLookups } from './account/own-lookups.js';
+import { compareSearchPaths } from './account/search-paths.js';
+import { mapBoth, type Both } from './both.js';
+import { compareCalls, type CallFindings } from './compare-calls.js';
+import { compareInventories } from './compare.js';
+import {
+  comparePlaybooks,
+  decryptVariables,
+  findExtent,
+  type DiffPlayOptions,
+} from './compare-playbooks.js';
+import {
+  doubtUncompared,
+  toComparison,
+  type Audience,
+  type Comparison,
+  type Doubt,
+} from './comparison.js';
+import { findUses } from './inventory/consumers.js';
+import type { Diff, SideName } from './model.js';
+import { openLoadedSides } from './plays/open-sides.js';
+import type { PlaySide } from './plays/play-side.js';
+import { addUntrackedFiles } from './plays/untracked-files.js';
+import { publish, type ChangesFor } from './publish/publish.js';
+import type { Review } from './review.js';
+import { findLabelledVariables } from './secrets/find-labelled.js';
+import { listTemplates } from './secrets/list-templates.js';
+import { checkExtraFiles } from './sides/extra-files.js';
+import {
+  distinctWarnings,
+  listLeftOut,
+  listPrivate,
+  loadSides,
+  type SideOutcome,
+} from './sides/load-sides.js';
+import type { Origins } from './sides/side-environments.js';
+import { hasUnreadSources, type LoadOptions } from './sides/side.js';
+import { foldStandIns } from './stand-ins/fold-hosts.js';
+import {
+  loadWithStandIns,
+  type SidesWithStandIns,
+  type StandInSettings,
+} from './stand-ins/load-with-stand-ins.js';
+import type { Machine } from './sides/snapshots.js';
+import type { ReviewWork } from './tasks/work-limit.js';
+import { findBumps } from './versions/find-bumps.js';
+import { withGate } from './gate.js';
+import { listWarnings, type WarningRequest } from './list-warnings.js';
+import type { OpenLinter } from './side-linter.js';
+import { mayReachCreatedHosts } from './plays/possible-changes.js';
+
+export interface CompareSettings extends LoadOptions, StandInSettings {
+  /** Folders of inventories that may use the exports; undefined if not requested. */
+  readonly consumers: readonly string[] | undefined;
+  readonly play: DiffPlayOptions;
+  /** Replaces the keyring of `play` if a side is an ordinary inventory, so that both sides read the same files. */
+  readonly openOrdinaryKeyring: DiffPlayOptions['openKeyring'];
+  /** Set for `--fail-on warning`, which compares the findings of `lint`. */
+  readonly openLinter?: OpenLinter | undefined;
+  /** Set if several inventories share the limit on the work. */
+  readonly work?: ReviewWork;
+}
+
+export interface ComparedSides {
+  /** Undefined if a side has errors. */
+  readonly compared:
+    | (Findings & Pick<Claimant, 'origins'> & { readonly hosts: readonly string[] })
+    | undefined;
+  /** The old side comes first. */
+  readonly sides: readonly SideOutcome[];
+}
+
+type Findings = Pick<Claimant, 'claims' | 'evidence'> & { readonly comparison: Comparison };
+
+/** Undefined if the inventory does not exist on either side. `changed` is what Git says, as soon as it knows. */
+export async function compare(
+  { system, analysis }: Machine,
+  origins: Origins,
+  given: CompareSettings,
+  changed: Promise<Result<readonly string[], GitFailure>>,
+): Promise<Result<ComparedSides, GitFailure> | undefined> {
+  const environment = origins.new.environment ?? origins.old.environment;
+  if (environment === undefined) return undefined;
+  const settings = withoutRunning(origins, chooseKeyring(origins, given));
+  const withStandIns = await loadWithStandIns(system, origins, settings, changed);
+  const loaded = withStandIns?.loaded ?? (await loadSides(system, origins, settings));
+  if (!loaded.old.valid || !loaded.new.valid)
+    return ok({ compared: undefined, sides: [loaded.old, loaded.new].map(outcomeOf) });
+  const { consumers: folders } = settings;
+  const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
+  const uses =
+    folders &&
+    findUses(analysis.files, { folders, tree }, environment.typed[0] ?? origins.new.target);
+  if (uses?.ok === false) return uses;
+  const inGit = await changed;
+  if (!inGit.ok) return inGit;
+  const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
+  const names = mapBoth(loaded, ({ name }) => name);
+  const { openLinter, play, work = [] } = settings;
+  const playOptions = { ...play, inGit: inGit.value };
+  const projects = openLoadedSides(system, loaded, origins, playOptions);
+  const completed = addUntrackedFiles(system, projects, origins, playOptions);
+  if (completed) return await compare({ system, analysis }, completed, given, changed);
+  const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
+  const change = { listed: diff, names, inGit: inGit.value, forWarnings, work };
+  const compareAlone = (): Findings =>
+    compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.depth);
+  const { value, diagnostics } = projects
+    ? await compareProjects(system, projects, change, showEditedVariables(play, withStandIns))
+    : { value: compareAlone(), diagnostics: [] };
+  const warnings = [
+    ...diagnostics,
+    ...checkExtraFiles(mapBoth(origins, (origin) => origin.analysis.files)),
+  ];
+  const sides = [
+    outcomeOf(loaded.old),
+    outcomeOf(loaded.new),
+    { name: loaded.new.name, valid: true, diagnostics: warnings, unreadSources: [] },
+  ];
+  const unread = listUnread(system, { origins, projects }, sides, settings.play);
+  const doubts = [...value.comparison.doubts, ...unread, ...(withStandIns?.doubts ?? [])];
+  const { comparison, hosts } = listHosts({ ...value.comparison, doubts }, loaded.new.inventory);
+  return ok({ compared: { ...value, comparison, origins, hosts }, sides });
+}
+
+/** Without hosts, no task may show the effect of a variable, so `--tasks` also compares those of plays and roles. */
+function showEditedVariables(
+  options: DiffPlayOptions,
+  sides: SidesWithStandIns | undefined,
+): DiffPlayOptions {
+  const isNeeded = options.depth === 'tasks' && sides?.editsPlayVariables === true;
+  return isNeeded && options.playbooks.length === 0 ? { ...options, takesAll: true } : options;
+}
+
+/** Adds the hosts of the new side. Stand-ins are shortened to what they say about the unknown ones. */
+function listHosts(
+  comparison: Comparison,
+  inventory: OpenInventory | undefined,
+): { readonly comparison: Comparison; readonly hosts: readonly string[] } {
+  const hosts = inventory?.listHosts() ?? [];
+  const unknownHosts = inventory?.unknownHosts;
+  if (unknownHosts === undefined) return { comparison, hosts };
+  const fold = (entries: Partial<Comparison>): Comparison =>
+    foldStandIns({ ...comparison, ...entries }, unknownHosts, hosts);
+  const { hiding } = comparison;
+  const folded: Comparison['hiding'] = hiding && {
+    ...hiding,
+    describeWith(texts) {
+      const { files, tasks } = fold(hiding.describeWith(texts));
+      return { files, tasks };
+    },
+  };
+  return { comparison: fold({ hiding: folded }), hosts: [anyHost] };
+}
+
+/** The warnings of the sides as doubts. With `--tasks`, an encrypted file is an assumption. */
+function listUnread(
+  system: System,
+  {
+    origins,
+    projects,
+  }: { readonly origins: Origins; readonly projects: Both<PlaySide> | undefined },
+  all: readonly SideOutcome[],
+  { depth }: DiffPlayOptions,
+): readonly Doubt[] {
+  const listLocked = (warning: Diagnostic): readonly Doubt[] =>
+    depth === 'tasks' ? listLockedFiles(origins.new.analysis.files.system, warning, projects) : [];
+  const ofSources = new Set(
+    all.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
+  );
+  const others = distinctWarnings(all).filter(
+    (warning) => listLocked(warning).length === 0 && !ofSources.has(warning.message),
+  );
+  return [
+    ...doubtUncompared(origins.untracked ?? []),
+    ...listLeftOut(system, origins, all),
+    ...listPrivate(system, origins.new),
+    ...distinctWarnings(all).flatMap(listLocked),
+    ...listMissingValues(others).map(doubtValues),
+  ];
+}
+
+const noEntries = { files: [], tasks: [], loadFailures: [], taskNotices: [], readers: [] };
+
+interface ProjectChange {
+  /** The diff of the inventories. */
+  readonly listed: Diff;
+  readonly names: Both<SideName>;
+  /** The paths that Git shows as changed. */
+  readonly inGit: readonly string[];
+  /** Set for `--fail-on warning`. */
+  readonly forWarnings: WarningRequest | undefined;
+  readonly work: ReviewWork;
+}
+
+/** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
+async function compareProjects(
+  system: System,
+  sides: Both<PlaySide>,
+  { listed, names, inGit, forWarnings, work }: ProjectChange,
+  options: DiffPlayOptions,
+): Promise<Outcome<Findings>> {
+  const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
+  const { diff, notices, changed, claims } = value;
+  const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
+  const secrets =
+    options.audience === 'people'
+      ? findLabelledVariables(diff.changes, () => listTemplates(sides, changed.all))
+      : undefined;
+  if (options.depth === 'tasks') await decryptVariables(sides, options.openKeyring);
+  const extent = findExtent(sides, diff, options.depth);
+  const { evidence, doubts, unpicked, ...onHosts }: CallFindings = extent
+    ? compareCalls(sides, {
+        ...changed,
+        files: changed.reachable,
+        changes: [...listed.changes, ...listed.reordered],
+        skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
+        work,
+        extent,
+        findsWarnings: forWarnings !== undefined,
+        diff,
+        uncompared,
+        bumps,
+        secrets,
+      })
+    : { ...noEntries, doubts: doubtUncompared(uncompared), secrets, evidence: undefined };
+  const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
+  const comparesPlays = options.takesAll || options.playbooks.length > 0;
+  const readsRoles = comparesPlays || options.depth !== 'values' || changed.reachable.length > 0;
+  const comparison: Comparison = {
+    ...diff,
+    ...onHosts,
+    warnings: undefined,
+    replacedTexts: (onHosts.hiding ?? diff).replacedTexts,
+    names,
+    depth: options.depth,
+    comparesPlays,
+    notices,
+    mayReachCreatedHosts:
+      options.depth !== 'values' && mayReachCreatedHosts(sides.new, diff.changes),
+    doubts: [
+      ...doubts,
+      ...(readsRoles ? compareSearchPaths(sides) : []),
+      ...bumps.map(({ change }): Doubt => ({ kind: 'version-change', ...change })),
+      ...lookups.map((name): Doubt => ({ kind: 'own-lookup', name })),
+    ],
+    idleEdits: [],
+  };
+  const compared = { comparison, changed, ofCalls: onHosts.warnings ?? [] };
+  const warnings = forWarnings && (await listWarnings(sides, forWarnings, compared));
+  const uses = withoutUnpicked(sides, { claims, evidence }, unpicked);
+  return { value: { comparison: { ...comparison, warnings }, ...uses }, diagnostics };
+}
+
+/** For one inventory. With several, `publishSeveral` takes what `accountForChange` says about all of them. */
+export function review<Reader extends Audience>(
+  system: System,
+  compared: NonNullable<ComparedSides['compared']>,
+  { depth, failOn }: DiffPlayOptions,
+  audience: Reader,
+): Review<ChangesFor<Reader>> {
+  const { comparison, hosts } = compared;
+  const { doubts, idleEdits } = accountForChange(system, [compared], depth, hosts);
+  const shown = publish(
+    { ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits },
+    audience,
+  );
+  return failOn ? withGate(shown, failOn) : shown;
+}
+
+/** With `--without-hosts`, no source runs, even if it gets no stand-ins. Without such a source, nothing changes. */
+export function withoutRunning(origins: Origins, settings: CompareSettings): CompareSettings {
+  if (settings.standIns !== 'accepted' || !settings.open.runsSources) return settings;
+  const open = { ...settings.open, runsSources: false };
+  const wouldRun = [origins.old, origins.new].some((origin) => hasUnreadSources(origin, open));
+  return wouldRun ? { ...settings, open } : settings;
+}
+
+function chooseKeyring(origins: Origins, settings: CompareSettings): CompareSettings {
+  const isOrdinary = [origins.old, origins.new].some(
+    ({ environment }) => environment?.typed.length === 0,
+  );
+  const openKeyring = isOrdinary ? settings.openOrdinaryKeyring : settings.play.openKeyring;
+  return { ...settings, play: { ...settings.play, openKeyring } };
+}
+
+function outcomeOf({ name, valid, diagnostics, unreadSources }: SideOutcome): SideOutcome {
+  return { name, valid, diagnostics, unreadSources };
+}
+
+function doubtValues(warning: Diagnostic): Doubt {
+  const { span, help, message } = warning;
+  return {
+    kind: 'unread-values',
+    warning:
+      isNowhere(span) || message.includes(basename(span.source.path))
+        ? message
+        : `${span.source.name}: ${message}`,
+    help,
+    encryptedFile: isOfEncryptedFile(warning) ? span.source.name : undefined,
+  };
+}

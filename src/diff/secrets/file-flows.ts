@@ -1,0 +1,157 @@
+/** Where one file puts the values of variables: after the label of a secret, or into another variable. */
+import { basename } from 'node:path';
+import { pushAll } from '../../base/data/arrays.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { WrittenSecret } from '../../base/secrecy/nested-secrets.js';
+import { endsWithSecret, isSecretFile, secretFileLabel } from '../../base/secrecy/secret-files.js';
+import { findWrittenSecrets } from '../../base/secrecy/written-secrets.js';
+import { overlappingRanges, type OffsetRange } from '../../base/source/ranges.js';
+import type { Source } from '../../base/source/source.js';
+import { outlineTokens, type Outline } from '../../base/yaml-tokens/outline.js';
+import { unquoted } from '../../base/yaml-tokens/scalars.js';
+import { scanTokens } from '../../base/yaml-tokens/tokens.js';
+import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
+import { overlap, unnamedLabel, type SecretPath } from '../secret-paths.js';
+import { readOutputs, type TemplateOutputs } from './template-outputs.js';
+
+/** `target: "{{ source }}"`. */
+export interface Flow {
+  readonly target: ValueKeys;
+  readonly source: ValueKeys;
+}
+
+/** The flow of a list's items into the variable of a task's loop. */
+interface Loop extends Flow {
+  /** The secrets in the task itself. */
+  readonly secrets: readonly SecretPath[];
+  /** The words of the task that may be the base name of its template or of the file that it includes. */
+  readonly fileNames: readonly string[];
+}
+
+export interface FileFlows {
+  readonly secrets: readonly SecretPath[];
+  readonly flows: readonly Flow[];
+  readonly loops: readonly Loop[];
+}
+
+/** The part of the source of a flow that becomes a secret in its target, if any does. */
+export function traceBack({ target, source }: Flow, { keys, label }: SecretPath): SecretPath | [] {
+  return overlap(target, keys) ? { keys: [...source, ...keys.slice(target.length)], label } : [];
+}
+
+/** A file with `{{ … }}`. */
+export interface TemplatedFile extends Source {
+  /** Set for a file in `templates/`, which is text even if it is named like YAML. */
+  readonly isInTemplates?: boolean;
+  /** Set if a task writes it to a file whose name calls it a secret. */
+  readonly isSecret?: boolean;
+}
+
+function isTemplate({ path, isInTemplates, isSecret }: TemplatedFile): boolean {
+  return isInTemplates === true || isSecret === true || path.endsWith('.j2');
+}
+
+/** Splits a YAML file into its variables, tasks or plays, so that only those with a name need to be read. */
+export function splitFile(source: TemplatedFile): readonly TemplatedFile[] {
+  const { path, text } = source;
+  if (isTemplate(source) || !/\.ya?ml$/.test(path) || /: \*\w/.test(text)) return [source];
+  const parts = text.split(/^\w+:/m.test(text) ? /\n(?=\w+:\s)/ : /\n(?=- )/);
+  return parts.flatMap((part) => (part.includes('{{') ? { ...source, text: part } : []));
+}
+
+export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): FileFlows => {
+  const { path, text } = file;
+  const outputs = readOutputs(text);
+  const { filled, listWritten } = outputs;
+  // A string in double quotes may hold a whole file, and a secret ends with its line there too.
+  const lines = filled.replaceAll('\\n', '\n\n');
+  const whole = { key: secretFileLabel, start: 0, end: lines.length };
+  const written = [
+    ...findWrittenSecrets(lines),
+    ...(isTemplate(file) && (file.isSecret === true || isSecretFile(path)) ? [whole] : []),
+  ]
+    .flatMap((secret) => (secret.key === secretFileLabel ? listLastOutputs(lines, secret) : secret))
+    .sort((left, right) => left.start - right.start);
+  const toPaths = ({
+    key = '',
+    ...range
+  }: OffsetRange & { readonly key?: string }): readonly SecretPath[] =>
+    listWritten(range).map((keys) => ({ keys, label: key || unnamedLabel }));
+  const secretsIn = (range: OffsetRange): readonly SecretPath[] =>
+    overlappingRanges(written, range).flatMap(toPaths);
+  const flows: Flow[] = [];
+  const loops: Loop[] = [];
+  const definitions: OffsetRange[] = [];
+  /** `target` is undefined outside the definitions of variables. */
+  const visit = (value: Outline, target: ValueKeys | undefined): void => {
+    if (target === undefined) pushAll(loops, listLoops(value, outputs, secretsIn));
+    else
+      for (const source of value.scalars.filter(outputs.endsWithOutputs).flatMap(listWritten))
+        flows.push({ target, source });
+    if (target !== undefined) pushAll(definitions, value.scalars);
+    const above = definesVariables(value) ? [] : target;
+    for (const part of value.parts) {
+      const isTaskOrPlay = above?.length === 0 && part.key === undefined;
+      visit(part, above === undefined || isTaskOrPlay ? undefined : [...above, part.key ?? null]);
+    }
+  };
+  if (!isTemplate(file)) visit(outlineTokens(filled, scanTokens(filled)), []);
+  // The variable `api_token: "ci-{{ region }}"` is a secret, but that does not make `region` one.
+  const isComposed = (secret: OffsetRange): boolean =>
+    overlappingRanges(definitions, secret).some(({ start }) => start >= secret.start - 1) &&
+    !outputs.endsWithOutputs(secret);
+  return {
+    secrets: written.filter((secret) => !isComposed(secret)).flatMap(toPaths),
+    flows,
+    loops,
+  };
+});
+
+/** The secrets in the content of a file that its name calls a secret: the last output of each line. */
+function listLastOutputs(text: string, content: WrittenSecret): readonly WrittenSecret[] {
+  return [...text.slice(content.start, content.end).matchAll(/.+/g)].flatMap(
+    ({ 0: line, index }) => {
+      const [start, last] = [content.start + index, line.lastIndexOf('Output')];
+      return last >= 0 && endsWithSecret(line)
+        ? { ...content, start: start + last, end: start + line.length }
+        : [];
+    },
+  );
+}
+
+function definesVariables({ key, parts }: Outline): boolean {
+  return key === undefined
+    ? parts.some((part) => part.key === 'role')
+    : /^vars$|(?:^|\.)set_fact$/.test(key);
+}
+
+function listLoops(
+  task: Outline,
+  { filled, listWritten }: TemplateOutputs,
+  secretsIn: (range: OffsetRange) => readonly SecretPath[],
+): readonly Loop[] {
+  const loop = task.parts.find(({ key = '' }) => /^(?:loop|with_(?:items|list|dict))$/.test(key));
+  if (loop === undefined) return [];
+  const textOf = ({ start, end }: OffsetRange): string => unquoted(filled.slice(start, end));
+  const control = task.parts.find(({ key }) => key === 'loop_control');
+  const [name = 'item'] =
+    control?.parts.find(({ key }) => key === 'loop_var')?.scalars.map(textOf) ?? [];
+  const scalars = listScalars(task);
+  const secrets = scalars.flatMap(secretsIn);
+  const fileNames = scalars
+    .flatMap((scalar) => textOf(scalar).split(/[\s=]/))
+    .map((word) => basename(word));
+  // In a loop over a map, the values are in `item.value`.
+  return loop.scalars.flatMap(listWritten).flatMap((keys) =>
+    [[name], [name, 'value']].map((target) => ({
+      target,
+      source: [...keys, null],
+      secrets,
+      fileNames,
+    })),
+  );
+}
+
+function listScalars({ scalars, parts }: Outline): readonly OffsetRange[] {
+  return [...scalars, ...parts.flatMap(listScalars)];
+}

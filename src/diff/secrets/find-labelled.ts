@@ -1,0 +1,116 @@
+/**
+ * Finds the changed variables that a template writes after the label of a secret, as in
+ * `PrivateKey = {{ wg_key }}`, also by way of other variables. No play is traced and nothing is
+ * rendered: any template of the project counts, whichever hosts get it.
+ */
+import { basename } from 'node:path';
+import { wordSearcher } from '../../analysis/playbooks/word-search.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
+import type { Source } from '../../base/source/source.js';
+import type { Change } from '../model.js';
+import { readFlows, splitFile, traceBack, type Flow } from './file-flows.js';
+import { holdsPlainText } from '../inventory/compared-values.js';
+import { variablePathOf, type SecretPath } from '../secret-paths.js';
+import { listSecretTemplates } from './secret-templates.js';
+import { listTags } from './template-outputs.js';
+
+/** `listTemplates` is called only if the changes show a string or number. */
+export function findLabelledVariables(
+  changes: readonly Change[],
+  listTemplates: () => readonly Source[],
+): readonly SecretPath[] {
+  return findLabelledNames(changes.flatMap(listShownNames), listTemplates);
+}
+
+/** The same for the names of variables. `listTemplates` is called only if there are any. */
+export function findLabelledNames(
+  shown: readonly string[],
+  listTemplates: () => readonly Source[],
+): readonly SecretPath[] {
+  const names = new Set(shown);
+  if (names.size === 0) return [];
+  const files = listTemplates();
+  const secretTemplates = listSecretTemplates(files);
+  const sources = files
+    .filter(({ text }) => text.includes('{{'))
+    .map((file) => (secretTemplates.has(basename(file.path)) ? { ...file, isSecret: true } : file))
+    .flatMap(splitFile);
+  const { search } = wordSearcher(sources.map(({ text }) => text));
+  const byFileName = once(() => groupedBy(sources, ({ path }) => basename(path)));
+  const secrets: SecretPath[] = [];
+  const flows: Flow[] = [];
+  for (const name of names)
+    for (const file of search(name)
+      .flatMap((index) => sources[index] ?? [])
+      .filter((source) => listCodeWords(source).has(name))
+      .map(indexByName)) {
+      pushAll(secrets, file.secrets.get(name) ?? []);
+      for (const flow of file.flows.get(name) ?? []) {
+        const [target] = flow.target;
+        flows.push(flow);
+        if (typeof target === 'string') names.add(target);
+      }
+      for (const loop of file.loops.get(name) ?? []) {
+        const named = loop.fileNames.flatMap((fileName) => byFileName().get(fileName) ?? []);
+        const inLoop = [...loop.secrets, ...named.flatMap((source) => readFlows(source).secrets)];
+        pushAll(
+          secrets,
+          inLoop.flatMap((secret) => traceBack(loop, secret)),
+        );
+      }
+    }
+  return withSources(secrets, flows);
+}
+
+function listShownNames(change: Change): readonly string[] {
+  const values = [change.old?.value, change.new?.value];
+  return [
+    ...values.flatMap((value) =>
+      value?.kind === 'node' && holdsPlainText(value.node)
+        ? variablePathOf(change, value.keys).slice(0, 1)
+        : [],
+    ),
+    ...(change.derived ?? []).flatMap(({ keys }) => keys.slice(0, 1)),
+  ];
+}
+
+/** The words inside the tags of a file. Most files that have a common word have it only in their text. */
+const listCodeWords = /* @__PURE__ */ oncePerObject(
+  ({ text }: Source): ReadonlySet<string> =>
+    new Set(listTags(text).flatMap(({ start, end }) => text.slice(start, end).match(/\w+/g) ?? [])),
+);
+
+const indexByName = /* @__PURE__ */ oncePerObject((file: Source) => {
+  const { secrets, flows, loops } = readFlows(file);
+  return {
+    secrets: groupedBy(secrets, ({ keys }) => keys[0]),
+    flows: groupedBy(flows, ({ source }) => source[0]),
+    loops: groupedBy(loops, ({ source }) => source[0]),
+  };
+});
+
+/** Definitions that refer to each other give ever more paths. Past this number, the whole variable counts. */
+const maxPaths = 100;
+
+/** Adds the variables from which the secrets get their values. */
+function withSources(
+  secrets: readonly SecretPath[],
+  flows: readonly Flow[],
+): readonly SecretPath[] {
+  const byTarget = groupedBy(flows, ({ target }) => target[0]);
+  const all = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
+  const counts = new Map<unknown, number>();
+  for (const secret of all.values())
+    for (const origin of byTarget
+      .get(secret.keys[0] ?? null)
+      ?.flatMap((flow) => traceBack(flow, secret)) ?? []) {
+      if (all.has(JSON.stringify(origin))) continue;
+      const count = counts.get(origin.keys[0]) ?? 0;
+      const added = count < maxPaths ? origin : { ...origin, keys: origin.keys.slice(0, 1) };
+      counts.set(origin.keys[0], count + 1);
+      all.set(JSON.stringify(added), added);
+    }
+  return [...all.values()];
+}

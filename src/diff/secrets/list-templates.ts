@@ -1,0 +1,76 @@
+/** The files of a project that have `{{ … }}` or may name a destination: templates, tasks and variables. */
+import { join } from 'node:path';
+import type { Files } from '../../ansible/files/files.js';
+import { listRolesPaths } from '../../analysis/playbooks/locations.js';
+import { maxEntries, maxLength } from '../../analysis/playbooks/project-files.js';
+import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import type { Source } from '../../base/source/source.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import type { TemplatedFile } from './file-flows.js';
+import type { Both } from '../both.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { liesIn, type ProjectPlace } from '../../ansible/files/path-kind.js';
+
+/** Those of the new side, and the old versions of the changed ones. */
+export function listTemplates(
+  sides: Both<PlaySide>,
+  changed: readonly ChangedFile[],
+): readonly TemplatedFile[] {
+  const {
+    inventory: { files },
+    root,
+  } = sides.new;
+  const ofInventories = [sides.old, sides.new].flatMap(({ side, inventory }) => [
+    ...inventory.sourceFiles,
+    ...[...side.documents, ...(side.templates?.values() ?? [])].map(({ source }) => source),
+  ]);
+  const sources = new Set([
+    ...ofInventories.map((source) => markTemplate({ files, root }, source)),
+    ...files.keep(listPaths, root, () => readAll({ files, root }, listPaths(files, root))),
+    ...readAll(
+      { files: sides.old.inventory.files, root: sides.old.root },
+      changed.map(({ old }) => old),
+    ),
+  ]);
+  return [...sources].filter(({ text }) => text.includes('{{') || text.includes('dest'));
+}
+
+/** Documentation, images and archives. */
+const neverRendered =
+  /\.(?:md|rst|adoc|png|jpe?g|gif|ico|svg|pdf|t?gz|xz|bz2|zip|tar|rpm|deb|jar|pub|asc)$/i;
+
+function readAll(
+  place: { files: Files; root: string },
+  paths: readonly string[],
+): readonly TemplatedFile[] {
+  return paths.flatMap((path) => {
+    const source = neverRendered.test(path) ? undefined : place.files.read(path, maxLength);
+    return source?.ok === true ? markTemplate(place, source.value) : [];
+  });
+}
+
+function markTemplate(place: ProjectPlace, source: Source): TemplatedFile {
+  return liesIn(place, source.path, 'templates') ? { ...source, isInTemplates: true } : source;
+}
+
+/** A walk passes over folders of variables and hidden templates, such as `.env.j2`, so these are added. */
+function listPaths(files: Files, root: string): readonly string[] {
+  const { system } = files;
+  const folders = [root];
+  const skipsFolder = (folder: string): boolean => {
+    folders.push(folder);
+    return false;
+  };
+  const roots = [root, ...listRolesPaths(system, files.config())];
+  const walked = files.walk(roots, { maxEntries, skipsFolder }).files;
+  const skipped = folders.flatMap((folder) =>
+    (system.listFolder(folder) ?? [])
+      .filter((name) =>
+        name.startsWith('.')
+          ? name.endsWith('.j2') || liesIn({ files, root }, join(folder, name), 'templates')
+          : varsKinds.some((kind) => kind === name),
+      )
+      .map((name) => join(folder, name)),
+  );
+  return [...walked, ...skipped, ...files.walk(skipped, { maxEntries }).files];
+}

@@ -1,0 +1,118 @@
+/** What the `{{ … }}` of a text may write, judged from the text alone. */
+import { openTemplates } from '../../formats/jinja/expressions.js';
+import { scanJinja, type JinjaToken, type ValueKeys } from '../../formats/jinja/scan-jinja.js';
+import { once } from '../../base/data/memo.js';
+import type { OffsetRange } from '../../base/source/ranges.js';
+import { namesFetchedSecret } from '../../base/secrecy/fetched-secrets.js';
+
+export interface TemplateOutputs {
+  /** The text without statements and comments, and with a plain word for each `{{ … }}`. */
+  readonly filled: string;
+  /** The variables that may be written in a range of `filled`, except those that only name a secret. */
+  readonly listWritten: (range: OffsetRange) => readonly ValueKeys[];
+  /** Whether the last word of a range has nothing but outputs, as in `Bearer {{ key }}`. */
+  readonly endsWithOutputs: (range: OffsetRange) => boolean;
+}
+
+/** Maps the names that `for` and `set` bind to the variables that they stand for. */
+type Locals = ReadonlyMap<string, readonly ValueKeys[]>;
+
+/** Limits the locals, and the variables behind each, so that the work stays linear. */
+const maxFollowed = 64;
+
+export function readOutputs(text: string): TemplateOutputs {
+  const outputs: (() => readonly ValueKeys[])[] = [];
+  let locals: Locals = new Map();
+  let filled = '';
+  let offset = 0;
+  for (const { start, end } of listTags(text)) {
+    const code = text.slice(start + 2, end - 2).replaceAll(/^[-+]|-$/g, '');
+    const visible = locals;
+    filled += text.slice(offset, start);
+    offset = end;
+    if (text[start + 1] === '%') locals = bind(code, locals);
+    if (text[start + 1] !== '{') continue;
+    filled += `Output${outputs.length}Z`;
+    outputs.push(once(() => listGiven(code, visible)));
+  }
+  filled += text.slice(offset);
+  return {
+    filled,
+    endsWithOutputs: ({ start, end }) =>
+      /(?<![^\s"'])(?:Output\d+Z)+[\s"']*$/.test(filled.slice(start, end)),
+    listWritten: ({ start, end }) =>
+      [...filled.slice(start, end).matchAll(/Output(\d+)Z/g)].flatMap((match) => {
+        const place = { start: start + match.index, end: start + match.index + match[0].length };
+        return namesFetchedSecret(filled, place) ? [] : (outputs[Number(match[1])]?.() ?? []);
+      }),
+  };
+}
+
+/** After a tag that Jinja cannot read, as in a comment of YAML, only those on one line are found. */
+export function listTags(text: string): readonly OffsetRange[] {
+  return openTemplates(text).flatMap(({ start, end }) =>
+    end < Infinity
+      ? { start, end }
+      : [...text.slice(start).matchAll(/\{[{%](?:(?!\{[{%]).){0,1000}?[}%]\}/g)].map(
+          ({ 0: tag, index }) => ({ start: start + index, end: start + index + tag.length }),
+        ),
+  );
+}
+
+const binding = /^\s*(?:for[\s(]+(?:\w+\s*,\s*)?(\w+)[\s)]+in\b|(?:set|with)\s+(\w+)\s*=)/;
+
+function bind(statement: string, locals: Locals): Locals {
+  const [head, item, name = item] = binding.exec(statement) ?? [];
+  if (head === undefined || name === undefined) return locals;
+  const given = listGiven(statement.slice(head.length), locals).slice(0, maxFollowed);
+  const paths = item === undefined ? given : given.map((keys) => [...keys, null]);
+  return new Map([...locals].slice(-maxFollowed)).set(name, paths);
+}
+
+/** The calls whose arguments can become their result. */
+const passesArguments = /^(?:default|d|ternary|format|combine|union)$/;
+
+/**
+ * The variables whose values can become the result of an expression. Those that only choose it are
+ * left out, such as `stage` in `keys[stage]`, in a condition, and in the arguments of a lookup.
+ */
+function listGiven(code: string, locals: Locals): readonly ValueKeys[] {
+  const tokens = scanJinja(code, 'expression');
+  const paths: ValueKeys[] = [];
+  const outermost: Level = { gives: true, isCondition: false };
+  const brackets = [outermost];
+  for (const [index, { kind, text, keys }] of tokens.entries()) {
+    if (/^[)\]}]$/.test(text)) brackets.pop();
+    const level = brackets.at(-1) ?? outermost;
+    if (text === 'if' || text === 'else') level.isCondition = text === 'if';
+    if (/^[([{]$/.test(text))
+      brackets.push({ gives: isGiving(level) && passesOn(tokens[index - 1]), isCondition: false });
+    // A string with keys names a variable or a part of one, as in `lookup('vars', 'name')`.
+    const around = kind === 'string' ? (brackets.at(-2) ?? outermost) : level;
+    if (keys === undefined || !isGiving(around)) continue;
+    if (kind !== 'variable' && paths.at(-1)?.[0] === keys[0]) paths.pop();
+    if (!/^(?:[=!]=|is|in)$/.test(tokens[index + 1]?.text ?? '')) paths.push(keys);
+  }
+  return paths.flatMap(
+    (keys) => locals.get(keys[0] ?? '')?.map((bound) => [...bound, ...keys.slice(1)]) ?? [keys],
+  );
+}
+
+/** The inside of one pair of brackets, or the whole expression. */
+interface Level {
+  readonly gives: boolean;
+  /** True between `if` and `else`. */
+  isCondition: boolean;
+}
+
+function isGiving({ gives, isCondition }: Level): boolean {
+  return gives && !isCondition;
+}
+
+/** Whether the bracket after a token holds values that can become the result. */
+function passesOn(previous: JinjaToken | undefined): boolean {
+  if (previous === undefined || previous.kind === 'keyword') return true;
+  return previous.kind === 'operator'
+    ? !/^[)\]]$/.test(previous.text)
+    : passesArguments.test(previous.text);
+}

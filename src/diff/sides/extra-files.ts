@@ -1,0 +1,58 @@
+/** The files of `-e @FILE` that a side of `diff` lacks. */
+import type { Files } from '../../ansible/files/files.js';
+import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { RevisionTree } from '../../base/git/revision-tree.js';
+import { trackingOf } from '../../base/git/tracking.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { startOf } from '../../base/source/source.js';
+import { otherOf, type Both } from '../both.js';
+
+/** The files that neither a revision nor the index has, such as one that a step of CI has written. */
+export async function listUntrackedExtraFiles(
+  disk: Files,
+  revisions: readonly RevisionTree[],
+): Promise<ReadonlySet<string>> {
+  const untracked = new Set<string>();
+  for (const path of listExtraFiles(disk)) {
+    if (revisions.some(({ system }) => system.kindOf(path) !== undefined)) continue;
+    if ((await trackingOf(disk.machine, path))?.state !== 'tracked') untracked.add(path);
+  }
+  return untracked;
+}
+
+/** Lets a revision read some files from the disk. No folder lists them. */
+export function withFilesOfDisk(
+  tree: RevisionTree,
+  disk: System,
+  paths: ReadonlySet<string>,
+): RevisionTree {
+  if (paths.size === 0) return tree;
+  const pick = (path: string): System => (paths.has(path) ? disk : tree.system);
+  const system = overlay(tree.system, {
+    readFile: (path) => pick(path).readFile(path),
+    stampOf: (path) => pick(path).stampOf(path),
+    kindOf: (path) => pick(path).kindOf(path),
+  });
+  return { ...tree, system };
+}
+
+/**
+ * One warning for each file that is not on both sides. If a change adds the file of `-e @release.yml`, the old side goes
+ * without it.
+ */
+export function checkExtraFiles(sides: Both<Files>): readonly Diagnostic[] {
+  return listExtraFiles(sides.new).flatMap((path) => {
+    const [lacking, other] = (['old', 'new'] as const).filter((key) => !sides[key].read(path).ok);
+    if (lacking === undefined) return [];
+    const name = displayName(sides.new.system, path);
+    const message =
+      other === undefined
+        ? `only the ${otherOf(lacking)} side has \`${name}\`, so the ${lacking} side is read without this file of \`-e\``
+        : `neither side has \`${name}\`, which Git tracks, so both are read without this file of \`-e\``;
+    return diagnostic('ansible/uncertain-value', startOf({ path, name, text: '' }), message, {
+      help: 'to use it for both sides, pass a copy that Git does not track',
+    });
+  });
+}

@@ -1,0 +1,54 @@
+/** Gives a revision the roles and collections that are installed in the work tree, where Git ignores them. */
+import { basename, dirname, sep } from 'node:path';
+import { memo } from '../../base/data/memo.js';
+import type { RevisionTree } from '../../base/git/revision-tree.js';
+import type { IgnoreTest } from '../../base/git/unignored-tree.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { looksLikeRole } from '../../ansible/files/role-folder.js';
+
+export interface InstalledRoles {
+  readonly tree: RevisionTree;
+  /** Whether an absolute path is in one of them. */
+  readonly isInstalled: (path: string) => boolean;
+}
+
+/** A role that the revision has itself is never completed from the disk. */
+export function addInstalledRoles(
+  tree: RevisionTree,
+  disk: System,
+  isIgnored: IgnoreTest,
+): InstalledRoles {
+  const { system } = tree;
+  const answers = new Map<string, boolean>();
+  const isInstalled = (path: string): boolean =>
+    isIgnored(path) &&
+    memo(
+      answers,
+      path,
+      () =>
+        isInstalled(dirname(path)) ||
+        (isRoleOrCollection(disk, path) && system.kindOf(path) === undefined),
+    );
+  const listInstalled = (folder: string): readonly string[] =>
+    disk.listFolder(folder)?.filter((name) => isInstalled(folder + sep + name)) ?? [];
+  const pick = (path: string): System => (isInstalled(path) ? disk : system);
+  const withInstalled = overlay(system, {
+    readFile: (path) => pick(path).readFile(path),
+    stampOf: (path) => pick(path).stampOf(path),
+    realPath: (path) => pick(path).realPath(path),
+    kindOf: (path) =>
+      pick(path).kindOf(path) ?? (listInstalled(path).length > 0 ? 'folder' : undefined),
+    listFolder(folder) {
+      const [own, added] = [system.listFolder(folder), listInstalled(folder)];
+      return added.length === 0 ? own : [...new Set([...(own ?? []), ...added])].sort();
+    },
+  });
+  return { tree: { ...tree, system: withInstalled, isInstalled }, isInstalled };
+}
+
+function isRoleOrCollection(disk: System, path: string): boolean {
+  if (disk.kindOf(path) !== 'folder') return false;
+  if (basename(dirname(dirname(path))) === 'ansible_collections') return true;
+  if (basename(dirname(path)) === 'roles') return true;
+  return looksLikeRole(disk, path);
+}

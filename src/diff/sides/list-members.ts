@@ -1,0 +1,98 @@
+/** Lists the inventories that the operands of a `diff` of several stand for on one side. */
+import type { Environment } from '../../ansible/environments/environment.js';
+import { listSourceFiles } from '../../ansible/environments/source-folders.js';
+import type { Files } from '../../ansible/files/files.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { GitFailure } from '../../base/git/repository.js';
+import { expandOperands, type Operands } from '../../analysis/discover/expand-operands.js';
+import { locateQuietly } from '../../analysis/discover/locate-quietly.js';
+import { ordinaryMember, type Member } from '../../analysis/discover/member.js';
+import { awaitBoth, type Both } from '../both.js';
+import { describeAmbiguity } from './side-environments.js';
+import type { Machine, Snapshot } from './snapshots.js';
+
+export interface Search extends Omit<Operands, 'locate'> {
+  /** Gives the environments of a folder in which the search finds none. */
+  readonly assume?: ((files: Files, folder: string) => readonly Environment[]) | undefined;
+}
+
+/** `isEmpty` is true if an operand leads to no inventory. */
+export type SearchFailure = GitFailure & { readonly isEmpty?: boolean };
+
+interface Listing {
+  readonly members: readonly Member[];
+  /** False if an operand leads to no inventory. */
+  readonly isComplete: boolean;
+  readonly failure: GitFailure | undefined;
+}
+
+export async function listMembers(
+  { analysis }: Pick<Snapshot, 'analysis'>,
+  search: Search,
+): Promise<Listing> {
+  const { files } = analysis;
+  const { system } = files;
+  let failure: GitFailure | undefined;
+  const locate = locateQuietly(system, (notFound) => {
+    if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
+  });
+  const expanded = await expandOperands(analysis, { ...search, locate, takesOrdinary: true });
+  const [folder = '', other] = search.operands;
+  const isEmptyFolder =
+    expanded.value.length === 0 && other === undefined && system.kindOf(folder) === 'folder';
+  const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
+  const all = [...expanded.value, ...assumed.map((each) => ordinaryMember(system, each))];
+  const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);
+  return { members, isComplete: expanded.diagnostics.length === 0 || assumed.length > 0, failure };
+}
+
+/** A value of `-i` that Git ignores is looked up on this machine, where it is one inventory and is not searched. */
+export async function listWithIgnored(
+  machine: Machine,
+  snapshot: Snapshot,
+  search: Search,
+): Promise<Listing> {
+  const listing = await listMembers(snapshot, search);
+  if (listing.isComplete) return listing;
+  const { operands, flagCount = 0 } = search;
+  const ignored = operands.slice(0, flagCount).filter((operand) => {
+    const paths = listSourceFiles(machine.analysis.files.system, [operand]);
+    return paths.length > 0 && paths.every((path) => snapshot.isIgnored?.(path) === true);
+  });
+  if (ignored.length === 0) return listing;
+  if (!search.isRecursive || operands.every((path) => machine.system.kindOf(path) === 'file'))
+    return await listMembers(machine, search);
+  const others = operands.filter((path) => !ignored.includes(path));
+  const listings = await Promise.all([
+    listMembers(snapshot, { ...search, operands: others, flagCount: flagCount - ignored.length }),
+    listMembers(machine, { ...search, operands: ignored, isRecursive: false }),
+  ]);
+  return {
+    members: listings.flatMap(({ members }) => members),
+    isComplete: listings.every(({ isComplete }) => isComplete),
+    failure: listing.failure,
+  };
+}
+
+/** `words` are the operands as the user wrote them. */
+export async function findEmptyOperand(
+  machine: Machine,
+  snapshots: Both<Snapshot>,
+  search: Search,
+  words: readonly string[],
+): Promise<SearchFailure | undefined> {
+  for (const [index, operand] of search.operands.entries()) {
+    const flagCount = index < (search.flagCount ?? 0) ? 1 : 0;
+    const assume = search.operands.length === 1 ? search.assume : undefined;
+    const listed = await awaitBoth(snapshots, (snapshot) =>
+      listWithIgnored(machine, snapshot, { ...search, operands: [operand], flagCount, assume }),
+    );
+    if (listed.old.isComplete || listed.new.isComplete) continue;
+    return {
+      problem: `no inventory found at \`${words[index] ?? ''}\` on either side`,
+      help: search.isRecursive ? undefined : 'use --recursive to search subfolders',
+      isEmpty: true,
+    };
+  }
+  return undefined;
+}

@@ -1,0 +1,89 @@
+/** Loads both sides of one inventory, and lists what they could not read. */
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { formatLocation } from '../../base/source/position.js';
+import { startOf } from '../../base/source/source.js';
+import { awaitBoth, type Both } from '../both.js';
+import type { Doubt } from '../comparison.js';
+import type { SideKey } from '../model.js';
+import { listBrokenOnOneSide } from './broken-vars.js';
+import type { Origins } from './side-environments.js';
+import { loadSide, type LoadedSide, type LoadOptions, type SideOrigin } from './side.js';
+
+export type SideOutcome = Omit<LoadedSide, 'side' | 'inventory'>;
+
+/** What a typed inventory has replaced need not be readable. The typed one then counts as added. */
+export async function loadSides(
+  system: System,
+  origins: Both<SideOrigin>,
+  options: LoadOptions,
+): Promise<Both<LoadedSide>> {
+  const sides = await loadBoth(system, origins, options);
+  const [old, current] = [origins.old.environment, origins.new.environment];
+  const isOptional = old?.typed.length === 0 && old.origin !== 'named';
+  const successor = current?.typed[0];
+  const error = sides.old.diagnostics.find(({ severity }) => severity === 'error');
+  if (!isOptional || successor === undefined || error === undefined) return sides;
+  const absent = { ...origins.old, target: successor, environment: undefined };
+  const message = `\`${sides.old.name.path}\` is not compared: ${error.message}`;
+  const span = startOf({ path: old.sources[0] ?? '', name: sides.old.name.path, text: '' });
+  const warnings = [diagnostic('ansible/uncertain-value', span, message)];
+  const empty = await loadSide(system, absent, options);
+  return { ...sides, old: { ...empty, diagnostics: warnings, unreadSources: warnings } };
+}
+
+/** For the gate, a file of variables that only one side cannot load is a finding of the review, and no error of that side. */
+async function loadBoth(
+  system: System,
+  origins: Both<SideOrigin>,
+  options: LoadOptions,
+): Promise<Both<LoadedSide>> {
+  const sides = await awaitBoth(origins, (origin) => loadSide(system, origin, options));
+  if (options.play.failOn === undefined || (sides.old.valid && sides.new.valid)) return sides;
+  const broken = listBrokenOnOneSide(origins, options);
+  const loadAgain = async (key: SideKey): Promise<LoadedSide> => {
+    if (sides[key].valid || broken[key].length === 0) return sides[key];
+    const open = { ...options.open, emptiedFiles: broken[key] };
+    return await loadSide(system, origins[key], { ...options, open });
+  };
+  return await awaitBoth<SideKey, LoadedSide>({ old: 'old', new: 'new' }, loadAgain);
+}
+
+/** Gives each warning once, even if both sides are affected. */
+export function distinctWarnings(sides: readonly SideOutcome[]): readonly Diagnostic[] {
+  const diagnosticsByMessage = new Map(
+    sides
+      .flatMap(({ diagnostics }) => [...diagnostics].reverse())
+      .map((diagnostic) => [`${diagnostic.code} ${diagnostic.message}`, diagnostic]),
+  );
+  return [...diagnosticsByMessage.values()].sort((a, b) =>
+    formatLocation(a.span) < formatLocation(b.span) ? -1 : 1,
+  );
+}
+
+/** The private sources that the sides have read. Their changes are in no revision. */
+export function listPrivate(system: System, { privateSources }: SideOrigin): readonly Doubt[] {
+  const paths = privateSources?.areRead === true ? privateSources.paths : [];
+  return paths.map((path) => ({ kind: 'private-source', name: displayName(system, path) }));
+}
+
+/** The sources without which the sides were compared. */
+export function listLeftOut(
+  system: System,
+  { missing }: Pick<Origins, 'missing'>,
+  sides: readonly SideOutcome[],
+): readonly Doubt[] {
+  const reasons = new Map<string, Pick<Diagnostic, 'message' | 'help'>>([
+    ...missing.map((path) => [path, { message: 'it exists on neither side' }] as const),
+    ...sides
+      .flatMap(({ unreadSources }) => unreadSources)
+      .map((warning) => [warning.span.source.path, warning] as const),
+  ]);
+  return [...reasons].map(([path, { message, help }]) => ({
+    kind: 'left-out-source',
+    file: displayName(system, path),
+    reason: message,
+    help,
+  }));
+}

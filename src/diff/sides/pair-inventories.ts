@@ -1,0 +1,302 @@
+/**
+ * Pairs up the environments of two revisions or two folders, for a `diff` of several. Each side is
+ * searched on its own, and an environment may exist on one side only.
+ */
+import { isAbsolute, join, resolve } from 'node:path';
+import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
+import { resolveSources } from '../../ansible/environments/source-format.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import {
+  findRepository,
+  resolveRevision,
+  type GitFailure,
+  type Repository,
+} from '../../base/git/repository.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName, runFolder, type Viewpoint } from '../../base/source/display-name.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import {
+  affectedEnvironments,
+  type AffectingFile,
+} from '../../analysis/discover/affected-environments.js';
+import { narrowEnvironment, type Member } from '../../analysis/discover/member.js';
+import { awaitBoth, mapBoth, type Both } from '../both.js';
+import {
+  findEmptyOperand,
+  listMembers,
+  listWithIgnored,
+  type Search,
+  type SearchFailure,
+} from './list-members.js';
+import { pairMembers } from './pair-members.js';
+import { comparisonOf, type DiffOperand } from './operands.js';
+import { resolveRangeIn, withPathHelp } from './revision-range.js';
+import {
+  borrowEnvironment,
+  dropMissingSources,
+  followFolders,
+  isAbsent,
+  type Origins,
+} from './side-environments.js';
+import {
+  inProject,
+  openSnapshots,
+  snapshotOfDisk,
+  type Machine,
+  type Snapshot,
+} from './snapshots.js';
+
+export interface InventoryPair extends Origins {
+  /** The display name of the inventory. */
+  readonly file: string;
+  /** That of the new side, if it has one. */
+  readonly member: Member;
+  /** The environment that each side would have, if its sources existed. */
+  readonly expected: Both<Environment>;
+  /**
+   * The changed files that affect the inventory; undefined if there are none. Always empty when
+   * comparing folders, whose changed files are unknown.
+   */
+  readonly causes: readonly AffectingFile[] | undefined;
+  /** True if no changed file is known to affect it, even if it had the sources that it lacks. */
+  readonly isUntouched?: boolean;
+  /** The absolute paths that Git shows as changed, without the own files of other inventories. */
+  readonly changed: readonly string[];
+}
+
+export interface PairOptions {
+  /** Revisions and paths, in any order. */
+  readonly operands: readonly string[];
+  /** The values of `-i`. */
+  readonly files: readonly string[];
+  readonly recursive: boolean;
+  /** True if an operand that is both a revision and a path means the revision. */
+  readonly git: boolean;
+  /** Without a password, an encrypted `inventory.yaml` counts as ours. */
+  readonly hasPassword: boolean;
+  readonly assume?: Search['assume'];
+  /** True if two folders are compared as projects, so that each is read as if the command were typed in it. */
+  readonly areProjects?: boolean;
+}
+
+/** Gives the repository whose revisions are compared, for the absolute paths of the inventories. */
+export type ChooseRepository = (
+  paths: readonly string[],
+  operands: readonly DiffOperand[],
+) => Promise<Result<Repository, GitFailure>>;
+
+export interface SortedOperands {
+  readonly paths: readonly string[];
+  readonly revisions: readonly string[];
+  /** True if the two `paths` are the sides. */
+  readonly areSides: boolean;
+  /** True if the command line names more than a single inventory and its sides. */
+  readonly areSeveral: boolean;
+}
+
+export async function sortOperands(
+  system: System,
+  { operands, files, recursive, git }: PairOptions,
+): Promise<SortedOperands> {
+  const paths: string[] = [];
+  const revisions: string[] = [];
+  for (const word of operands) ((await isPath(system, word, git)) ? paths : revisions).push(word);
+  const areSides = paths.length === 2 && operands.length + files.length === 2 && !git;
+  // A range counts as two operands, so a path next to it selects an inventory.
+  const ranges = revisions.filter((revision) => /^[^:]*\.\./.test(revision));
+  const namesSeveral =
+    new Set([...paths, ...files]).size > 1 || operands.length + ranges.length > 2;
+  return { paths, revisions, areSides, areSeveral: recursive || (namesSeveral && !areSides) };
+}
+
+async function isPath(system: System, word: string, prefersRevisions: boolean): Promise<boolean> {
+  const path = resolve(system.cwd, word);
+  if (word === '' || system.kindOf(path) === undefined) return /^\.{0,2}\//.test(word);
+  if (!prefersRevisions) return true;
+  const lookup = await findRepository(system, path);
+  return !lookup.ok || !(await resolveRevision(lookup.value.repository, word)).ok;
+}
+
+/** The pairs are sorted by path. `playbooks` are the values of `--playbook`. */
+export async function pairInventories(
+  machine: Machine,
+  { paths, revisions, areSides }: SortedOperands,
+  options: PairOptions & { readonly chooseRepository: ChooseRepository },
+  playbooks: readonly string[],
+): Promise<Result<readonly InventoryPair[], SearchFailure>> {
+  const { system } = machine;
+  const { files, recursive: isRecursive, hasPassword, assume } = options;
+  const [oldFolder = '', newFolder = ''] = paths;
+  if (areSides) return await pairFolders(machine, { old: oldFolder, new: newFolder }, options);
+  const words = files.length + paths.length === 0 ? [system.project ?? '.'] : [...files, ...paths];
+  const comparison = comparisonOf(system, revisions, true);
+  const chosen = await options.chooseRepository(
+    words.map((word) => resolve(system.cwd, word)),
+    [comparison.old, comparison.new],
+  );
+  if (!chosen.ok) return fail(withPathHelp(system, chosen.error, revisions));
+  // The repository was chosen for a lone path, and a value of `-i` may lie anywhere.
+  const range = await resolveRangeIn(
+    system,
+    chosen.value,
+    words.length > 1 ? paths : [],
+    revisions,
+  );
+  if (!range.ok) return range;
+  const { repository, changed } = range.value;
+  const snapshots = await openSnapshots(machine, repository, range.value);
+  if (!snapshots.ok) return snapshots;
+  const operands = resolveSources(system, words).map((path) => followFolders(system, path));
+  const search = { operands, flagCount: files.length, isRecursive, hasPassword, assume };
+  const listed = await awaitBoth(snapshots.value, (snapshot) =>
+    listWithIgnored(machine, snapshot, search),
+  );
+  const failure =
+    listed.old.failure ??
+    listed.new.failure ??
+    (listed.old.isComplete || listed.new.isComplete
+      ? undefined
+      : await findEmptyOperand(machine, snapshots.value, search, words));
+  if (failure !== undefined) return fail(failure);
+  const members = mapBoth(listed, (side) => side.members);
+  const pairs = openPairs(snapshots.value, members, { old: system, new: system });
+  return ok(addCauses(system, pairs, changed, playbooks));
+}
+
+/** An inventory that neither side has gets no causes, but keeps the changed files that it would read. */
+function addCauses(
+  system: System,
+  pairs: readonly InventoryPair[],
+  changed: readonly string[],
+  playbooks: readonly string[],
+): readonly InventoryPair[] {
+  const [first] = pairs;
+  if (first === undefined) return [];
+  const findAffected = (environments: readonly Environment[]): Affected =>
+    affectedEnvironments(
+      first.new.analysis.files,
+      environments,
+      environments.length === 0 ? [] : changed,
+      {
+        playbooks,
+        machine: system,
+      },
+    );
+  const affected = findAffected(pairs.flatMap(listEnvironments));
+  const ofAbsent = findAffected(pairs.filter(isAbsent).map(({ expected }) => expected.new));
+  const isOwn = ({ role }: AffectingFile): boolean =>
+    /^(?:inventory|include|hosts|state|variables)$/.test(role);
+  const owned = new Set(
+    [...affected.values()]
+      .flat()
+      .filter(isOwn)
+      .map(({ file }) => file),
+  );
+  return pairs.map((pair) => {
+    const causes = joinCauses(pair, affected);
+    const causingFiles = new Set(
+      (causes ?? ofAbsent.get(pair.expected.new))?.map(({ file }) => file),
+    );
+    const mayMatter = (file: string): boolean => causingFiles.has(file) || !owned.has(file);
+    return {
+      ...pair,
+      causes,
+      isUntouched: causingFiles.size === 0,
+      changed: changed.filter((path) => mayMatter(displayName(system, path))),
+    };
+  });
+}
+
+async function pairFolders(
+  machine: Machine,
+  folders: Both<string>,
+  { hasPassword, assume, areProjects = false }: PairOptions,
+): Promise<Result<readonly InventoryPair[], SearchFailure>> {
+  const { system } = machine;
+  const roots = mapBoth(folders, (folder) => resolve(system.cwd, folder));
+  for (const key of ['old', 'new'] as const)
+    if (system.kindOf(roots[key]) !== 'folder')
+      return fail({ problem: `\`${folders[key]}\` is not a folder` });
+  const snapshots = mapBoth(folders, (folder, key) =>
+    snapshotOfDisk(areProjects ? inProject(machine, roots[key]) : machine, 'path', folder),
+  );
+  const members = await awaitBoth(snapshots, async (snapshot, key) => {
+    const search = { operands: [roots[key]], isRecursive: true, hasPassword, assume };
+    return (await listMembers(snapshot, search)).members;
+  });
+  if (members.old.length + members.new.length === 0)
+    return fail({
+      problem: `no inventory found below \`${folders.old}\` or \`${folders.new}\``,
+      isEmpty: true,
+    });
+  const pairs = openPairs(
+    snapshots,
+    members,
+    mapBoth(roots, (cwd) => ({ cwd })),
+  ).map((pair) => ({
+    ...pair,
+    ...mapBoth(pair, (origin, key) => ({
+      ...origin,
+      name: join(origin.name, relativePath(roots[key], origin.target)),
+    })),
+  }));
+  return ok(pairs);
+}
+
+/** What the search finds on one side only may still be there on the other, such as a file without hosts. */
+function openPairs(
+  snapshots: Both<Snapshot>,
+  members: Both<readonly Member[]>,
+  viewpoints: Both<Viewpoint>,
+): readonly InventoryPair[] {
+  const roots = mapBoth(viewpoints, runFolder);
+  const pairs: InventoryPair[] = [];
+  for (const pair of pairMembers(members, roots)) {
+    const member = pair.new ?? pair.old;
+    if (member === undefined) continue;
+    const home = pair.new ? 'new' : 'old';
+    const expected = mapBoth(pair, (environment, key) =>
+      environment
+        ? narrowEnvironment(environment)
+        : move(narrowEnvironment(member), roots[home], roots[key]),
+    );
+    const origins = mapBoth(snapshots, (snapshot, key) => {
+      const wanted = expected[key];
+      const environment = pair[key] ? wanted : borrowEnvironment(snapshot.analysis.files, wanted);
+      return { ...snapshot, target: wanted.typed[0] ?? wanted.sources[0] ?? '', environment };
+    });
+    const { path, environment } = member;
+    const file = describeEnvironment(viewpoints[home], path ? { sources: [path] } : environment);
+    pairs.push({ ...dropMissingSources(origins), file, member, expected, causes: [], changed: [] });
+  }
+  return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));
+}
+
+function move(environment: Environment, from: string, to: string): Environment {
+  const { sources, typed, config } = environment;
+  const moved = (path: string): string =>
+    isAbsolute(path) && isWithin(from, path) ? join(to, relativePath(from, path)) : path;
+  return {
+    ...environment,
+    sources: sources.map(moved),
+    typed: typed.map(moved),
+    config: config && moved(config),
+  };
+}
+
+function listEnvironments(pair: Origins): readonly Environment[] {
+  const [old, current] = [pair.old.environment, pair.new.environment];
+  const areEqual = JSON.stringify(old) === JSON.stringify(current);
+  return [current, areEqual ? undefined : old].filter((environment) => environment !== undefined);
+}
+
+type Affected = ReadonlyMap<Environment, readonly AffectingFile[]>;
+
+function joinCauses(pair: Origins, affected: Affected): readonly AffectingFile[] | undefined {
+  const environments = listEnvironments(pair);
+  const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
+  const distinct = [...groupedBy(causes, ({ file }) => file).values()].map(([first]) => first);
+  return distinct.length === 0 ? undefined : distinct.sort((a, b) => byCodePoint(a.file, b.file));
+}

@@ -1,0 +1,85 @@
+/** Reads the templates, roles and task files of the services of one side. */
+import { dirname } from 'node:path';
+import type { Files } from '../../ansible/files/files.js';
+import { findServiceCode } from '../../analysis/playbooks/service-code.js';
+import { memo } from '../../base/data/memo.js';
+import { ok } from '../../base/data/result.js';
+import { readBytes } from '../../base/platform/read-bytes.js';
+import type { System } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { displayName } from '../../base/source/display-name.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
+import type { Config, Inventory } from '../../inventory/model/inventory.js';
+import { serviceFiles } from '../../inventory/model/service-files.js';
+import type { ServiceTasks, TemplateFile } from '../model.js';
+
+/** Reads the templates and the files to copy, by the keys that `locate` gives. */
+export function readTemplates(
+  system: System,
+  { path: inventoryPath, services }: Inventory,
+  playbookFolder: string | undefined,
+): ReadonlyMap<string, TemplateFile> {
+  const templates = new Map<string, TemplateFile | undefined>();
+  const folders = { playbookFolder, inventoryFolder: dirname(inventoryPath) };
+  const read = ({ template }: Config, key: string): TemplateFile | undefined => {
+    const content = template?.inline ? ok(new Uint8Array()) : readBytes(system, key);
+    if (!content.ok) return undefined;
+    const included = [...(template ? findIncludedTemplates(system, template, folders) : [])].map(
+      ([name, { paths, bytes }]) =>
+        [name, bytes && toFile(system, paths.at(-1) ?? name, bytes)] as const,
+    );
+    return { ...toFile(system, key, content.value), included: new Map(included) };
+  };
+  for (const { components } of services.values())
+    for (const { config } of serviceFiles(components)) {
+      const key = locate(config);
+      if (key !== undefined) memo(templates, key, () => read(config, key));
+    }
+  return new Map([...templates].flatMap(([path, file]) => (file ? [[path, file] as const] : [])));
+}
+
+/** The absolute path of the file. An inline template, of which only the includes are read, is known by its position. */
+export function locate({ template, copy }: Config): string | undefined {
+  const file = template?.file ?? copy;
+  if (template?.inline) return `${template.source.path}\n${template.start}`;
+  return file && pathFrom(file.span.source, file.value);
+}
+
+/** By the name of the service. */
+export function readServiceTasks(
+  all: Files,
+  { path, services }: Inventory,
+): ReadonlyMap<string, ServiceTasks> {
+  const { system } = all;
+  const contents = new Map<string, TemplateFile | undefined>();
+  const read = (folder: string, paths: readonly string[]): ServiceTasks['files'] =>
+    new Map(
+      paths
+        .filter((file) => !file.endsWith('.pyc'))
+        .map((file) => [
+          relativePath(system.realPath(folder), system.realPath(file)),
+          memo(contents, file, () => {
+            const bytes = readBytes(system, file);
+            return bytes.ok ? toFile(system, file, bytes.value) : undefined;
+          }),
+        ]),
+    );
+  return new Map(
+    findServiceCode(all, path, [...services.values()]).map(({ service, roles, files }) => [
+      service.name,
+      {
+        roles: new Map(roles.map((role) => [role.name, read(role.path, role.files())])),
+        files: read(dirname(path), files),
+      },
+    ]),
+  );
+}
+
+function toFile(system: System, path: string, bytes: Uint8Array): TemplateFile {
+  return {
+    source: { path, name: displayName(system, path), text: decodeLeniently(bytes) },
+    bytes,
+  };
+}

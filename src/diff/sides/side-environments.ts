@@ -1,0 +1,105 @@
+/** Finds what an inventory is on each side of `diff`, where it may have other sources or another format. */
+import { basename, dirname, isAbsolute, join } from 'node:path';
+import type { Environment } from '../../ansible/environments/environment.js';
+import { findFormat } from '../../ansible/environments/source-format.js';
+import type { Files } from '../../ansible/files/files.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import type { GitFailure } from '../../base/git/repository.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
+import { findEnvironment } from '../../ansible/environments/find-environment.js';
+import { mapBoth, type Both } from '../both.js';
+import type { UncomparedFile } from '../model.js';
+import type { SideOrigin } from './side.js';
+
+export interface SideRequest {
+  /** Absolute paths, or lists of hosts. Without any, the default inventory is searched. */
+  readonly files: readonly string[];
+  readonly scriptPath: string;
+  readonly hasPassword: boolean;
+}
+
+export interface Origins extends Both<SideOrigin> {
+  /** The sources of Ansible's settings that neither side has. */
+  readonly missing: readonly string[];
+  /** Set once the new side has been given the files that the change moves into `.gitignore`. */
+  readonly untracked?: readonly UncomparedFile[];
+}
+
+/** Whether neither side has the inventory. */
+export function isAbsent({ old, new: current }: Both<SideOrigin>): boolean {
+  return old.environment === undefined && current.environment === undefined;
+}
+
+/** The files of a revision are known by their real folders. A link to a file is an inventory of its own. */
+export function followFolders(system: System, path: string): string {
+  if (!isAbsolute(path)) return path;
+  return system.kindOf(path) === 'folder'
+    ? system.realPath(path)
+    : join(system.realPath(dirname(path)), basename(path));
+}
+
+/** The environment that `get` would read there; undefined if there is none. */
+export function findOnSide(
+  { system, revision }: Files,
+  request: SideRequest,
+): Result<Environment | undefined, GitFailure> {
+  const withSettings = overlay(system, {
+    readFile: (path) =>
+      ((path.endsWith('.cfg') ? revision?.withUntracked : undefined) ?? system).readFile(path),
+  });
+  const located = findEnvironment(withSettings, request);
+  if (located.ok) return located;
+  return located.error.cause === 'ambiguous'
+    ? fail(describeAmbiguity(system, located.error.folder))
+    : ok(undefined);
+}
+
+export function describeAmbiguity({ cwd }: System, folder: string): GitFailure {
+  return {
+    problem: `\`${displayName({ cwd }, folder)}\` contains both \`${inventoryNames.join('` and `')}\``,
+    help: 'remove one of them, or specify the file',
+  };
+}
+
+/** The environment of the other side, in the format that these files have here. */
+export function borrowEnvironment({ system }: Files, other: Environment): Environment | undefined {
+  const sources = other.typed.length > 0 ? other.typed : other.sources;
+  const format = findFormat(system, sources);
+  if (format === 'typed' && other.typed.length === 0) return undefined;
+  const typed = format === 'ordinary' ? [] : other.typed;
+  return { ...other, sources: typed.length > 0 ? other.sources : sources, typed };
+}
+
+/**
+ * Drops the sources that a side lacks, because they were added or removed. One that the command line
+ * names beside others, and that neither side has, stays and is an error.
+ */
+export function dropMissingSources(origins: Both<SideOrigin>): Origins {
+  const all = [origins.old, origins.new].flatMap(({ environment }) => environment?.sources ?? []);
+  const lacking = mapBoth(
+    origins,
+    ({ analysis, environment }) =>
+      new Set(
+        [...all, ...(environment?.typed ?? [])].filter(
+          (path) => isAbsolute(path) && analysis.files.system.kindOf(path) === undefined,
+        ),
+      ),
+  );
+  const isNowhere = (path: string): boolean => lacking.old.has(path) && lacking.new.has(path);
+  const isNamed = [origins.old, origins.new].some(
+    ({ environment }) => environment?.origin === 'named',
+  );
+  const present = mapBoth(origins, (origin, key): SideOrigin => {
+    const { environment } = origin;
+    const exists = (path: string): boolean => !lacking[key].has(path);
+    if (!environment?.sources.some(exists) || !environment.typed.every(exists))
+      return { ...origin, environment: undefined };
+    const sources = environment.sources.filter(
+      (path) => exists(path) || (isNamed && isNowhere(path)),
+    );
+    return { ...origin, environment: { ...environment, sources } };
+  });
+  return { ...present, missing: isNamed ? [] : [...new Set(all.filter(isNowhere))] };
+}

@@ -1,0 +1,123 @@
+/** What a change has edited, from its text alone: which roles and variables, and which names the edited parts read. */
+import { basename } from 'node:path';
+import { maxLength } from '../../analysis/playbooks/project-files.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { codeRanges } from '../../formats/jinja/scan-jinja.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import { listUnits, matchUnits, type PlacedUnit } from '../ledger/find-edits.js';
+import { spell, textOf } from '../ledger/spelling.js';
+import {
+  differs,
+  joinRenamed,
+  listChanged,
+  listReachable,
+  type ChangedFile,
+} from '../plays/changed-files.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { Owner } from './owners.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+
+export interface EditedText {
+  /** The changed files outside `group_vars` and `host_vars` that a play may reach. */
+  readonly files: readonly ChangedFile[];
+  /** The names of the roles that have one of them. */
+  readonly roles: ReadonlySet<string>;
+  /**
+   * For each side, the names of the variables whose definition in these files the other side lacks or writes
+   * differently.
+   */
+  readonly variables: Both<ReadonlySet<string>>;
+  /** The words in the Jinja code of the edited tasks, values and lines. */
+  readonly readWords: ReadonlySet<string>;
+  /** The words in the conditions that change around tasks or lines which both sides have. */
+  readonly conditionWords: ReadonlySet<string>;
+}
+
+export function readEditedText(
+  sides: Both<PlaySide>,
+  inGit: readonly string[],
+  owners: readonly Owner[],
+): EditedText {
+  const all = mapBoth(sides, ({ inventory }) => inventory.files);
+  const owned = new Set(owners.flatMap(({ paths }) => [...paths.old, ...paths.new]));
+  const files = listReachable(
+    sides,
+    listChanged(sides, inGit).filter(
+      (file) => !owned.has(file.old) && !owned.has(file.new) && differs(all, file),
+    ),
+  );
+  const variables = { old: new Set<string>(), new: new Set<string>() };
+  const code: string[] = [];
+  const conditions: string[] = [];
+  for (const file of joinRenamed(files, sides.new.renamedPlaybooks)) {
+    const { old, new: current } = mapBoth(file, (path, key) =>
+      /\.ya?ml$/.test(path) ? listUnits(all[key], key, path) : undefined,
+    );
+    if (old === undefined || current === undefined) {
+      for (const { line, isNextEdited } of listEditedLines(sides, file)) {
+        pushAll(code, listCode(line));
+        if (!isNextEdited) pushAll(conditions, listCode(line, /^(?:if|elif)$/));
+      }
+      continue;
+    }
+    const { edited } = matchUnits({ old, new: current });
+    pushAll(conditions, listEditedConditions(edited));
+    for (const { kind, name, side, leaves } of [...edited.old, ...edited.new]) {
+      if (kind === 'variable') variables[side].add(name);
+      for (const { role, value } of leaves)
+        pushAll(code, role === 'condition' ? [textOf(value)] : listCode(textOf(value)));
+    }
+  }
+  const roles = files.flatMap((file) => classifyPath({ files: all.new }, file.new).role ?? []);
+  return {
+    files,
+    roles: new Set(roles.map((path) => basename(path))),
+    variables,
+    readWords: new Set(code.flatMap(listIdentifiers)),
+    conditionWords: new Set(conditions.flatMap(listIdentifiers)),
+  };
+}
+
+/** Each `when` that only one side has, unless it comes or goes with its task. Tasks with the same module count as the same. */
+function listEditedConditions(edited: Both<readonly PlacedUnit[]>): readonly string[] {
+  const moduleOf = ({ kind, leaves }: PlacedUnit): string =>
+    leaves.find(({ scope }) => scope === 'module')?.keys[0] ?? kind;
+  const listWhen = ({ leaves }: PlacedUnit): readonly string[] =>
+    leaves.filter(({ role, keys }) => role === 'condition' && keys[0] === 'when').map(spell);
+  const byModule = mapBoth(edited, (units) => groupedBy(units, moduleOf));
+  return (['old', 'new'] as const).flatMap((key) =>
+    [...byModule[key]].flatMap(([module, units]) => {
+      const others = byModule[otherOf(key)].get(module);
+      const kept = new Set(others?.flatMap(listWhen));
+      return others ? units.flatMap(listWhen).filter((when) => !kept.has(when)) : [];
+    }),
+  );
+}
+
+function listEditedLines(
+  sides: Both<PlaySide>,
+  file: ChangedFile,
+): readonly { readonly line: string; readonly isNextEdited: boolean }[] {
+  const lines = mapBoth(file, (path, key) => {
+    const source = sides[key].inventory.files.read(path, maxLength);
+    return source.ok ? source.value.text.split('\n') : [];
+  });
+  return (['old', 'new'] as const).flatMap((key) => {
+    const others = new Set(lines[otherOf(key)]);
+    return lines[key].flatMap((line, index) =>
+      others.has(line) ? [] : { line, isNextEdited: !others.has(lines[key][index + 1] ?? line) },
+    );
+  });
+}
+
+/** What stands between the braces of a template, or only in the statements whose keyword fits. */
+export function listCode(text: string, keyword = /^/): readonly string[] {
+  return (text.includes('{') ? codeRanges(text, 'template') : []).flatMap(
+    ({ start, end, statement = '' }) => (keyword.test(statement) ? text.slice(start, end) : []),
+  );
+}
+
+export function listIdentifiers(code: string): readonly string[] {
+  return code.match(/[A-Za-z_]\w*/g) ?? [];
+}

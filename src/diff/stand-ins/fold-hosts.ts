@@ -1,0 +1,94 @@
+/**
+ * Shortens the lists of hosts in a comparison with *stand-ins*, the made-up hosts that take the place of unknown ones.
+ * A *guest* is a stand-in for a group or host that no play names. A stand-in has *absorbed* those that it has
+ * replaced, because they would get the same plays and variables; they are listed again here.
+ */
+import type { UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import {
+  anyHost,
+  hostOfNoGroup,
+  isStandInName,
+  nameStandIn,
+  readStandInName,
+  standInSource,
+} from '../../base/text/stand-in-names.js';
+import type { Comparison, Doubt } from '../comparison.js';
+import type { Change } from '../model.js';
+
+/** `allHosts` are those of the new side. The counts of hosts leave out the stand-ins. */
+export function foldStandIns(
+  comparison: Comparison,
+  { standIns }: UnknownHosts,
+  allHosts: readonly string[],
+): Comparison {
+  const fold = createFolder(standIns, allHosts);
+  const foldEntry = <Entry extends { readonly hosts: readonly string[] }>(entry: Entry): Entry => ({
+    ...entry,
+    hosts: fold(entry.hosts),
+  });
+  const foldChange = (change: Change): Change => ({
+    ...change,
+    old: withoutMadeUpPlace(change.old),
+    new: withoutMadeUpPlace(change.new),
+    hosts: change.hosts && fold(change.hosts),
+    ...(change.possibleHosts && { possibleHosts: fold(change.possibleHosts) }),
+  });
+  const foldDoubt = (doubt: Doubt): Doubt => {
+    if (doubt.kind === 'other-task' || doubt.kind === 'version-change') return foldEntry(doubt);
+    return doubt.kind === 'uncompared-file'
+      ? { ...doubt, uncompared: foldEntry(doubt.uncompared) }
+      : doubt;
+  };
+  const names = new Set(standIns.map(({ name }) => name));
+  const touched = new Set(comparison.changes.flatMap(({ hosts }) => hosts ?? []));
+  return {
+    ...comparison,
+    hosts: {
+      old: comparison.hosts.old - names.size,
+      new: comparison.hosts.new - names.size,
+      touched: allHosts.filter((host) => touched.has(host) && !names.has(host)).length,
+    },
+    changes: comparison.changes.map(foldChange),
+    notices: comparison.notices.map(foldChange),
+    files: comparison.files.map(foldEntry),
+    tasks: comparison.tasks.map(foldEntry),
+    loadFailures: comparison.loadFailures.map(foldEntry),
+    readers: comparison.readers.map(foldEntry),
+    doubts: comparison.doubts.map(foldDoubt),
+  };
+}
+
+function withoutMadeUpPlace(side: Change['old']): Change['old'] {
+  return side?.span?.source.path.endsWith(standInSource) ? { ...side, span: undefined } : side;
+}
+
+/**
+ * A list with all hosts but the guests becomes "any host". Otherwise it loses each stand-in that another one includes, as
+ * `⟦web⟧` includes `⟦web:&prod⟧`.
+ */
+function createFolder(
+  standIns: UnknownHosts['standIns'],
+  allHosts: readonly string[],
+): (hosts: readonly string[]) => readonly string[] {
+  const guests = new Set(standIns.flatMap(({ name, visits }) => (visits ? name : [])));
+  const absorbedBy = new Map(standIns.map(({ name, absorbed = [] }) => [name, absorbed]));
+  const everyone = allHosts.filter((host) => !guests.has(host));
+  return oncePerObject((hosts: readonly string[]) => {
+    const listed = new Set(hosts.flatMap((host) => [host, ...(absorbedBy.get(host) ?? [])]));
+    if (everyone.every((host) => listed.has(host)))
+      return listed.has('localhost') && !everyone.includes('localhost')
+        ? [anyHost, 'localhost']
+        : [anyHost];
+    const isIncluded = (name: string): boolean => {
+      if (guests.has(name)) return listed.has(hostOfNoGroup);
+      if (!isStandInName(name)) return false;
+      const { groups } = readStandInName(name);
+      return groups.some((_group, index) => {
+        const wider = nameStandIn(groups.slice(0, index + 1));
+        return wider !== name && listed.has(wider);
+      });
+    };
+    return [...listed].filter((name) => !isIncluded(name));
+  });
+}

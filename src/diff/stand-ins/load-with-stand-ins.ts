@@ -1,0 +1,116 @@
+/**
+ * Loads both sides with stand-ins in the place of the sources that cannot be read. The sides are loaded twice: first
+ * without any stand-in, which gives their plays and files, and then with the stand-ins that these call for.
+ */
+import { basename, dirname } from 'node:path';
+import type { StandIn } from '../../ansible/ask/session.js';
+import type { UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Result } from '../../base/data/result.js';
+import type { GitFailure } from '../../base/git/repository.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { mapBoth, type Both } from '../both.js';
+import type { Doubt, UnreadSource } from '../comparison.js';
+import type { SideName } from '../model.js';
+import { openLoadedSides } from '../plays/open-sides.js';
+import { findSourceSubmodule } from '../sides/absent-submodules.js';
+import { loadSides } from '../sides/load-sides.js';
+import type { LoadedSide, LoadOptions, SideOrigin } from '../sides/side.js';
+import { planStandIns } from './plan-stand-ins.js';
+import {
+  findReplaceable,
+  listNamedBySources,
+  noInventory,
+  type Replaceable,
+} from './replaceable-sources.js';
+
+export interface StandInSettings {
+  /**
+   * When made-up hosts may stand in for those of a source.
+   * - `accepted`: the user has asked for them with `--without-hosts`, and no source runs.
+   * - `offered`: they are used unasked where there would be no review otherwise, and the exit code stays 2.
+   * - `none`: never, so a source that cannot be read is an error.
+   */
+  readonly standIns: 'accepted' | 'offered' | 'none';
+}
+
+export interface SidesWithStandIns {
+  readonly loaded: Both<LoadedSide>;
+  readonly doubts: readonly Doubt[];
+  /** True if the change edits a variable of a play or role. */
+  readonly editsPlayVariables?: boolean;
+}
+
+type Settings = LoadOptions &
+  StandInSettings & { readonly play: { readonly playbooks: readonly string[] } };
+
+/** Undefined if the sides need no stand-ins, or may not have any. `changed` is what Git says. */
+export async function loadWithStandIns(
+  system: System,
+  origins: Both<SideOrigin>,
+  settings: Settings,
+  changed: Promise<Result<readonly string[], GitFailure>>,
+): Promise<SidesWithStandIns | undefined> {
+  const isAccepted = settings.standIns === 'accepted';
+  const replaceable =
+    settings.standIns === 'none'
+      ? undefined
+      : findReplaceable(origins, { isAccepted, runsSources: settings.open.runsSources });
+  if (replaceable === undefined) return undefined;
+  const present = mapBoth(origins, (origin) => ({
+    ...origin,
+    environment: origin.environment ?? replaceable.environment,
+  }));
+  const load = (hosts: UnknownHosts): Promise<Both<LoadedSide>> =>
+    loadSides(system, present, withHosts(settings, replaceable, hosts));
+  const bare = await load({ standIns: [], switches: [] });
+  const listed = await changed;
+  const inGit = listed.ok ? listed.value : [];
+  const sides = openLoadedSides(system, bare, present, { ...settings.play, inGit });
+  if (sides === undefined || !bare.old.valid || !bare.new.valid)
+    return { loaded: bare, doubts: [] };
+  const { leftOut, editsPlayVariables, ...hosts } = planStandIns(sides, inGit);
+  const paths = replaceable.sources.map(({ path }) => path);
+  const replacedFiles = [...paths, ...listNamedBySources(origins, paths, inGit)];
+  const sources = replaceable.sources.flatMap(({ path, cause }): UnreadSource | [] => {
+    const isMadeUp = basename(path) === noInventory;
+    const file = displayName(system, isMadeUp ? dirname(path) : path);
+    if (cause === 'missing' && findSourceSubmodule(origins, path) !== undefined)
+      return { file, cause: 'submodule' };
+    return isMadeUp ? [] : { file, cause };
+  });
+  const rename = (name: SideName): SideName =>
+    basename(name.path) === noInventory ? { ...name, path: '', exists: false } : name;
+  return {
+    loaded: mapBoth(await load(hosts), (side) => ({
+      ...side,
+      name: rename(side.name),
+      replacedFiles,
+    })),
+    editsPlayVariables,
+    doubts: [
+      { kind: 'unknown-hosts', sources, isAccepted },
+      ...leftOut.map((name): Doubt => ({ kind: 'left-out-guest', name })),
+    ],
+  };
+}
+
+/** The stand-ins are in a made-up source beside the first one, and the sources that they replace are empty. */
+function withHosts(
+  options: LoadOptions,
+  { sources, declaredGroups }: Replaceable,
+  unknownHosts: UnknownHosts,
+): LoadOptions {
+  const members = unknownHosts.standIns.flatMap(({ name, groups }) =>
+    (groups.length === 0 ? ['all'] : groups).map((group) => ({ group, name })),
+  );
+  const byGroup = groupedBy(members, ({ group }) => group);
+  const groups = [...new Set([...byGroup.keys(), ...declaredGroups])].map((group) => ({
+    name: group,
+    hosts: byGroup.get(group)?.map(({ name }) => name) ?? [],
+    children: [],
+  }));
+  const standIns = Object.fromEntries<StandIn>(sources.map(({ path }) => [path, { groups: [] }]));
+  return { ...options, firstSource: { groups }, open: { ...options.open, standIns, unknownHosts } };
+}

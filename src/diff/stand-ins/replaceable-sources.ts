@@ -1,0 +1,125 @@
+/**
+ * Finds the sources whose hosts can be replaced by made-up ones, the *stand-ins*: scripts and plugins that are not run,
+ * missing paths, and *withheld* sources, which are kept out of Git and may not be read.
+ */
+import { basename, dirname, isAbsolute } from 'node:path';
+import { findSourceFiles } from '../../ansible/ask/source-files.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import { defaultIgnoredNames } from '../../ansible/environments/source-folders.js';
+import { readLeniently } from '../../ansible/environments/source-format.js';
+import { findUnreadSources } from '../../ansible/ordinary/unread-sources.js';
+import { pluginName } from '../../base/text/collection-names.js';
+import { scanIni } from '../../formats/inventory-text/scan-ini.js';
+import type { Both } from '../both.js';
+import type { UnreadSource } from '../comparison.js';
+import { listWithheld, type SideOrigin } from '../sides/side.js';
+
+/** The name of the missing source of a project that names none. */
+export const noInventory = '⟦no inventory⟧';
+
+interface ReplaceableSource extends Pick<UnreadSource, 'cause'> {
+  readonly path: string;
+}
+
+export interface Replaceable {
+  /** That of a side which has one, preferably the new one. */
+  readonly environment: Environment;
+  readonly sources: readonly ReplaceableSource[];
+  /** The groups that a static file names as children. Ansible refuses an INI file if no source defines them. */
+  readonly declaredGroups: readonly string[];
+}
+
+interface Request {
+  /** True for `--without-hosts`. Without it, a typed inventory is compared without the sources beside it. */
+  readonly isAccepted: boolean;
+  readonly runsSources: boolean;
+}
+
+/** Undefined if all sources can be read, or if one is a mistake that stand-ins would hide. */
+export function findReplaceable(
+  origins: Both<SideOrigin>,
+  { isAccepted, runsSources }: Request,
+): Replaceable | undefined {
+  const environment = origins.new.environment ?? origins.old.environment;
+  const sides = [origins.new, origins.old];
+  const hasTyped = sides.some((side) => side.environment?.typed.length);
+  if (
+    environment === undefined ||
+    (hasTyped && !isAccepted && listWithheld(origins.new).length === 0)
+  )
+    return undefined;
+  const unread = sides.flatMap((side) => listUnread(side, runsSources && !isAccepted));
+  if (unread.length === 0 || unread.some(({ isMistake }) => isMistake)) return undefined;
+  const byPath = new Map(unread.toReversed().map(({ path, cause }) => [path, { path, cause }]));
+  return {
+    environment,
+    sources: [...byPath.values()].reverse(),
+    declaredGroups: sides.flatMap((side) => listChildren(side, byPath)),
+  };
+}
+
+function listFiles({ environment, analysis }: SideOrigin): readonly string[] {
+  const sources = environment?.sources.filter((source) => isAbsolute(source)) ?? [];
+  const { read } = findSourceFiles(analysis.files.system, sources, defaultIgnoredNames);
+  return [...sources, ...read].filter((path) => environment?.typed.includes(path) === false);
+}
+
+/**
+ * Lists the sources of a side that are not read. Two kinds are mistakes, which stand-ins must not hide: a path after
+ * `-i` that does not exist, and a file for our own plugin, whose error has better advice.
+ */
+function listUnread(
+  side: SideOrigin,
+  runsSources: boolean,
+): readonly (ReplaceableSource & { readonly isMistake: boolean })[] {
+  const { system } = side.analysis.files;
+  const withheld = listWithheld(side);
+  const unread = findUnreadSources(system, listFiles(side), { runsSources });
+  return [...new Set([...withheld, ...unread.map(({ span }) => span.source.path)])].map((path) => {
+    if (withheld.includes(path)) return { path, cause: 'private', isMistake: false };
+    return system.kindOf(path) === undefined
+      ? { path, cause: 'missing', isMistake: side.environment?.origin === 'named' }
+      : {
+          path,
+          cause: 'not run',
+          isMistake: readLeniently(system, path).text.includes(pluginName),
+        };
+  });
+}
+
+function listChildren(side: SideOrigin, unread: ReadonlyMap<string, unknown>): readonly string[] {
+  return listFiles(side).flatMap((path) => {
+    const source = unread.has(path) ? undefined : side.analysis.files.read(path);
+    if (source?.ok !== true || !source.value.text.includes(':children]')) return [];
+    return scanIni(source.value)
+      .root.children.filter(({ key }) => key?.endsWith(':children'))
+      .flatMap(({ children }) => children.flatMap(({ key }) => key ?? []));
+  });
+}
+
+/**
+ * The changed files that a source which was not run may read: those whose name is in its text, and those beside it
+ * that differ only in their extension, as `ec2.ini` does from `ec2.py`. A comment that points to another source of the
+ * inventory, such as "# The other hosts are in inventory/fixed", does not count.
+ */
+export function listNamedBySources(
+  origins: Both<SideOrigin>,
+  sources: readonly string[],
+  changed: readonly string[],
+): readonly string[] {
+  const texts = [origins.old, origins.new].flatMap(({ analysis: { files } }) =>
+    sources.map((path) => readLeniently(files.system, path).text),
+  );
+  const stemOf = (path: string): string => `${dirname(path)}/${basename(path).split('.')[0] ?? ''}`;
+  const stems = new Set(sources.map(stemOf));
+  const namesIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\w.-]+/g));
+  const allText = texts.join('\n');
+  const anywhere = namesIn(allText);
+  const outsideComments = namesIn(allText.replace(/(?<!\S)#.*/g, ''));
+  const allSources = new Set([origins.old, origins.new].flatMap(listFiles));
+  return changed.filter(
+    (path) =>
+      stems.has(stemOf(path)) ||
+      (allSources.has(path) ? outsideComments : anywhere).has(basename(path)),
+  );
+}

@@ -1,0 +1,118 @@
+/**
+ * Finds the switches around a change: variables whose default keeps an edited task or line from running, and that an
+ * inventory is meant to set. With `app_enabled: false` taken at its word, no edit of that role would have an effect.
+ */
+import { basename } from 'node:path';
+import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
+import { flagOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { listFilesOfPlays } from '../../analysis/playbooks/reads.js';
+import { listPart } from '../../analysis/playbooks/roles.js';
+import { hasWord } from '../../analysis/playbooks/word-search.js';
+import { textAt } from '../../base/source/source.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { collectFromNodes, listParts } from '../../formats/yaml/walk.js';
+import type { Both } from '../both.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
+import type { Owner } from './owners.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
+
+/**
+ * Returns the names of the switches, whose values then count as unknown. A variable whose value changes is never a
+ * switch, since the review is to show what that change does. A new variable may be one.
+ */
+export function findSwitches(
+  sides: Both<PlaySide>,
+  edited: EditedText,
+  owners: readonly Owner[],
+): readonly string[] {
+  const { project } = sides.new.plays();
+  const inEditedFiles = edited.files.flatMap((file) =>
+    (['old', 'new'] as const).flatMap((key) => listGuards(sides[key].plays().project, file[key])),
+  );
+  const ofOwners = owners.flatMap(({ changedNames }) => changedNames);
+  const names = [...new Set([...ofOwners, ...edited.variables.old, ...edited.variables.new])];
+  const changed = new Set([...ofOwners, ...edited.variables.old]);
+  const words = new Set(
+    [...inEditedFiles, ...listGuardsAround(project, edited.roles, names)].flatMap(listIdentifiers),
+  );
+  const deciding = new Set([...inEditedFiles.flatMap(listComparedNames), ...edited.conditionWords]);
+  const candidates = new Set([...words, ...edited.readWords]);
+  const ofAll = owners.find(({ kind, name }) => kind === 'group_vars' && name === 'all');
+  const defaults = (candidates.size === 0 ? [] : listRoles(project).installed).flatMap((role) =>
+    readDefaults(project, role),
+  );
+  const values = new Map(
+    [...defaults, ...(ofAll?.listEntries() ?? [])].map(({ key, value }) => [key, value]),
+  );
+  return [...candidates].filter((name) => {
+    const value = values.get(name);
+    if (value === undefined || changed.has(name)) return false;
+    // A default in a guard is a switch if it is off, as `app_enabled: false` is. Any other is one only if an edited
+    // condition reads it, or an edited file compares it with a text, as in `tier == "gold"`.
+    return words.has(name) ? isOff(value) || deciding.has(name) : isPlaceholder(value);
+  });
+}
+
+/** The guards in the roles that are edited or read an edited variable, and those of the entries and includes of these roles. */
+function listGuardsAround(
+  project: Project,
+  roles: ReadonlySet<string>,
+  variables: readonly string[],
+): readonly string[] {
+  const readsVariable = (text: string): boolean => variables.some((name) => hasWord(text, name));
+  const listFiles = (role: Parameters<typeof listPart>[1]): readonly string[] =>
+    listPart(project.files, role, 'tasks', 'handlers', 'templates');
+  const near = listRoles(project).installed.filter(
+    (role) =>
+      roles.has(basename(role.path)) ||
+      (variables.length > 0 &&
+        listFiles(role).some((path) => project.files.readIf(path, readsVariable))),
+  );
+  const leadsThere = (text: string): boolean =>
+    near.some(({ path }) => hasWord(text, basename(path))) || readsVariable(text);
+  return [
+    ...near.flatMap(listFiles).flatMap((path) => listGuards(project, path)),
+    ...listFilesOfPlays(project)
+      .filter((path) => /\.ya?ml$/.test(path) && project.files.readIf(path, leadsThere))
+      .flatMap((path) => listGuards(project, path, leadsThere)),
+  ];
+}
+
+/** The conditions and loops in a file of tasks or a template. `isWanted` is asked about the text of each task. */
+function listGuards(
+  { files, root: top }: Project,
+  path: string,
+  isWanted: (text: string) => boolean = () => true,
+): readonly string[] {
+  if (files.system.kindOf(path) !== 'file') return [];
+  if (!/\.ya?ml$/.test(path) || liesIn({ files, root: top }, path, 'templates'))
+    return listCode(files.readIf(path, () => true)?.text ?? '', /^(?:if|elif|for)$/);
+  const { root } = files.parseIf(path);
+  return collectFromNodes(root ? [root] : [], (node) => {
+    const guards = entriesOf(node).filter(({ key }) => /^(?:when|loop|with_\w+)$/.test(key));
+    return guards.length > 0 && isWanted(textAt(node))
+      ? stringsIn(guards.map(({ value }) => value))
+      : undefined;
+  }).flat();
+}
+
+/** The names that a condition compares with a text, such as `tier` in `tier == "gold"`. */
+function listComparedNames(code: string): readonly string[] {
+  const comparisons = code.matchAll(/(?<![\w.])(\w+) *(?:[=!]= *|\bin *[[(] *)["']/g);
+  return Array.from(comparisons, ([, name = '']) => name);
+}
+
+/** A default such as `database: {}`, which makes a task fail until the inventory fills it. */
+function isPlaceholder(value: Node): boolean {
+  return value.kind === 'null' || (value.kind === 'map' && value.entries.length === 0);
+}
+
+function isOff(value: Node): boolean {
+  if (value.kind === 'list' || value.kind === 'map') return listParts(value).length === 0;
+  return (
+    value.kind === 'null' || flagOf(value) === false || ('value' in value && value.value === '')
+  );
+}

@@ -1,0 +1,198 @@
+/** Words the changed files of hosts, and finds the secrets in them. */
+import type { Digests } from '../../analysis/questions/host-files/digests.js';
+import type { FileWrite, Segment } from '../../analysis/questions/host-files/model.js';
+import { otherHost } from '../../analysis/questions/plays/steps.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { isSecretFile } from '../../base/secrecy/secret-files.js';
+import { displayName } from '../../base/source/display-name.js';
+import { inputsOf } from '../../formats/jinja/template-files.js';
+import { showCondition } from '../../query/render/show-content.js';
+import { mapBoth, type Both } from '../both.js';
+import type { SideKey } from '../model.js';
+import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { describeChange, type Description } from '../files/describe-change.js';
+import type { FileChange } from '../file-changes.js';
+import type { WritePair } from '../files/pair-files.js';
+import { listExposedSides } from '../publish/publicity.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import {
+  listRenderedSecrets,
+  listSecretsOfSecretFile,
+  type ShowPath,
+} from '../publish/rendered-secrets.js';
+import type { SecretPath } from '../secret-paths.js';
+import { describeSuspects } from './describe-calls.js';
+import type { Details } from './details.js';
+import { keyOfFailure, listWrites, type Difference, type Failure } from './differences.js';
+import { describeRenamedSource } from './renamed-sources.js';
+import { publishGuards } from '../publish/publish-conditions.js';
+import { hostOf } from './pair-writes.js';
+
+/** Returns a function that says whether a difference writes a file that `pairs` has already, on the same host. */
+export function createFileTest(
+  sides: Both<PlaySide>,
+  pairs: readonly WritePair[],
+): (difference: Difference) => boolean {
+  const shown = new Set(
+    pairs.map(({ host, writes }) => `${host}\n${(writes.new ?? writes.old)?.path ?? ''}`),
+  );
+  return (one) =>
+    !one.switches &&
+    listWrites(one).some((write) => shown.has(`${hostOf(sides, one, write)}\n${write.path}`));
+}
+
+/** The files of a call that looks the same, but has a part that was not read, or a source with another name. */
+export function listDoubtfulWrites(
+  sides: Both<PlaySide>,
+  difference: Difference,
+): readonly WritePair[] {
+  const { host, calls, suspects } = difference;
+  if (calls.old === undefined || calls.new === undefined || host === otherHost) return [];
+  const doubt = suspects
+    ? describeSuspects(calls.new, suspects)
+    : describeRenamedSource({ old: calls.old, new: calls.new });
+  if (doubt === undefined) return [];
+  return calls.new.files.map((write) => ({
+    host: hostOf(sides, difference, write),
+    writes: { old: write, new: write },
+    hasRivals: false,
+    doubt,
+  }));
+}
+
+/** The distinct pairs of contents. */
+export function listContents(
+  pairs: readonly WritePair[],
+): readonly Both<readonly Segment[] | undefined>[] {
+  const distinct = [
+    ...groupedBy(pairs, ({ writes }) => writes.old?.content ?? null).values(),
+  ].flatMap((own) => [...groupedBy(own, ({ writes }) => writes.new?.content ?? null).values()]);
+  return distinct.map(([{ writes }]) =>
+    mapBoth(
+      writes,
+      (write) => write && ('segments' in write.content ? write.content.segments : []),
+    ),
+  );
+}
+
+/** The variables that the files use as secrets. */
+export function listSecretsOfFiles(
+  writes: readonly (FileWrite | undefined)[],
+): readonly SecretPath[] {
+  const contents = new Set(writes.map((write) => write?.content));
+  const ofSecretFiles = new Set(
+    writes.map((write) => write && !write.isSensitive && isSecretFile(write.path) && write.content),
+  );
+  return [...contents].flatMap((content) => {
+    if (!content || !('segments' in content) || content.kind === 'copy') return [];
+    return [
+      ...listRenderedSecrets(content.segments),
+      ...(ofSecretFiles.has(content) ? listSecretsOfSecretFile(content.segments) : []),
+    ];
+  });
+}
+
+export function listExposedByFiles(pairs: readonly WritePair[]): readonly SideKey[] {
+  return listContents(pairs).flatMap(({ old, new: current }) =>
+    old && current ? listExposedSides({ old: inputsOf(old), new: inputsOf(current) }) : [],
+  );
+}
+
+export function describeWrites(
+  sides: Both<PlaySide>,
+  pairs: readonly WritePair[],
+  tools: Publicity & { readonly digests: Digests; readonly showPath: ShowPath },
+  {
+    details,
+    differences,
+  }: { readonly details: Details | undefined; readonly differences: readonly Difference[] },
+): { readonly files: readonly FileChange[]; readonly shownFailures: ReadonlySet<Failure> } {
+  const { system } = sides.new.inventory.files;
+  const describe = createDescriber(tools);
+  const findFailure = indexFailures(sides, differences);
+  const shownFailures = new Set<Failure>();
+  const changes = new Map<string, FileChange & { readonly hosts: string[] }>();
+  for (const pair of pairs) {
+    const { host, writes } = pair;
+    const description = describe(pair);
+    const write = writes.new ?? writes.old;
+    if (description === undefined || write === undefined) continue;
+    const { span, source, notifies } = write;
+    const failures = description.status === 'fails' ? findFailure(host, write) : [];
+    for (const failure of failures) shownFailures.add(failure);
+    const failure = failures.find(({ isNewFailure }) => isNewFailure) ?? failures[0];
+    const change = {
+      ...description,
+      path: tools.showPath(write),
+      notifies,
+      conditions: write.conditions.map(({ written }) => showCondition(written)),
+      ...publishGuards(write.conditions),
+      isCopy: write.content.kind === 'copy',
+      ...(writes.new && details?.ofFile(host, writes.new)),
+    };
+    // For people, the source tells apart the files whose destinations have the same hole.
+    const key = JSON.stringify([
+      change,
+      details && change.path.includes('⟦') && source,
+      keyOfFailure(failure),
+    ]);
+    memo(changes, key, () => ({
+      ...change,
+      ...(failure && { missingName: failure.missingName, isNewFailure: failure.isNewFailure }),
+      span,
+      source: source && displayName(system, source),
+      hosts: [],
+    })).hosts.push(host);
+  }
+  const files = Array.from(changes.values(), (change) => ({
+    ...change,
+    hosts: inHostOrder(sides.new, change.hosts),
+  })).sort((left, right) => byCodePoint(left.path, right.path));
+  return { files, shownFailures };
+}
+
+/** Returns a function that words a pair of writes. Many hosts have the same pair. */
+function createDescriber(
+  tools: Parameters<typeof describeChange>[1],
+): (pair: WritePair) => Description | undefined {
+  const described = new Map<
+    FileWrite | undefined,
+    Map<FileWrite | undefined, Description | undefined>
+  >();
+  return ({ writes, hasRivals, doubt }) => {
+    const byNew = memo(
+      described,
+      writes.old,
+      () => new Map<FileWrite | undefined, Description | undefined>(),
+    );
+    const description: Description | undefined = doubt
+      ? { status: 'may change', remarks: [doubt], lines: [] }
+      : memo(byNew, writes.new, () => describeChange(writes, tools));
+    if (description === undefined) return undefined;
+    const status = hasRivals && description.status !== 'fails' ? 'may change' : description.status;
+    if (status === description.status || description.status === 'changed')
+      return { ...description, status, isHidden: description.isHidden === true };
+    const remarks = [`this task ${writes.new ? 'now' : 'no longer'} writes it, beside another`];
+    return { ...description, status, remarks, isHidden: false };
+  };
+}
+
+/** Returns a function that gives the failures of the calls behind a write. The items of a loop have one task, but each its own source. */
+function indexFailures(
+  sides: Both<PlaySide>,
+  differences: readonly Difference[],
+): (host: string, write: FileWrite) => readonly Failure[] {
+  const writers = differences.flatMap((difference) => {
+    const { failure, calls } = difference;
+    return failure && calls.new
+      ? calls.new.files.map((write) => ({ failure, write, host: hostOf(sides, difference, write) }))
+      : [];
+  });
+  const byHost = groupedBy(writers, ({ host }) => host);
+  return (host, { span, source }) =>
+    (byHost.get(host) ?? []).flatMap(({ failure, write }) =>
+      write.span === span && write.source === source ? failure : [],
+    );
+}

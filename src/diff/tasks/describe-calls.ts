@@ -1,0 +1,358 @@
+/** What changes between two calls, in words that may be published. */
+import { listOpenInputs } from '../../analysis/questions/catalog/compared-calls.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { listUnrendered } from '../../analysis/questions/catalog/unknown.js';
+import { certainlyDiffer, type Digests } from '../../analysis/questions/host-files/digests.js';
+import {
+  knownText,
+  type Argument,
+  type Segment,
+} from '../../analysis/questions/host-files/model.js';
+import { showCondition, showCode } from '../../query/render/show-content.js';
+import { mapBoth, type Both } from '../both.js';
+import { listExposedSides } from '../publish/publicity.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import { pairBy } from '../plays/pair-plays.js';
+import { openTemplates } from '../publish/looked-up-templates.js';
+import { publishPath } from '../publish/rendered-secrets.js';
+import { writtenName } from '../../analysis/questions/catalog/picked-handlers.js';
+import {
+  areRefusedAlike,
+  listChangedParts,
+  hasNeverTag,
+  withEditedAssertion,
+  type PartChange,
+} from '../call-parts.js';
+import { conditionLine, line, listSome, remarkLine } from '../change-line.js';
+import { isPrivate } from '../../analysis/questions/catalog/make-call.js';
+import { listNotified } from '../../analysis/questions/catalog/stops.js';
+import { inputsOf, type Inputs } from '../../formats/jinja/template-files.js';
+import { listLeaves, textOfArgument } from '../../analysis/questions/host-files/arguments.js';
+import { compareContents, type Description } from '../files/describe-change.js';
+import {
+  mayChange,
+  type CallDescription,
+  type Finding,
+  type Subject,
+  type UnreadPart,
+} from '../task-changes.js';
+import { publishPart } from '../publish/publish-arguments.js';
+import { publishGuards } from '../publish/publish-conditions.js';
+import { otherHost } from '../../analysis/questions/plays/steps.js';
+import { describeMove } from './describe-order.js';
+import type { Difference, Move } from './differences.js';
+import { compareConditions } from './edited-conditions.js';
+import type { FileEdits } from '../files/delivered-files.js';
+import { withDeliveries } from './name-deliveries.js';
+import { listOtherChanges } from './other-changes.js';
+import { withRefusal } from './refusals.js';
+import { describeRenamedSource } from './renamed-sources.js';
+import type { EditedText } from '../publish/replaced-lines.js';
+import { isCommandKey } from '../../query/tasks/show-arguments.js';
+import { hasUnread } from '../../analysis/questions/host-files/unread.js';
+import { describeReason } from '../files/changed-inputs.js';
+import { signLines, describeLone } from './describe-lone.js';
+
+/**
+ * Words one difference. `isInFiles` says that the review shows the files of the call elsewhere, so they are left out
+ * here. Undefined if nothing else is left to say.
+ */
+export function describeDifference(
+  difference: Difference,
+  isInFiles: boolean,
+  publicity: Publicity & FileEdits,
+): CallDescription | undefined {
+  const { old, new: current } = difference.calls;
+  const call = current ?? old;
+  const ofArguments =
+    old && current
+      ? comparePair(difference, { old, new: current }, isInFiles, publicity)
+      : call && describeLone(difference, call, isInFiles, publicity);
+  const finding = ofArguments && withDeliveries(difference, ofArguments, publicity);
+  const whole = withFailure(difference, finding && withRefusal(difference, finding, publicity));
+  return call && whole && toDescription(difference, call, withSwitches(difference, call, whole));
+}
+
+/** A call that fails keeps its lines. The reason for a condition that gives no boolean is among those, or worded already. */
+function withFailure(
+  { failure, calls }: Difference,
+  finding: Finding | undefined,
+): Finding | undefined {
+  if (failure?.isShown !== true) return finding;
+  const { reason, missingName, isNewFailure } = failure;
+  const isWorded = calls.new?.fault?.kind === 'no boolean' && finding?.status === 'fails';
+  if (isWorded) return finding;
+  return { status: 'fails', missingName, isNewFailure, lines: finding?.lines ?? [], reason };
+}
+
+/** Whatever happens to a task that only a run can switch on, it only may change. */
+function withSwitches(difference: Difference, call: Call, finding: Finding): Finding {
+  const remark = describeSwitches(difference, call);
+  const isOfItems = !difference.comparer.isEdited(call.step, difference.calls.new ? 'new' : 'old');
+  return remark === undefined
+    ? finding
+    : {
+        ...mayChange,
+        lines: [
+          ...(isOfItems ? signLines(difference, finding.lines) : finding.lines),
+          remarkLine(remark),
+        ],
+      };
+}
+
+export function describeSwitches(
+  { switches, calls, host, comparer }: Difference,
+  { step }: Call,
+): string | undefined {
+  if (switches === undefined) return undefined;
+  const ofOld = calls.new ? 'edited' : 'removed';
+  const ofEdited = calls.old ? ofOld : 'new';
+  const state = comparer.isEdited(step, calls.new ? 'new' : 'old') ? `${ofEdited}; ` : '';
+  const names = listSome(switches.map((name) => `\`${name}\``));
+  return hasUnread(step, host)
+    ? `${state}${names} may come from a missing role, an unread file or -e`
+    : `${state}nothing in the project sets ${names}, but a run can, as with -e`;
+}
+
+/** For a difference that only says that the order between hosts changes. */
+export function describeMoved(difference: Difference, move: Move, call: Call): CallDescription {
+  const lines = [describeMove(move, call, nameOfCall)];
+  return toDescription(difference, call, { status: 'moved', lines });
+}
+
+function toDescription(difference: Difference, call: Call, finding: Finding): CallDescription {
+  const { step, span, role, tags, conditions } = call;
+  const open = conditions.filter(
+    (doubt) => doubt.kind !== 'never' && (doubt.kind !== 'play' || difference.host !== otherHost),
+  );
+  return {
+    ...classifyCall(call),
+    name: nameOfCall(call),
+    role,
+    span: difference.calls.new ? span : (difference.fellow?.span ?? span),
+    conditions: open.map(({ written }) => showCondition(written)),
+    ...publishGuards(open),
+    newGuards: [],
+    settings: [],
+    isHandler: step.isHandler,
+    isEdited:
+      step.task !== undefined &&
+      difference.comparer.isEdited(step, difference.calls.new ? 'new' : 'old'),
+    onlyWith: hasNeverTag(call)
+      ? tags.filter((tag) => tag !== 'never' || tags.length === 1)
+      : undefined,
+    notifies: step.task ? listNotified(step) : call.notifies,
+    ...finding,
+    isOfRole: finding.isOfRole === true,
+    ...(finding.status === 'moved' &&
+      difference.hasMoved === 'may' &&
+      conditions.length === 0 && { conditions: ['a task that it passes runs'] }),
+  };
+}
+
+function classifyCall({ gap, step, module }: Call): Subject {
+  if (gap !== undefined) return { kind: gap.isRole ? 'role' : 'unread' };
+  return step.task === undefined && module === 'play' ? { kind: 'play' } : { kind: 'task', module };
+}
+
+export function nameOfCall({ step, gap, name, module }: Call): string | undefined {
+  const text =
+    gap?.name ?? (step.task || module === 'play' ? writtenName(step) : textOfArgument(name));
+  return text ? showCode(text, false) : undefined;
+}
+
+export function describeSuspects(call: Call, suspects: readonly string[]): string {
+  const cause =
+    call.gap?.message ??
+    listUnrendered(call)[0]?.gap.message.replace(/^the content of `.*?` is unknown: /, '') ??
+    'only Ansible can evaluate a part';
+  return `${cause}, and ${call.gap?.isRole ? '' : 'that '}may read ${suspects
+    .slice(0, 3)
+    .map((name) => `\`${name}\``)
+    .join(', ')}${suspects.length > 3 ? ' and more' : ''}`;
+}
+
+function comparePair(
+  difference: Difference,
+  calls: Both<Call>,
+  isInFiles: boolean,
+  publicity: Publicity,
+): Finding | undefined {
+  const { comparer, suspects } = difference;
+  if (suspects !== undefined)
+    return {
+      status: 'may change',
+      lines: [],
+      reason: describeSuspects(calls.new, suspects),
+      why: {
+        kind: 'unread part',
+        mayRead: suspects,
+        handedBy: difference.handedBy ?? [],
+        absence: explainAbsence(calls.new),
+        openSource: findOpenSource(calls.new, suspects),
+      },
+    };
+  // Equal calls that have not moved are only there for their fault.
+  if (comparer.isSame(calls))
+    return difference.hasMoved === 'no'
+      ? undefined
+      : { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
+  const inputs = mapBoth(calls, (call) => [
+    inputsOfArguments(call),
+    (isInFiles ? [] : call.files).map(({ content }) =>
+      inputsOf('segments' in content ? content.segments : []),
+    ),
+  ]);
+  const hiddenSides = new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]);
+  return describeUnequal(difference, calls, isInFiles, { ...publicity, hiddenSides });
+}
+
+function findOpenSource(
+  { args, files }: Call,
+  suspects: readonly string[],
+): UnreadPart['openSource'] {
+  const src = args.get('src');
+  const lacksSource = files.some(({ source }) => source === undefined);
+  if (!lacksSource || !src || textOfArgument(src) !== undefined) return undefined;
+  return suspects.every((name) => name.includes('/')) ? 'be' : 'read';
+}
+
+function explainAbsence({ gap }: Call): UnreadPart['absence'] {
+  if (gap?.submodule !== undefined) return 'not checked out';
+  return gap?.kind === 'missing-role' ? 'not installed' : undefined;
+}
+
+function describeUnequal(
+  difference: Difference,
+  calls: Both<Call>,
+  isInFiles: boolean,
+  publicity: Publicity,
+): Finding | undefined {
+  const { comparer, hasMoved } = difference;
+  const { digests } = comparer;
+  const parts = withEditedAssertion(calls, listChangedParts(digests, calls)).filter(
+    ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
+  );
+  const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
+  const ofParts = parts.flatMap((part) => {
+    const [own, [key = '']] = [publishPart(calls, part, publicity), part.keys];
+    return isHidden && own.length > 0 && !/^(?:no_log|diff)$/.test(key)
+      ? line(' ', [key, 'changed (not shown)'])
+      : own.map((shown) => ({ ...shown, key }));
+  });
+  const certain = [
+    ...listOtherChanges(difference, calls),
+    ...(hasMoved === 'yes' ? ['it also runs in another order'] : []),
+  ];
+  const remarks = [...certain, ...(hasMoved === 'may' ? ['it may also run in another order'] : [])];
+  const ofFiles = isInFiles ? [] : describeContents(calls, { ...publicity, digests });
+  const lines = [
+    ...ofParts,
+    ...ofFiles.flatMap((one) => one.lines),
+    ...remarks.map(remarkLine),
+    ...(isInFiles ? [] : compareConditions(digests, calls, publicity).map(conditionLine)),
+    ...(isInFiles ? [] : [describeRenamedSource(calls) ?? []].flat().map(remarkLine)),
+  ];
+  if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
+  if (lines.length === 0) return { ...mayChange, lines, reason: explainHoles(calls) };
+  const isCertain =
+    certain.length > 0 ||
+    ofFiles.some(({ status }) => status === 'changed') ||
+    parts.some((part) => isCertainChange(digests, part, publicity));
+  return {
+    ...(isCertain ? { status: 'changed' } : mayChange),
+    lines,
+    isOfRole:
+      ofFiles.length === 0 &&
+      parts.every(({ isKeyword }) => isKeyword) &&
+      !comparer.isEdited(calls.new.step, 'new'),
+  };
+}
+
+/** For calls that differ only in what their unknown parts depend on. One that stands for something unread names that too. */
+function explainHoles(calls: Both<Call>): string {
+  const reason = describeReason(mapBoth(calls, listOpenInputs));
+  return calls.new.gap ? `${calls.new.gap.message}, and ${reason}` : reason;
+}
+
+/**
+ * Describes the changed contents of files that the review does not list among the files of hosts, because a later task
+ * replaces them or the play has no host.
+ */
+function describeContents(
+  calls: Both<Call>,
+  tools: Parameters<typeof compareContents>[1],
+): readonly Pick<Description, 'status' | 'lines'>[] {
+  return pairBy(
+    mapBoth(calls, ({ files }) => files),
+    [({ path }) => path, () => ''],
+  ).flatMap(({ old, new: current }) => {
+    const change = old && current && compareContents({ old, new: current }, tools);
+    if (current === undefined || change === undefined) return [];
+    return {
+      ...change,
+      lines: [
+        line(' ', [
+          current.isPrivate ? 'content' : publishPath(current, tools.isSecret),
+          ...change.remarks,
+        ]),
+        ...change.lines,
+      ],
+    };
+  });
+}
+
+/** The publicity for calls without a counterpart. If the change encrypts something, a removed task may have the plain text of a secret that an added one reads. */
+export function forLoneCalls<Tools extends Publicity>(
+  all: readonly Difference[],
+  publicity: Tools,
+): Tools {
+  if (!publicity.editsEncrypted) return publicity;
+  const inputs = mapBoth({ old: all, new: all }, (differences, key) =>
+    [...new Set(differences.flatMap(({ calls }) => calls[key] ?? []))].map(inputsOfArguments),
+  );
+  return {
+    ...publicity,
+    hiddenSides: new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]),
+  };
+}
+
+/** The arguments and keywords of two calls, each with its counterpart. A side may lack its call. */
+export function pairArguments(calls: Both<Call | undefined>): readonly EditedText[] {
+  const parts = mapBoth(
+    calls,
+    (call) => new Map([...(call?.args ?? []), ...(call?.keywords ?? [])]),
+  );
+  const join = (argument: Argument | undefined): readonly Segment[] =>
+    (argument ? listLeaves(argument) : []).flatMap((leaf) => [
+      ...leaf,
+      { kind: 'text', text: '\n' } as const,
+    ]);
+  return [...new Set([...parts.old.keys(), ...parts.new.keys()])].map((name) => ({
+    label: isCommandKey(name) ? '' : name,
+    contents: mapBoth(parts, (byName) => join(byName.get(name))),
+  }));
+}
+
+export function inputsOfArguments({ args, keywords }: Call): Inputs {
+  return [...args.values(), ...keywords.values()].flatMap(listLeaves).map(inputsOf);
+}
+
+function isCertainChange(
+  digests: Digests,
+  { old, new: current, keys }: PartChange,
+  publicity: Publicity,
+): boolean {
+  if (/(?:_when|^until|^that)$/.test(keys[0] ?? '')) return true;
+  if (old?.kind === 'leaf' && current?.kind === 'leaf') {
+    const { exact } = openTemplates({ old: old.segments, new: current.segments }, publicity);
+    const { old: before, new: after } = mapBoth(exact, digests.ofSegments);
+    return before === after
+      ? digests.ofSegments(old.segments) === digests.ofSegments(current.segments)
+      : certainlyDiffer(before, after);
+  }
+  // A hole as a whole may be any value, or `omit`.
+  const isHole = (one: Argument | undefined): boolean =>
+    one?.kind === 'leaf' && one.segments.length === 1 && knownText(one.segments) === undefined;
+  return !isHole(old) && !isHole(current);
+}

@@ -1,0 +1,105 @@
+/** Words a call that only one side makes, so that it may be published. */
+import { isPrivate } from '../../analysis/questions/catalog/make-call.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { otherHost } from '../../analysis/questions/plays/steps.js';
+import { findLoop } from '../../analysis/playbooks/tasks.js';
+import { conditionLine, remarkLine, type ChangeLine } from '../change-line.js';
+import { publishCall } from '../publish/publish-arguments.js';
+import { publishWhen } from '../publish/publish-conditions.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import { publishParameters } from '../publish/publish-role-inputs.js';
+import { mayChange, type Finding } from '../task-changes.js';
+import type { Difference } from './differences.js';
+import { mayBeAnyItem } from './pair-items.js';
+
+/** `isInFiles` says that the review shows the files of the call elsewhere. Undefined if nothing else is left to say. */
+export function describeLone(
+  difference: Difference,
+  call: Call,
+  isInFiles: boolean,
+  publicity: Publicity,
+): Finding | undefined {
+  const { calls, editedCondition, isOfRole } = difference;
+  if (isInFiles && editedCondition === undefined && !call.refusal) return undefined;
+  if (call.gap && (call.gap.kind !== 'missing-role' || !isOfRole))
+    return {
+      ...mayChange,
+      lines: [],
+      reason: (calls.new ? '' : 'before the change, ') + call.gap.message,
+    };
+  if (call.isIdle && !call.refusal && !calls.new && !isOfRole) {
+    // Too little is known of a host that does not exist yet to say that the new expression works.
+    if (difference.host === otherHost && call.fault?.kind === 'expression') return undefined;
+    return {
+      status: 'changed',
+      lines: [remarkLine('it no longer fails; its condition was false anyway')],
+    };
+  }
+  if (difference.hasOtherEntry)
+    return {
+      ...mayChange,
+      lines: [],
+      reason: 'the play has its role several times, and the tags of a run decide which entry runs',
+    };
+  const finding = describeStartOrStop(difference, call, isInFiles, publicity);
+  if (!hasOpenItems(difference, call)) return finding;
+  const lines = signLines(difference, finding.lines);
+  return { ...mayChange, lines, reason: 'only a run knows some items of its loop' };
+}
+
+/** Marks the arguments of a call without a counterpart as added or removed, for an entry whose own sign does not say so. */
+export function signLines(
+  { calls }: Difference,
+  lines: readonly ChangeLine[],
+): readonly ChangeLine[] {
+  if (calls.old && calls.new) return lines;
+  return lines.map((shown) => (shown.key ? shown : { ...shown, sign: calls.new ? '+' : '-' }));
+}
+
+/** Whether an item that only one side has may be the same as one of the other side. */
+function hasOpenItems({ fellow }: Difference, call: Call): boolean {
+  if (fellow === undefined) return false;
+  return mayBeAnyItem(call)
+    ? call.conditions.some(({ kind }) => kind === 'loop')
+    : mayBeAnyItem(fellow);
+}
+
+function describeStartOrStop(
+  difference: Difference,
+  call: Call,
+  isInFiles: boolean,
+  publicity: Publicity,
+): Finding {
+  const { calls, comparer, editedCondition, isOfRole = false } = difference;
+  const key = calls.new ? 'new' : 'old';
+  const condition = editedCondition && publishWhen(editedCondition, publicity);
+  const isEdited = call.step.task ? comparer.isEdited(call.step, key) : call.module === 'meta';
+  const publish = (): Finding['lines'] =>
+    call.gap
+      ? publishParameters(call, key, publicity)
+      : publishCall(call, key, isEdited, publicity);
+  const hasArguments =
+    !isInFiles && !isPrivate(call.keywords) && !isExplained(call, editedCondition);
+  const lines = [
+    ...(condition === undefined ? [] : [conditionLine(condition)]),
+    ...(hasArguments ? publish() : []),
+  ];
+  return {
+    status: calls.new ? 'added' : 'no longer run',
+    lines,
+    isOfRole: isOfRole && !call.gap,
+    inheritedCondition: editedCondition?.isInherited && !isEdited ? condition : undefined,
+    isRepeat: false,
+    isOfItems: false,
+    textNumber: undefined,
+    reason: call.gap?.message,
+  };
+}
+
+/**
+ * Whether the edited `when` explains a call fully, so that its arguments need not be shown. A loop needs them, since
+ * they say which items are concerned.
+ */
+function isExplained({ step: { task } }: Call, condition: Difference['editedCondition']): boolean {
+  return condition?.isOnlyEdit === true && task !== undefined && !findLoop(task);
+}

@@ -1,0 +1,32 @@
+/** Words a change in the order between hosts. */
+import { otherHost } from '../../analysis/questions/plays/steps.js';
+import { lineOf } from '../../analysis/playbooks/model.js';
+import { counted } from '../../base/text/counted.js';
+import { shorten } from '../../base/text/shorten.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { mapBoth } from '../both.js';
+import { line, listSome, type ChangeLine } from '../change-line.js';
+import { nameHosts } from '../host-words.js';
+import type { Move } from './differences.js';
+
+/** `call` is the task or play that has moved, and `nameOf` gives a name that may be published. */
+export function describeMove(
+  move: Move,
+  call: Call,
+  nameOf: (call: Call) => string | undefined,
+): ChangeLine {
+  if (move.kind === 'batches') {
+    const { old, new: current } = mapBoth(move.hosts, (hosts) =>
+      hosts.map((host) => nameHosts([host])),
+    );
+    return line(' ', ['order of hosts', `${listSome(old, 3)} → ${listSome(current, 3)}`]);
+  }
+  const { kind, passed, passedHosts, tasks } = move;
+  const name = nameOf(passed);
+  const title =
+    name === undefined ? `the ${passed.step.task ? 'task' : 'play'}` : `"${shorten(name, 60)}"`;
+  const hosts = nameHosts(passedHosts.map((host) => (host === otherHost ? 'localhost' : host)));
+  const others = call.step.task ? tasks.length - 1 : 0;
+  const subject = others === 0 ? 'it now runs' : `it and ${counted(others, 'more task')} now run`;
+  return line(' ', [`${subject} ${kind} ${title} (${lineOf(passed.span)}) on ${hosts}`]);
+}

@@ -1,0 +1,67 @@
+/** A renamed playbook is a change even if its tasks stay, because a command with the old name no longer works. */
+import type { Play } from '../../analysis/playbooks/model.js';
+import { displayName } from '../../base/source/display-name.js';
+import { startOf } from '../../base/source/source.js';
+import { mapBoth, type Both } from '../both.js';
+import { remarkLine, line } from '../change-line.js';
+import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { listReachedHosts } from '../plays/side-users.js';
+import { toEntry, type CallChange } from '../task-changes.js';
+import { dirname, join, resolve } from 'node:path';
+import { relativePath } from '../../base/source/relative-path.js';
+import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+
+/** One entry for each renamed playbook that is compared, with the hosts of its plays. */
+export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {
+  return sides.new.renamedPlaybooks.flatMap((paths): CallChange | [] => {
+    const plays = mapBoth(sides, (side, key) => listPlays(side, paths[key]));
+    if (plays.old.length + plays.new.length === 0) return [];
+    const names = mapBoth(paths, (path) => displayName(sides.new.inventory.files.system, path));
+    const hosts = plays.new.flatMap((play) => listReachedHosts(sides.new, sides.new.plays(), play));
+    return {
+      ...toEntry(
+        { kind: 'playbook', status: 'changed' },
+        {
+          span: startOf({ path: paths.new, name: names.new, text: '' }),
+          name: undefined,
+          hosts: inHostOrder(sides.new, hosts),
+        },
+      ),
+      playbooks: [names.new],
+      lines: [
+        line(' ', ['renamed', `${names.old} → ${names.new}`]),
+        ...describeVarsFolders(sides, paths).map(remarkLine),
+      ],
+    };
+  });
+}
+
+/** Ansible reads the `group_vars` and `host_vars` beside a playbook, so a move decides which of them apply. */
+function describeVarsFolders(sides: Both<PlaySide>, paths: Both<string>): readonly string[] {
+  const parents = mapBoth(paths, (path, key) => relativePath(sides[key].root, dirname(path)));
+  if (parents.old === parents.new) return [];
+  // A folder that has moved with the playbook is on only one side.
+  const staysOutsideInventory = (folder: string): boolean =>
+    [sides.old, sides.new].every(({ root, plays }) => {
+      const { files, inventoryFolders } = plays().project;
+      const path = resolve(root, folder);
+      return files.system.kindOf(path) === 'folder' && !inventoryFolders.includes(dirname(path));
+    });
+  const folders = mapBoth(parents, (parent) =>
+    varsKinds.map((kind) => join(parent, kind)).filter(staysOutsideInventory),
+  );
+  return [
+    ...folders.old.map(
+      (folder) => `it has moved away from ${folder}/, which Ansible reads beside a playbook`,
+    ),
+    ...folders.new.map((folder) => `it now lies beside ${folder}/, and gets those variables`),
+  ];
+}
+
+/** The plays in a file. For one that only imports others, they are those of the playbooks that load it. */
+function listPlays(side: PlaySide, path: string): readonly Play[] {
+  const { playbooks } = side.plays().project;
+  const loaded = playbooks.flatMap(({ paths, plays }) => (paths.includes(path) ? plays : []));
+  const written = loaded.filter(({ node }) => node.source.path === path);
+  return written.length > 0 ? written : loaded;
+}

@@ -1,0 +1,169 @@
+/** The result of comparing two catalogs. It holds secrets, so only what describes it may be printed. */
+
+import type { Catalog } from '../../analysis/questions/catalog/catalog.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import type { Digests } from '../../analysis/questions/host-files/digests.js';
+import type { FileWrite } from '../../analysis/questions/host-files/model.js';
+import type { Verdict } from '../../analysis/playbooks/value.js';
+import type { Step } from '../../analysis/questions/plays/steps.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Both } from '../both.js';
+import type { FileChange } from '../file-changes.js';
+import { allOf, noCauses, type Causes, type Origins } from './causes.js';
+import type { PlaybookPair } from './pair-playbooks.js';
+import type { WorkCounter, WorkLimit } from './work-limit.js';
+import type { FaultyCall } from './faulty-calls.js';
+import type { MissingName } from '../task-changes.js';
+import { memo } from '../../base/data/memo.js';
+import type { CallComparer } from './call-comparer.js';
+
+/** Two calls of a host that differ or may differ, or one without a counterpart. */
+export interface Difference {
+  readonly host: string;
+  readonly calls: Both<Call | undefined>;
+  readonly comparer: CallComparer;
+  /** Set if the play has no hosts, and was followed for a made-up one: the pattern of the play. */
+  readonly standIn: string | undefined;
+  /** The parts of the change that reach the calls on this host. */
+  readonly causes: Causes;
+  readonly hasMoved: Verdict;
+  /** Set if the calls look the same: the changed variables and files that an unevaluated part of them may read. */
+  readonly suspects?: readonly string[];
+  /** The variables that name the files among them. */
+  readonly handedBy?: readonly string[];
+  /** Set if it may only look different, because a side cannot read this file or role. */
+  readonly hiddenBy?: string | undefined;
+  /** True for a call without a counterpart, if the host runs its whole role or play on only this side. */
+  readonly isOfRole?: boolean;
+  /** True if its whole play comes or goes, and the other side has its role in another play. */
+  readonly isRepeat?: boolean;
+  /** Set if the other side has its task with other items: one of these, if possible an unknown one. */
+  readonly fellow?: Call | undefined;
+  /**
+   * True for a call with the tag `never`, if both sides also get to its task through another entry of its role. That
+   * happens with a dependency that two roles share. The task then only may change.
+   */
+  readonly hasOtherEntry?: boolean;
+  /** Set for a call without a counterpart, if the other side has its task under another `when`. */
+  readonly editedCondition?: EditedCondition | undefined;
+  /** Set if the host only makes these calls when a run sets one of these names, as with `-e`. */
+  readonly switches?: readonly string[];
+  /** Set if the difference only says that the order between hosts changes. */
+  readonly move?: Move;
+  /** Set if the calls differ. Gives the old step whose variables stand for those of the new call. */
+  readonly findOldStep?: () => Step | undefined;
+  /** Set by `../failures/` if the new call has a fault that the change may have caused. */
+  readonly failure?: Failure | undefined;
+}
+
+/** What the review makes of the fault of a call. */
+export interface Failure {
+  readonly reason: string;
+  readonly missingName: MissingName | undefined;
+  /** True if it stops the gate: it is new and ends every run, or the change has taken away what the call needs. */
+  readonly isNewFailure: boolean;
+  /** For `--fail-on warning`: true if it is new, and ends the runs that get to it. Only a run decides whether one does. */
+  readonly isNewIfReached: boolean;
+  /** Whether the entry of the task has the status `fails`. */
+  readonly isShown: boolean;
+}
+
+export type Move =
+  /** A task or a play runs on the other side of one that other hosts run. */
+  | {
+      readonly kind: 'before' | 'after';
+      readonly passed: Call;
+      readonly passedHosts: readonly string[];
+      /** All tasks that move in this way. */
+      readonly tasks: readonly Both<Step>[];
+    }
+  /** A play with `serial` takes its hosts in another order. The lists start at the first host that differs. */
+  | { readonly kind: 'batches'; readonly hosts: Both<readonly string[]> };
+
+/** The conditions of a task on both sides, with those of the blocks, includes and role entries around it. */
+export interface EditedCondition extends Both<readonly string[]> {
+  /** True if the edit is in one of those around it. */
+  readonly isInherited: boolean;
+  /** True if nothing else in the task is edited. */
+  readonly isOnlyEdit: boolean;
+}
+
+export interface CatalogDiff {
+  readonly catalogs: Both<Catalog>;
+  readonly digests: Digests;
+  readonly differences: Difference[];
+  /** Each has the difference that stands for it if its calls look the same. */
+  readonly faulty: (FaultyCall & { readonly difference: Difference })[];
+  /** The calls of unedited tasks that every host skips, and that would differ. They change nothing. */
+  readonly dormant: Difference[];
+  /** Equal calls whose tasks are written differently. */
+  readonly rewritten: Map<Node, Both<Call>>;
+  /** The calls at each step that an edit reaches. */
+  readonly reached: Both<Map<Step, Map<string, readonly Call[]>>>;
+  /** Those of them that are written differently, or that a changed file reaches. */
+  readonly touched: Set<Step>;
+  /** The parts of the change that reach each of these steps, on any host. */
+  readonly causes: Map<Step, Causes>;
+  /** The handlers whose calls differ, each with the hosts on which nothing notifies it. */
+  readonly idleHandlers: Map<Step, Set<string>>;
+  readonly playbooks: PlaybookPair[];
+  readonly isEdited: CallComparer['isEdited'];
+  readonly work: WorkCounter;
+  /** For each limit that the work has exceeded: the hosts that were left out, and a step of the first such playbook. */
+  readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
+  /** The hosts with tasks that were not evaluated, because only a lookup reaches them. Each has a step of its playbook. */
+  readonly lookupReaders: Map<string, Step>;
+  /** The causes of each row that was not evaluated, because the entry of an unreadable file stands for it. */
+  readonly hiddenCauses: Set<Causes>;
+}
+
+/** Why hosts were left out of the comparison, and what the user can do about it. */
+export const limitReasons: Readonly<Record<WorkLimit, string>> = {
+  calls: 'the change reaches too many tasks to compare; --playbook compares fewer',
+  guests:
+    'too many groups and hosts may be in too many plays to compare; give the real hosts with -i or --run-sources, or split the change',
+};
+
+/** Notes that a limit has kept a host from being compared in the playbook of a step. */
+export function leaveOut(
+  { leftOut }: CatalogDiff,
+  limit: WorkLimit,
+  step: Step,
+  host: string,
+): void {
+  memo(leftOut, limit, () => ({ step, hosts: new Set<string>() })).hosts.add(host);
+}
+
+/** False if the limit on the work keeps a step from being evaluated for a host. That host is then noted as left out. */
+export type MayEvaluate = (step: Step, host: string) => boolean;
+
+/** Starts a stage of the work, which has a reserve of its own. */
+export function startWork(compared: CatalogDiff): MayEvaluate {
+  const isSpent = compared.work.startStage();
+  return (step, host) => {
+    if (!isSpent()) return true;
+    leaveOut(compared, 'calls', step, host);
+    return false;
+  };
+}
+
+/** The causes that may reach a row which was not evaluated. An entry says so, and nothing may call them harmless. */
+export function findUnfollowed({ hiddenCauses, leftOut }: CatalogDiff, origins: Origins): Causes {
+  const ofHosts = [...leftOut.values()].flatMap(({ hosts }) => [...hosts].map(origins.ofHost));
+  return [...hiddenCauses, ...ofHosts].reduce(allOf, noCauses);
+}
+
+export function listWrites({ calls }: Difference): readonly FileWrite[] {
+  return [...(calls.new?.files ?? []), ...(calls.old?.files ?? [])];
+}
+
+/** Equal for failures that share an entry. Hosts that have each lost a definition of their own do, and it names that of the first. */
+export function keyOfFailure(
+  failure: Pick<FileChange, 'missingName' | 'isNewFailure'> | undefined,
+): string {
+  const { missingName, isNewFailure } = failure ?? {};
+  return JSON.stringify([
+    isNewFailure,
+    { ...missingName, wasAt: missingName?.wasAt !== undefined },
+  ]);
+}

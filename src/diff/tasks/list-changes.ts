@@ -1,0 +1,232 @@
+/** Turns the differences of single hosts into one entry for each task and result, and into notices. */
+import { listOpenInputs } from '../../analysis/questions/catalog/compared-calls.js';
+import { listProducers } from '../../analysis/questions/host-files/trace-writers.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { displayName } from '../../base/source/display-name.js';
+import { formatLocation } from '../../base/source/position.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { otherHost, type PlayRun, type Step } from '../../analysis/questions/plays/steps.js';
+import { mapBoth, type Both } from '../both.js';
+import { distinctLines } from '../change-line.js';
+import type { FileEdits } from '../files/delivered-files.js';
+import type { Publicity } from '../publish/publish-lines.js';
+import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import type { Details } from './details.js';
+import {
+  describeDifference,
+  describeMoved,
+  describeSwitches,
+  forLoneCalls,
+  nameOfCall,
+} from './describe-calls.js';
+import {
+  findUncertainty,
+  nameModule,
+  type CallChange,
+  type CallDescription,
+  type TaskNotice,
+} from '../task-changes.js';
+import { joinConditions, keepShared } from '../../query/render/describe-conditions.js';
+import { patternOf } from '../../analysis/playbooks/model.js';
+import { describePlayVariables, type PlayVariables } from './play-variables.js';
+import { resolve } from 'node:path';
+import { type Difference, type CatalogDiff, type Failure, keyOfFailure } from './differences.js';
+import { isNewFailure } from '../verdict.js';
+import { mayBeAnyItem } from './pair-items.js';
+
+export interface Presentation {
+  readonly publicity: Publicity & FileEdits;
+  /** Whether the review shows this difference already, as a changed file of its host. */
+  readonly isInFiles: (difference: Difference) => boolean;
+  /** The failures that the entries of files show already. */
+  readonly shownFailures: ReadonlySet<Failure>;
+  readonly playVariables: PlayVariables;
+  /** Undefined for JSON. */
+  readonly details: Details | undefined;
+}
+
+interface Described {
+  readonly difference: Difference;
+  readonly call: Call;
+  readonly description: CallDescription;
+}
+
+export function listCallChanges(
+  sides: Both<PlaySide>,
+  { differences, catalogs }: CatalogDiff,
+  presentation: Presentation,
+): readonly CallChange[] {
+  const describe = createDescriber(differences, presentation);
+  const changes = new Map<
+    string,
+    CallChange & { readonly hosts: string[]; readonly playbooks: string[] }
+  >();
+  const playbookOf = oncePerObject((run: PlayRun) => namePlaybook(sides, run));
+  const placeOf = ({ calls }: Difference): Node | undefined => (calls.new ?? calls.old)?.step.node;
+  const onRealHosts = new Set(differences.filter(({ host }) => host !== otherHost).map(placeOf));
+  const shown = differences.filter(
+    (one) =>
+      one.hiddenBy === undefined && (one.host !== otherHost || !onRealHosts.has(placeOf(one))),
+  );
+  for (const [host, ofHost] of groupedBy(shown, (difference) => difference.host)) {
+    // Ansible never visits a removed host again, so nothing may change there, whatever could not be read of its old tasks.
+    const isRemoved = catalogs.old.hasHost(host) && !catalogs.new.hasHost(host);
+    const { kept, readers } = foldReaders(
+      ofHost
+        .flatMap(describe)
+        .filter(({ description }) => !isRemoved || description.status !== 'may change'),
+    );
+    // A playbook may lead a host to one task in several ways.
+    for (const ofTask of groupedBy(kept, ({ call }) =>
+      call.step.task ? call.step.node : call,
+    ).values())
+      for (const items of groupedBy(ofTask, ({ call, description: { status, onlyWith, role } }) =>
+        JSON.stringify([playbookOf(call.step.run), status, onlyWith, role]),
+      ).values()) {
+        const { step } = items[0].call;
+        const { span, ...description } = joinDescriptions(items);
+        const change = {
+          ...description,
+          readers: [...new Set(items.flatMap(({ call }) => [...(readers.get(call.step) ?? [])]))],
+          standIn: host === otherHost ? patternOf(step.play) : undefined,
+        };
+        const { hosts, playbooks } = memo(
+          changes,
+          formatLocation(span) +
+            JSON.stringify({
+              ...change,
+              missingName: change.status === 'fails' && keyOfFailure(change),
+            }),
+          () => ({ ...change, span, hosts: [], playbooks: [] }),
+        );
+        const playbook = playbookOf(step.run);
+        if (host !== otherHost) hosts.push(host);
+        if (playbook !== '' && !playbooks.includes(playbook)) playbooks.push(playbook);
+      }
+  }
+  return Array.from(changes.values(), (change) => ({
+    ...change,
+    hosts: inHostOrder(sides.new, change.hosts),
+  }));
+}
+
+/** One description for all calls that a host makes at a task: for each item of its loop, and on each way to it. */
+function joinDescriptions(items: readonly [Described, ...Described[]]): CallDescription {
+  const all = items.map(({ description }) => description);
+  const lines = all.flatMap((description) => description.lines);
+  return {
+    ...(all.find(isNewFailure) ?? items[0].description),
+    lines: distinctLines(lines),
+    settings: [...new Set(all.flatMap(({ settings }) => settings))],
+    newGuards: [...new Set(all.flatMap(({ newGuards }) => newGuards))],
+    conditions: joinConditions(all.map(({ conditions }) => conditions)),
+    guards: joinConditions(all.map(({ guards }) => guards)),
+    labels: keepShared(all.map(({ labels }) => labels)),
+    notifies: [...new Set(all.flatMap(({ notifies }) => notifies))],
+  };
+}
+
+/**
+ * The name under which the playbook of a run is shown, which is its path on the new side, even for a run of the old
+ * side. Empty for a service.
+ */
+export function namePlaybook(
+  { old, new: current }: Both<PlaySide>,
+  { playbook, play, interpreter }: PlayRun,
+): string {
+  const path = playbook || (play.service ? '' : play.node.source.path);
+  const isOld = interpreter.project === old.plays().project;
+  return (
+    path &&
+    displayName(
+      current.inventory.files.system,
+      isOld ? resolve(current.root, old.identify(path)) : path,
+    )
+  );
+}
+
+function createDescriber(
+  all: readonly Difference[],
+  { publicity, isInFiles, shownFailures, playVariables, details }: Presentation,
+): (difference: Difference) => Described | [] {
+  const ofLone = forLoneCalls(all, publicity);
+  const descriptions = oncePerObject((_call: Call) =>
+    oncePerObject((_other: Call) => new Map<string, CallDescription | undefined>()),
+  );
+  return (given) => {
+    const difference =
+      given.failure && shownFailures.has(given.failure) ? { ...given, failure: undefined } : given;
+    const { calls, hasMoved, suspects, isOfRole, editedCondition } = difference;
+    const call = calls.new ?? calls.old;
+    if (call === undefined) return [];
+    if (difference.move)
+      return { difference, call, description: describeMoved(difference, difference.move, call) };
+    // Hosts share a call, so the key has all else that its description depends on.
+    const traits = [
+      isOfRole,
+      isInFiles(difference),
+      editedCondition !== undefined,
+      difference.hasOtherEntry,
+      difference.fellow && mayBeAnyItem(difference.fellow),
+      difference.host === otherHost,
+      describeSwitches(difference, call),
+      JSON.stringify(difference.failure),
+    ];
+    const description = memo(
+      descriptions(call)(calls.old ?? call),
+      [hasMoved, suspects, difference.handedBy, ...traits].join(),
+      () =>
+        describeDifference(
+          difference,
+          isInFiles(difference),
+          calls.old && calls.new ? publicity : ofLone,
+        ),
+    );
+    if (description === undefined) return [];
+    const detailed = details?.ofCall(difference, description, isInFiles(difference)) ?? description;
+    const lines = [...detailed.lines, ...describePlayVariables(playVariables, difference, ofLone)];
+    return { difference, call, description: { ...detailed, lines } };
+  };
+}
+
+/** A task that looks the same, and reads the result of a changed one, is named below that one. */
+function foldReaders(all: readonly Described[]): {
+  readonly kept: readonly Described[];
+  readonly readers: ReadonlyMap<Step, ReadonlySet<string>>;
+} {
+  const [changed, readers] = [new Set<Step>(), new Map<Step, Set<string>>()];
+  const kept = all.filter(({ call, description }) => {
+    const { status, lines, name } = description;
+    const producer =
+      status === 'may change' && lines.length === 0 && !findUncertainty(description, 'unread part')
+        ? producersOf(call).find((step) => changed.has(step))
+        : undefined;
+    if (producer === undefined) changed.add(call.step);
+    else memo(readers, producer, () => new Set()).add(name ?? nameModule(description));
+    return producer === undefined;
+  });
+  return { kept, readers };
+}
+
+const producersOf = oncePerObject((call: Call) => listProducers(listOpenInputs(call)));
+
+/** The notices for tasks whose calls stay the same, but whose name or tags change. */
+export function listTaskNotices({ rewritten }: CatalogDiff): readonly TaskNotice[] {
+  return [...rewritten.values()].flatMap((calls) => {
+    const [names, tags] = [
+      mapBoth(calls, nameOfCall),
+      mapBoth(calls, (call) => call.tags.toSorted().join(', ') || 'none'),
+    ];
+    const reasons = [
+      ...(names.old === names.new ? [] : ['only the name changes']),
+      ...(tags.old === tags.new ? [] : [`only the tags change: ${tags.old} → ${tags.new}`]),
+    ];
+    return reasons.map((reason) => ({
+      name: names.new ?? calls.new.module,
+      span: calls.new.span,
+      reason,
+    }));
+  });
+}

@@ -1,0 +1,111 @@
+/** The entries for what was not compared: changed files that cannot be read, unread playbooks, and the limits on the work. */
+import { listUnreadPlaybooks } from '../../analysis/questions/catalog/catalog.js';
+import { ofOtherHost, wordsOfHosts } from '../../analysis/questions/catalog/words.js';
+import { isPlay } from '../../analysis/questions/file-users.js';
+import { otherHost } from '../../analysis/questions/plays/steps.js';
+import { hasWrongShape } from '../../analysis/playbooks/project-files.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
+import { startOf } from '../../base/source/source.js';
+import type { Both } from '../both.js';
+import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { listReachedHosts } from '../plays/side-users.js';
+import { mayChange, toEntry, toUnreadChange, type CallChange } from '../task-changes.js';
+import { limitReasons, type CatalogDiff } from './differences.js';
+import type { Edits } from './edits.js';
+import { createTextTest } from './pair-playbooks.js';
+
+export function listUnreadChanges(
+  sides: Both<PlaySide>,
+  edits: Edits,
+  compared: CatalogDiff,
+): readonly CallChange[] {
+  const side = sides.new;
+  return [
+    ...listUnreadFiles(side, edits, compared),
+    ...listUnreadPlaybookChanges(side, edits, compared),
+    ...listLimits(compared),
+  ].map((change) => ({
+    ...change,
+    hosts: inHostOrder(
+      side,
+      change.hosts.filter((host) => host !== otherHost),
+    ),
+  }));
+}
+
+function listUnreadFiles(
+  side: PlaySide,
+  { files }: Edits,
+  { differences }: CatalogDiff,
+): readonly CallChange[] {
+  return files
+    .filter(({ hidden }) => hidden)
+    .map(({ name, paths, listHosts, users }) => {
+      const kind = isVaultFile(side, paths.new) ? 'vault' : 'unread';
+      const span = startOf({ path: paths.new, name, text: '' });
+      const reason = `\`${name}\` has changed, and cannot be read`;
+      const hosts = [
+        ...listHosts(),
+        ...(users.every(isPlay) ? [] : listHostvarsReaders(side)),
+        ...differences.flatMap(({ hiddenBy, host }) => (hiddenBy === name ? host : [])),
+      ];
+      return toEntry({ kind, ...mayChange }, { span, name, reason, hosts });
+    });
+}
+
+/** The entries for the playbooks that cannot be read. Such a playbook may run on any host whose values change. */
+function listUnreadPlaybookChanges(
+  side: PlaySide,
+  edits: Edits,
+  { catalogs }: CatalogDiff,
+): readonly CallChange[] {
+  const hosts = side.inventory.listHosts().filter((host) => edits.hosts.has(host));
+  return (hosts.length === 0 ? [] : listUnreadPlaybooks(catalogs.new))
+    .filter(({ gap }) => !hasWrongShape(gap))
+    .map(({ gap: { span, name, message } }) =>
+      toUnreadChange({ span, name, reason: `${message}, and may read what changed`, hosts }),
+    );
+}
+
+const lookupReason =
+  'more tasks depend on a lookup that only Ansible can run, and that may read what changed';
+
+function listLimits({ leftOut, lookupReaders }: CatalogDiff): readonly CallChange[] {
+  const ofWork = Array.from(leftOut, ([limit, { step, hosts }]) =>
+    toEntry(
+      { kind: 'unread', status: 'may change', why: { kind: 'over limit' } },
+      { span: step.node, name: undefined, reason: limitReasons[limit], hosts: [...hosts] },
+    ),
+  );
+  const [step] = lookupReaders.values();
+  if (step === undefined) return ofWork;
+  const hosts = [...lookupReaders.keys()];
+  return [
+    ...ofWork,
+    toUnreadChange({ span: step.node, name: undefined, reason: lookupReason, hosts }),
+  ];
+}
+
+function isVaultFile(side: PlaySide, path: string): boolean {
+  const isVault = (text: string): boolean => isVaultText(text) && !isGitCryptText(text);
+  return side.plays().project.files.readIf(path, isVault) !== undefined;
+}
+
+/** The hosts of the plays that read a variable of another host, and not just its facts. */
+const listHostvarsReaders = oncePerObject((side: PlaySide): readonly string[] => {
+  const plays = side.plays();
+  const reads = (text: string): boolean =>
+    wordsOfHosts(text).some(
+      (word) =>
+        word.startsWith(ofOtherHost('')) && !/ (?:ansible_|inventory_|group_names)/.test(word),
+    );
+  const isInInventory = [...side.inventory.varsFiles.values()].some(({ vars }) =>
+    reads(vars.source.text),
+  );
+  return isInInventory
+    ? side.inventory.listHosts()
+    : plays.project.plays
+        .filter(createTextTest(plays.project, reads))
+        .flatMap((play) => listReachedHosts(side, plays, play));
+});

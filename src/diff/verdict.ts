@@ -1,0 +1,175 @@
+/** Judges a comparison. The exit code, the field `equal` and the first line all come from here. */
+import { oncePerObject } from '../base/data/memo.js';
+import type { Comparison, Doubt, InventoryEntry, Remainder } from './comparison.js';
+import type { UncomparedFile } from './model.js';
+import type { FileChange } from './file-changes.js';
+import type { Outcome } from './task-changes.js';
+
+/**
+ * What a doubt does to the verdict, from most to least:
+ * - `difference`: it gives the exit code 1.
+ * - `news`: the first line mentions it, in place of "no differences".
+ * - `assumption`: the first line becomes "no differences in what could be read".
+ * - `caveat`: no line says that nothing else changes, such as "no file on a host changes".
+ * - `remark`: it is only printed.
+ */
+export type Weight = 'difference' | 'news' | 'assumption' | 'caveat' | 'remark';
+
+/** The values of `--fail-on` that make a gate. */
+export type GateLevel = 'failure' | 'warning';
+
+export interface Verdict {
+  /** With `noteworthy`, nothing differs, but there is more to show than "no differences". */
+  readonly outcome: 'different' | 'noteworthy' | 'equal';
+  /** It is 2 if the hosts are not known, and the user has not accepted that. */
+  readonly exitCode: 0 | 1 | 2;
+  /** Set with `failOn`: whether there is a new failure, or at that level a warning. It then decides between 0 and 1. */
+  readonly gate?: 'passes' | 'fails' | undefined;
+  readonly failOn?: GateLevel | undefined;
+  readonly areHostsKnown: boolean;
+  /** True if the lack of differences would hold only for what could be read. */
+  readonly restsOnAssumption: boolean;
+  /** False if a run may change in a way that the differences do not show. */
+  readonly isExhaustive: boolean;
+  /** True if it is certain that no file on a host changes. */
+  readonly sparesFiles: boolean;
+}
+
+/** The kinds whose weight does not depend on the rest of the comparison. */
+const fixedWeights = {
+  'unexplained-edit': 'difference',
+  'lost-role': 'difference',
+  'regained-role': 'difference',
+  'assumed-undefined': 'assumption',
+  'unknown-hosts': 'assumption',
+  'left-out-guest': 'assumption',
+  'other-repository': 'assumption',
+  'left-out-source': 'caveat',
+  'own-lookup': 'caveat',
+  'unread-reader': 'caveat',
+  'guessed-role': 'remark',
+  'version-change': 'remark',
+  'private-source': 'remark',
+  'other-file': 'remark',
+  'other-playbook': 'remark',
+  'unread-vault': 'remark',
+} as const;
+
+export function weigh(doubt: Doubt, { depth, doubts }: Remainder, hasChanges: boolean): Weight {
+  const isOfTasks = depth === 'tasks';
+  switch (doubt.kind) {
+    case 'uncompared-file':
+      return isOfTasks || isUnreadSource(doubt.uncompared, doubts) ? 'difference' : 'news';
+    // With `--tasks`, the tasks that these two may affect are among the differences.
+    case 'other-task':
+      return isOfTasks ? 'remark' : 'news';
+    case 'unread-values':
+      return isOfTasks ? 'remark' : 'caveat';
+    case 'missing-code':
+      return weighMissingCode(doubts, hasChanges && !isOfTasks);
+    default:
+      return fixedWeights[doubt.kind];
+  }
+}
+
+function weighMissingCode(doubts: readonly Doubt[], mayReadChange: boolean): Weight {
+  if (hasUnclaimedContent(doubts)) return 'assumption';
+  return mayReadChange ? 'caveat' : 'remark';
+}
+
+/** Stand-ins are the same on both sides, whatever their source says, so its edit must not pass. */
+function isUnreadSource({ kind }: UncomparedFile, doubts: readonly Doubt[]): boolean {
+  return kind === 'source' && findUnknownHosts(doubts) !== undefined;
+}
+
+type Findings = Pick<
+  Comparison,
+  'changes' | 'notices' | 'files' | 'tasks' | 'taskNotices' | 'mayReachCreatedHosts'
+>;
+
+export function judge(comparison: Remainder & Findings): Verdict {
+  const { depth, doubts, changes, notices, files, tasks, taskNotices } = comparison;
+  const weights = new Set(doubts.map((doubt) => weigh(doubt, comparison, changes.length > 0)));
+  const isDifferent = weights.has('difference') || changes.length + files.length + tasks.length > 0;
+  const isNoteworthy = weights.has('news') || notices.length + taskNotices.length > 0;
+  // With `--tasks`, what a notice is about has been followed to the tasks.
+  const isExhaustive =
+    [...weights].every((weight) => weight === 'remark') &&
+    (depth === 'tasks' || notices.length === 0) &&
+    comparison.mayReachCreatedHosts !== true;
+  const quiet = isNoteworthy ? 'noteworthy' : 'equal';
+  const unknownHosts = findUnknownHosts(doubts);
+  const ofDifferences = isDifferent ? 1 : 0;
+  return {
+    outcome: isDifferent ? 'different' : quiet,
+    exitCode: unknownHosts?.isAccepted === false ? 2 : ofDifferences,
+    areHostsKnown: unknownHosts === undefined,
+    restsOnAssumption: weights.has('assumption'),
+    isExhaustive,
+    // Any task can change a file, as `lineinfile` does, and so can a new host, play or service.
+    sparesFiles:
+      depth === 'files' &&
+      files.length === 0 &&
+      isExhaustive &&
+      changes.every(({ subject }) => subject === 'variable'),
+  };
+}
+
+const findUnknownHosts = oncePerObject((doubts: readonly Doubt[]) =>
+  doubts.find((doubt) => doubt.kind === 'unknown-hosts'),
+);
+
+/** For the files that no inventory uses. */
+export function judgeRemainder(remainder: Remainder): Verdict {
+  return judge({ ...remainder, changes: [], notices: [], files: [], tasks: [], taskNotices: [] });
+}
+
+const documentation = /\.(?:md|rst|adoc)$|(?:^|\/)(?:README|LICENSE|CHANGELOG)[^/]*$|(?:^|\/)\.git/;
+
+/** Whether a changed file that no task is known to use could be one that a missing role finds by itself. */
+export const hasUnclaimedContent = oncePerObject((doubts: readonly Doubt[]): boolean =>
+  doubts.some((doubt) => {
+    if (doubt.kind === 'other-file') return !documentation.test(doubt.file);
+    if (doubt.kind !== 'uncompared-file') return false;
+    const { kind, file, isUncertain } = doubt.uncompared;
+    // An uncertain one belongs to a role that is not found, which the review says.
+    return kind === 'content' && !isUncertain && !documentation.test(file);
+  }),
+);
+
+/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes, or with `--tasks` may have. */
+export function judgeSeveral(
+  entries: readonly InventoryEntry<Comparison>[],
+  rest: Remainder,
+): 0 | 1 | 2 {
+  const codes = entries.map(({ outcome, causes, isReached }) => {
+    if (outcome.status === 'compared') return judge(outcome.result).exitCode;
+    if (outcome.status === 'errors') return 2;
+    return outcome.status === 'not_compared' &&
+      rest.depth === 'tasks' &&
+      (causes.length > 0 || isReached)
+      ? 1
+      : 0;
+  });
+  return ([2, 1] as const).find((code) => codes.includes(code)) ?? judgeRemainder(rest).exitCode;
+}
+
+/** Whether a task or file fails the gate of `--fail-on failure`. So does each of the `loadFailures` of a review. */
+export function isNewFailure(
+  entry: Outcome | Pick<FileChange, 'status' | 'isNewFailure'>,
+): boolean {
+  return entry.status === 'fails' && entry.isNewFailure === true;
+}
+
+/** Whether a doubt fails that gate. */
+export function isFailingDoubt<Shown extends Pick<Doubt, 'kind'>>(
+  doubt: Shown,
+): doubt is Shown & { readonly kind: 'lost-role' } {
+  return doubt.kind === 'lost-role';
+}
+
+/** The exit code of the process, for one inventory or several. */
+export function exitCodeOf({ exitCode, gate }: Pick<Verdict, 'exitCode' | 'gate'>): 0 | 1 | 2 {
+  if (gate === undefined || exitCode === 2) return exitCode;
+  return gate === 'fails' ? 1 : 0;
+}

@@ -1,0 +1,163 @@
+/**
+ * Makes the differences in a bumped role possible instead of certain. Both sides have read one installed version, so a
+ * side may show values that no host ever has. That also holds for the roles that the bumped one brings in, and
+ * for any task whose old value is a default of that version.
+ */
+import { keyOfSpan } from '../../analysis/questions/answers/join-answers.js';
+import { findReceiver } from '../../analysis/questions/catalog/files-of-hosts.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { otherHost, type Step } from '../../analysis/questions/plays/steps.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import type { Span } from '../../base/source/source.js';
+import { type ChangeLine, line } from '../change-line.js';
+import type { FileChange } from '../file-changes.js';
+import { mayChange, startsOrStops, type CallChange } from '../task-changes.js';
+import type { Difference } from '../tasks/differences.js';
+import type { VersionChange } from '../version-changes.js';
+import type { Bump } from './find-bumps.js';
+import type { Origins } from '../tasks/causes.js';
+import { findGivenValue } from '../../analysis/questions/plays/given-value.js';
+
+interface Entries {
+  readonly files: readonly FileChange[];
+  readonly tasks: readonly CallChange[];
+}
+
+export function doubtBumped(
+  entries: Entries,
+  differences: readonly Difference[],
+  bumps: readonly Bump[],
+  origins: Origins,
+): Entries {
+  if (bumps.length === 0) return entries;
+  const byPlace = indexPlaces(differences, bumps, origins);
+  // Some hosts may get to a task through the bumped role, and others without it.
+  const split = <Entry extends FileChange | CallChange>(
+    entry: Entry,
+    doubt: (entry: Entry, change: VersionChange) => Entry,
+  ): readonly Entry[] => {
+    const byHost = byPlace.get(keyOfSpan(entry.span));
+    if (byHost === undefined) return [entry];
+    const all = entry.hosts.length === 0 ? [otherHost] : entry.hosts;
+    return Array.from(
+      groupedBy(all, (host) => byHost.get(host) ?? null),
+      ([change, hosts]) => {
+        const part = { ...entry, hosts: hosts.filter((host) => host !== otherHost) };
+        return change === null || isRealFailure(entry, change) ? part : doubt(part, change);
+      },
+    );
+  };
+  return {
+    files: entries.files.flatMap((file) => split(file, doubtFile)),
+    tasks: entries.tasks.flatMap((task) => split(task, doubtTask)),
+  };
+}
+
+/** A failure depends only on the new side. */
+function isRealFailure({ status }: FileChange | CallChange, { copy }: VersionChange): boolean {
+  return status === 'fails' && copy.kind === 'installed' && copy.fits === 'new';
+}
+
+/** Maps the place of a task, and then a host, to the bump through which the host gets there. */
+function indexPlaces(
+  differences: readonly Difference[],
+  bumps: readonly Bump[],
+  origins: Origins,
+): ReadonlyMap<string, ReadonlyMap<string, VersionChange>> {
+  const byFolder = new Map(
+    bumps.flatMap(({ change, folders }) => folders.map((path) => [path, change])),
+  );
+  const findBump = ({ run }: Step, paths: readonly string[]): VersionChange | undefined =>
+    paths
+      .flatMap((path) => pathAndParents(run.interpreter.project.files.system.realPath(path)))
+      .flatMap((folder) => byFolder.get(folder) ?? [])[0];
+  const findAround = oncePerObject((step: Step) =>
+    findBump(step, [
+      step.play.node.source.path,
+      ...[...step.parents, step.use ?? []].flat().map(({ role }) => role.path),
+    ]),
+  );
+  const findInOldValues = ({
+    host,
+    calls,
+    causes,
+    failure,
+    suspects,
+  }: Difference): VersionChange | undefined => {
+    if (!calls.old || !calls.new || failure || suspects) return undefined;
+    const { step } = calls.old;
+    const paths = origins
+      .list(causes)
+      .flatMap(({ kind, name }) =>
+        kind === 'variable' ? (findGivenValue(step, host, name)?.span.source.path ?? []) : [],
+      );
+    const change = findBump(step, paths);
+    return change && !hasReadOld(change) ? change : undefined;
+  };
+  const byPlace = new Map<string, Map<string, VersionChange>>();
+  const add = (call: Call, host: string, change: VersionChange): void => {
+    const hostsAt = (span: Span): Map<string, VersionChange> =>
+      memo(byPlace, keyOfSpan(span), () => new Map());
+    hostsAt(call.span).set(host, change);
+    for (const write of call.files)
+      hostsAt(write.span)
+        .set(write.target ?? host, change)
+        .set(findReceiver(new Set(), host, write), change);
+  };
+  for (const difference of byFolder.size === 0 ? [] : differences)
+    for (const call of [difference.calls.old ?? [], difference.calls.new ?? []].flat()) {
+      const change = findAround(call.step) ?? findInOldValues(difference);
+      if (change !== undefined) add(call, difference.host, change);
+    }
+  return byPlace;
+}
+
+function explain({ status }: FileChange | CallChange, { name }: VersionChange): string {
+  const remark = `only the installed version of ${name} was read`;
+  return status === 'changed' || status === 'may change'
+    ? `may change; ${remark}`
+    : `possibly ${status}; ${remark}`;
+}
+
+function hasReadOld({ copy }: VersionChange): boolean {
+  return copy.kind === 'installed' && (copy.fits === 'old' || copy.fits === 'both');
+}
+
+/** If the old version was not read, no host need ever have had the old values, so only the new ones stay. */
+function keepRead(lines: readonly ChangeLine[], change: VersionChange): readonly ChangeLine[] {
+  if (hasReadOld(change)) return lines;
+  return lines
+    .filter(({ sign }) => sign !== '-')
+    .map((shown) =>
+      shown.newText === undefined ? shown : { sign: '+', text: shown.newText, key: shown.key },
+    );
+}
+
+function doubtFile(file: FileChange, change: VersionChange): FileChange {
+  // Remarks such as `mode 0644 → 0600` have old values too.
+  const keepsRemarks = file.status === 'fails' || (file.status !== 'added' && hasReadOld(change));
+  const remarks = [...(keepsRemarks ? file.remarks : []), explain(file, change)];
+  const lines = keepRead(file.lines, change);
+  return { ...file, status: 'may change', remarks, lines, isHidden: false, bumped: change.name };
+}
+
+function doubtTask(task: CallChange, change: VersionChange): CallChange {
+  const { reason, isOfRole } = task;
+  if (task.status === 'may change' && reason !== undefined) return { ...task, bumped: change.name };
+  // Without their arguments, the tasks of a role that starts or stops running share one line.
+  const isWholeRole = isOfRole === true && startsOrStops(task);
+  const remarks = [explain(task, change), ...(reason === undefined ? [] : [reason])];
+  return {
+    ...task,
+    status: 'may change',
+    why: task.status === 'may change' ? task.why : mayChange.why,
+    lines: [
+      ...remarks.map((text) => line(' ', [text])),
+      ...(isWholeRole ? [] : keepRead(task.lines, change)),
+    ],
+    reason: undefined,
+    bumped: change.name,
+  };
+}

@@ -1,0 +1,79 @@
+/** Finds the copy of a required role or collection that the plays read, and its version. */
+import { join } from 'node:path';
+import { findCollection, listCollections } from '../../analysis/playbooks/collections.js';
+import { textOf } from '../../analysis/playbooks/fields.js';
+import { findRole } from '../../analysis/playbooks/locations.js';
+import type { PlaybookFolder, Project } from '../../analysis/playbooks/model.js';
+import { readYaml } from '../../analysis/playbooks/read-yaml.js';
+import {
+  nameOfRepository,
+  readVersion,
+  type Requirement,
+} from '../../analysis/playbooks/requirement-entries.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+
+export interface Copy {
+  /** The name by which plays use it. */
+  readonly name: string;
+  /** The real path of its folder. */
+  readonly path: string;
+  readonly version: string | undefined;
+}
+
+const listFolders = oncePerObject(({ plays }: Project): readonly PlaybookFolder[] => [
+  ...new Set(plays.map(({ folder }) => folder)),
+]);
+
+/** Playbooks in different folders may find different copies. */
+export function listCopies(project: Project, { type, name }: Requirement): readonly Copy[] {
+  const find = type === 'role' ? findCopyOfRole : findCopyOfCollection;
+  return listFolders(project).flatMap((folder) => find(project, folder, name) ?? []);
+}
+
+function findCopyOfRole(project: Project, folder: PlaybookFolder, name: string): Copy | undefined {
+  const path = findRole(project.files, name, { folder, collections: [] })?.path;
+  if (path === undefined) return undefined;
+  const info = readYaml(project, join(path, 'meta', '.galaxy_install_info'));
+  return { name, path, version: readVersion(info) };
+}
+
+function findCopyOfCollection(
+  project: Project,
+  folder: PlaybookFolder,
+  written: string,
+): Copy | undefined {
+  const { system } = project.files;
+  const name = isCollectionName(written) ? written : indexRepositories(project).get(written);
+  const path = name && findCollection(system, folder, name);
+  if (name === undefined || path === undefined) return undefined;
+  return { name, path: system.realPath(path), version: readVersion(readManifest(project, path)) };
+}
+
+export function isCollectionName(name: string): boolean {
+  return /^\w+\.\w+$/.test(name);
+}
+
+export const listAllCollections = oncePerObject((project: Project) =>
+  listFolders(project).flatMap((folder) => listCollections(project.files.system, folder)),
+);
+
+/** Maps the name of a repository to the collection whose manifest names it, or to undefined if several do. */
+const indexRepositories = oncePerObject((project: Project) => {
+  const names = new Map<string, string | undefined>();
+  for (const { name, path } of listAllCollections(project)) {
+    const url = textOf(nodeAt(readManifest(project, path), 'repository')) ?? '';
+    const repository = nameOfRepository(url);
+    const isAmbiguous = names.has(repository) && names.get(repository) !== name;
+    names.set(repository, isAmbiguous ? undefined : name);
+  }
+  return names;
+});
+
+function readManifest(project: Project, folder: string): Node | undefined {
+  return (
+    nodeAt(readYaml(project, join(folder, 'MANIFEST.json')), 'collection_info') ??
+    readYaml(project, join(folder, 'galaxy.yml'))
+  );
+}

@@ -1,0 +1,68 @@
+/** Finds the hosts whose plays use a role or collection, whether or not it is installed. Conditions are not evaluated. */
+import { basename } from 'node:path';
+import { stringsIn } from '../../analysis/playbooks/fields.js';
+import type { Play, Project } from '../../analysis/playbooks/model.js';
+import { listFilesOfScope } from '../../analysis/playbooks/reads.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { listReachedHosts, sortHosts } from '../plays/side-users.js';
+import type { VersionChange } from '../version-changes.js';
+
+export function findUsers(
+  side: PlaySide,
+  { type, name }: Pick<VersionChange, 'type' | 'name'>,
+): Pick<VersionChange, 'hosts' | 'mayHaveMoreHosts'> {
+  const plays = side.allPlays();
+  const { project } = plays;
+  const byRole = indexRoles(project).get(`${type} ${name}`) ?? [];
+  const byText = type === 'collection' ? (indexMentions(project).get(name) ?? []) : [];
+  const hosts = [...byRole, ...byText].flatMap((play) => listReachedHosts(side, plays, play));
+  return {
+    hosts: sortHosts(side, new Set(hosts)),
+    // A collection whose roles no play uses is there for its plugins, which may have short names such as `ufw`.
+    mayHaveMoreHosts: byRole.length === 0 || hasComputedRoles(project),
+  };
+}
+
+const hasComputedRoles = oncePerObject((project: Project): boolean =>
+  project.plays.some((play) =>
+    contentsOf(project, play).gaps.some(({ kind, isRole }) => kind === 'templated' && isRole),
+  ),
+);
+
+type PlayIndex = ReadonlyMap<string, readonly Play[]>;
+
+function indexPlays(project: Project, listKeys: (play: Play) => readonly string[]): PlayIndex {
+  const index = new Map<string, Play[]>();
+  for (const play of project.plays)
+    for (const key of new Set(listKeys(play))) memo(index, key, () => []).push(play);
+  return index;
+}
+
+/** The keys are `role NAME`, and `collection NAME` for the roles of a collection. */
+const indexRoles = oncePerObject((project: Project) =>
+  indexPlays(project, (play) => {
+    const { scopes, gaps } = contentsOf(project, play);
+    const present = scopes.flatMap(({ use }) => use?.role ?? []);
+    const missing = gaps
+      .filter(({ kind }) => kind === 'missing-role')
+      .map(({ name }) => ({ name, collection: /^(\w+\.\w+)\./.exec(name)?.[1] }));
+    return [...present, ...missing].map(({ name, collection }) =>
+      collection === undefined ? `role ${basename(name)}` : `collection ${collection}`,
+    );
+  }),
+);
+
+/** The keys are all words that may name a collection, as in a module, a filter or the keyword `collections`. */
+const indexMentions = oncePerObject((project: Project) => {
+  const listWords = (text: string): readonly string[] => [...new Set(text.match(/\b\w+\.\w+/g))];
+  const byFile = new Map<string, readonly string[]>();
+  const listInFile = (path: string): readonly string[] =>
+    memo(byFile, path, () => listWords(project.files.readIf(path, () => true)?.text ?? ''));
+  return indexPlays(project, (play) => {
+    const { scopes } = contentsOf(project, play);
+    const paths = new Set(scopes.flatMap((scope) => listFilesOfScope(project, scope)));
+    return [...stringsIn([play.node], true).flatMap(listWords), ...[...paths].flatMap(listInFile)];
+  });
+});

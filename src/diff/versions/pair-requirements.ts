@@ -1,0 +1,64 @@
+/** Compares the two sides of one file of requirements. */
+import { stringsIn } from '../../analysis/playbooks/fields.js';
+import {
+  readRequirements,
+  requirementKeys,
+  type Requirement,
+} from '../../analysis/playbooks/requirement-entries.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { mapParts } from '../../formats/yaml/walk.js';
+import { mapBoth, type Both } from '../both.js';
+import { isSameInOrder } from '../inventory/key-order.js';
+
+export interface PairedRequirements {
+  /** The entries that both sides have, with another version or source. */
+  readonly bumped: readonly Both<Requirement>[];
+  /** True if anything else differs, such as a new entry. */
+  readonly hasOtherEdits: boolean;
+}
+
+export function pairRequirements(roots: Both<Node>): PairedRequirements {
+  const byName = mapBoth(roots, (root) =>
+    groupedBy(
+      readRequirements(root).filter(({ name }) => /^[\w.-]{1,200}$/.test(name)),
+      ({ type, name }) => `${type} ${name}`,
+    ),
+  );
+  const bumped = [...byName.new].flatMap(([key, entries]) =>
+    entries.flatMap((current, index) => {
+      const old = byName.old.get(key)?.[index];
+      const isSame = old?.version === current.version && old?.source === current.source;
+      return old === undefined || isSame ? [] : { old, new: current };
+    }),
+  );
+  const rest = mapBoth(roots, (root, side) =>
+    omitVersions(root, new Set(bumped.map((pair) => pair[side].node))),
+  );
+  const hasOtherLogin = bumped.some((pair) => listLogins(pair.old) !== listLogins(pair.new));
+  return { bumped, hasOtherEdits: hasOtherLogin || !isSameInOrder(rest.old, rest.new) };
+}
+
+/** The credentials in the URLs of an entry, which its `source` lacks. */
+function listLogins({ node }: Requirement): string {
+  return stringsIn([node])
+    .map((text) => text.slice(0, text.lastIndexOf('@') + 1))
+    .join('');
+}
+
+/** The file without the names, sources and versions of these entries. */
+function omitVersions(root: Node, bumped: ReadonlySet<Node>): Node {
+  const fromEntry = (node: Node): Node => {
+    if (!bumped.has(node)) return node;
+    const entries = node.kind === 'map' ? node.entries : [];
+    return {
+      source: node.source,
+      start: node.start,
+      end: node.end,
+      kind: 'map',
+      entries: entries.filter(({ key }) => !requirementKeys.has(key)),
+    };
+  };
+  const fromList = (list: Node): Node => mapParts(list, fromEntry);
+  return root.kind === 'map' ? mapParts(root, fromList) : fromList(root);
+}

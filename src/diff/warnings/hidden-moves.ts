@@ -1,0 +1,36 @@
+/** Decides whether a change may have moved any name to a place that cannot be read, such as a vault. */
+import { basename } from 'node:path';
+import { hidesSetters, listAbsentParts } from '../../analysis/questions/names/unseen-setters.js';
+import { mapBoth, type Both } from '../both.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { findUse, toNameScope } from '../plays/side-users.js';
+
+/**
+ * Whether the change edits a place that may set names unseen (such as a vault, a submodule or the requirements), may
+ * hide a file of variables from Git, or makes a play ask for one more role or file that is not there.
+ */
+export function mayHideNames(sides: Both<PlaySide>, edited: readonly ChangedFile[]): boolean {
+  const isEdited = edited.some(
+    (file) => isUnreadable(sides.old, file.old) || isUnreadable(sides.new, file.new),
+  );
+  if (isEdited || mayIgnoreVariables(sides, edited)) return true;
+  const absent = mapBoth(sides, (side) => listAbsentParts(side.plays().project));
+  return [...absent.new].some((name) => !absent.old.has(name));
+}
+
+function isUnreadable(side: PlaySide, path: string): boolean {
+  return side.unreadSources.includes(path) || hidesSetters(toNameScope(side.plays()), path);
+}
+
+/** Whether the change edits a `.gitignore` and deletes a file of variables, which may then stay on the disk. */
+function mayIgnoreVariables(sides: Both<PlaySide>, edited: readonly ChangedFile[]): boolean {
+  return (
+    edited.some((file) => basename(file.new) === '.gitignore') &&
+    edited.some(
+      (file) =>
+        sides.new.inventory.files.system.kindOf(file.new) === undefined &&
+        findUse(sides.old.plays(), file.old)?.kind === 'variables',
+    )
+  );
+}

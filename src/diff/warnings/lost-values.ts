@@ -1,0 +1,92 @@
+/**
+ * Finds the names that some hosts lose while others keep them, as when a change deletes a default that one host overrides.
+ * The task of such a host is a failure, unless a missing role or an unread file may set the name. It is then a warning.
+ */
+import { listOpenInputs } from '../../analysis/questions/catalog/compared-calls.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import { isGiven } from '../../analysis/questions/given-names.js';
+import type { Inputs } from '../../analysis/questions/host-files/model.js';
+import { listVaultsAt } from '../../analysis/questions/host-files/unread.js';
+import { findReads } from '../../analysis/questions/names/reads.js';
+import { listSetters } from '../../analysis/questions/names/setters.js';
+import { findGivenValue } from '../../analysis/questions/plays/given-value.js';
+import { isGuest } from '../../analysis/questions/plays/steps.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { listInputs } from '../../formats/jinja/template-files.js';
+import type { Both } from '../both.js';
+import { hasNeverTag } from '../call-parts.js';
+import type { GateWarning } from '../gate-warning.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
+import type { Difference } from '../tasks/differences.js';
+import { describeUnseenSetters, isIntended, listUnseenOnSide } from './name-warning.js';
+
+export function listLostValues(
+  sides: Both<PlaySide>,
+  differences: readonly Difference[],
+): readonly GateWarning[] {
+  const callsByName = new Map<string, Call>();
+  const hasSetterByName = new Map<string, boolean>();
+  // A name that has lost all its definitions is left to `undefined-names.ts`.
+  const hasSetter = (name: string): boolean =>
+    listSetters(toNameScope(sides.new.plays()), name).length > 0;
+  for (const difference of differences) {
+    const call = difference.calls.new;
+    if (call === undefined || difference.failure || difference.standIn || difference.switches)
+      continue;
+    for (const name of listNeededNames(call))
+      if (
+        !callsByName.has(name) &&
+        memo(hasSetterByName, name, hasSetter) &&
+        isLostOnHost(difference, call, name)
+      )
+        callsByName.set(name, call);
+  }
+  return [...callsByName].flatMap(([name, call]) => toWarning(sides, name, call) ?? []);
+}
+
+/** The names without a visible value that a call reads without a guard, if no other open condition may skip it. */
+const listNeededNames = oncePerObject((call: Call): readonly string[] => {
+  if (hasNeverTag(call)) return [];
+  return listUnset(listOpenInputs(call)).filter(
+    (name) =>
+      !isGiven(name) && call.conditions.every(({ inputs }) => listUnset(inputs).includes(name)),
+  );
+});
+
+function listUnset(inputs: Inputs): readonly string[] {
+  return listInputs(inputs).flatMap(({ kind, name }) => (kind === 'unset' ? name : []));
+}
+
+/**
+ * Whether the host had a value for the name on the old side, and has none on the new side. A host with encrypted
+ * `host_vars` does not count: it may well set the name there, as other hosts do in plain text.
+ */
+function isLostOnHost({ host, findOldStep }: Difference, { step }: Call, name: string): boolean {
+  const oldStep = isGuest(step, host) ? undefined : findOldStep?.();
+  const { project } = step.run.interpreter;
+  return (
+    oldStep !== undefined &&
+    findGivenValue(oldStep, host, name) !== undefined &&
+    findGivenValue(step, host, name) === undefined &&
+    !listVaultsAt({ step, host }).some((path) => liesIn(project, path, 'host_vars'))
+  );
+}
+
+function toWarning(sides: Both<PlaySide>, name: string, { span }: Call): GateWarning | undefined {
+  const scope = toNameScope(sides.new.plays());
+  if (isIntended(sides, name, span)) return undefined;
+  const unseen = listUnseenOnSide(sides.new, name, span);
+  if (unseen.some(({ isLikely }) => isLikely)) return undefined;
+  const read = findReads(scope.project, name, scope.sources).find(
+    ({ span: { source, start } }) =>
+      source.path === span.source.path && start >= span.start && start < span.end,
+  );
+  return {
+    code: 'lint/left-undefined',
+    span: read?.span ?? span,
+    subject: name,
+    remark: `Some hosts lose its value. ${describeUnseenSetters(unseen)}`,
+  };
+}

@@ -1,0 +1,75 @@
+/**
+ * The parts of `lint/left-undefined` that serve both a name without any definition and a name that only some hosts
+ * lose: which signs prevent the warning, and the words on what may still set the name.
+ */
+import { isPlay } from '../../analysis/questions/file-users.js';
+import { listExpectations, type Expectation } from '../../analysis/questions/names/expectations.js';
+import { listUsers } from '../../analysis/questions/names/scope.js';
+import { listSetters } from '../../analysis/questions/names/setters.js';
+import {
+  isPassed,
+  listUnseenSetters,
+  type UnseenSetter,
+} from '../../analysis/questions/names/unseen-setters.js';
+import { findComputedSetting } from '../../analysis/questions/plays/computed-setters.js';
+import type { Span } from '../../base/source/source.js';
+import type { Both } from '../both.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
+
+/** Whether it is on purpose that the new side has no visible definition of the name at this read. */
+export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boolean {
+  const plays = sides.new.plays();
+  const scope = toNameScope(plays);
+  const oldScope = toNameScope(sides.old.plays());
+  const oldDefiningFiles = new Set(
+    listSetters(oldScope, name).map(({ span }) => sides.old.identify(span.source.path)),
+  );
+  const showsIntent = ({ kind, span }: Expectation): boolean => {
+    switch (kind) {
+      case 'guarded':
+        return true;
+      // A change that deletes a default and starts to ask for the name does both on purpose.
+      case 'asked':
+        return (
+          oldDefiningFiles.size === 0 ||
+          !listExpectations(oldScope, name).some((old) => old.kind === 'asked')
+        );
+      // A definition that became a comment documents nothing.
+      case 'documented':
+        return !oldDefiningFiles.has(sides.new.identify(span.source.path));
+      case 'other environment':
+        return oldDefiningFiles.size === 0;
+    }
+  };
+  return (
+    listExpectations(scope, name).some(showsIntent) ||
+    isPassed(scope.project, name) ||
+    findComputedSetting(plays, listUsers(scope, read).filter(isPlay), name) !== 'no'
+  );
+}
+
+export function listUnseenOnSide(
+  side: PlaySide,
+  name: string,
+  read: Span,
+): readonly UnseenSetter[] {
+  const { unknownHosts, unreadSources } = side.inventory;
+  const isInventoryRead = unknownHosts === undefined && unreadSources.length === 0;
+  return listUnseenSetters(toNameScope(side.plays()), { name, read, isInventoryRead });
+}
+
+const setterWords: Readonly<Record<UnseenSetter['kind'], string | undefined>> = {
+  vault: 'a vault',
+  'missing role': 'a missing role',
+  'missing file': 'a file that was not found',
+  'unknown inventory': 'the unknown inventory',
+  'secret store': undefined,
+};
+
+/** The sentence on what may still set a name, such as "A vault or `-e` may still set it." */
+export function describeUnseenSetters(unseen: readonly UnseenSetter[]): string {
+  const setters = unseen.flatMap(({ kind }) => setterWords[kind] ?? []).join(', ');
+  if (setters === '') return 'Only `-e` may still set it.';
+  return `${setters.charAt(0).toUpperCase()}${setters.slice(1)} or \`-e\` may still set it.`;
+}

@@ -1,0 +1,28 @@
+/** Keeps a warning from suggesting the very name that the change has misspelled. */
+import { isIntroducedSlip } from '../../analysis/questions/names/slips.js';
+import type { Code } from '../../base/diagnostics/codes.js';
+import { mapBoth, type Both } from '../both.js';
+import type { GateWarning } from '../gate-warning.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
+
+const aboutVariables: ReadonlySet<Code> = new Set<Code>([
+  'lint/left-undefined',
+  'lint/never-set',
+  'lint/undefined-variable',
+  'lint/unread-variable',
+]);
+
+/**
+ * Drops the suggestion of a warning if the change has introduced the suggested name as a slip. The remark then names
+ * the slip instead.
+ */
+export function withoutOfferedSlip(sides: Both<PlaySide>, warning: GateWarning): GateWarning {
+  const { code, subject, suggestion, remark = '' } = warning;
+  if (!aboutVariables.has(code) || subject === undefined || suggestion === undefined)
+    return warning;
+  const scopes = mapBoth(sides, (side) => toNameScope(side.plays()));
+  if (!isIntroducedSlip(scopes, suggestion, subject)) return warning;
+  const sentence = `The change introduces \`${suggestion}\`, which may be a slip for \`${subject}\`.`;
+  return { ...warning, suggestion: undefined, remark: `${sentence} ${remark}`.trim() };
+}

@@ -1,0 +1,42 @@
+/** Checks only the syntax of YAML and JSON, as leniently as the programs that read them. */
+import type { Source } from '../../base/source/source.js';
+import { isParseError, readEvents } from '../../formats/yaml/read/events.js';
+import { readText } from '../../formats/yaml/read/full-parse.js';
+import { readLenientJson } from '../../formats/yaml/read/json.js';
+
+/** Gives the offset at which a text stops being valid, or undefined if all of it is. */
+export type FindFault = (text: string) => number | undefined;
+
+/** Undefined if the name of a file says neither YAML nor JSON. */
+export function chooseSyntax(path: string): FindFault | undefined {
+  if (/\.ya?ml$/i.test(path)) return findYamlFault;
+  return /\.json$/i.test(path) ? findJsonFault : undefined;
+}
+
+function toSource(text: string): Source {
+  return { name: '', path: '', text };
+}
+
+/** Accepts any tag, several documents and duplicate keys. */
+function findYamlFault(text: string): number | undefined {
+  const events = readEvents(text);
+  if (!isParseError(events)) return undefined;
+  // The full parser also accepts the layouts that only js-yaml refuses.
+  const fault = readText(toSource(text), text, true).diagnostics.find(
+    ({ code }) => code === 'syntax/invalid' || code === 'syntax/invalid-space',
+  );
+  return fault && Math.max(events.offset, fault.span.start);
+}
+
+const stringOrComment = /"(?:[^"\\\n]|\\.)*"?|(?:\/\/|#).*|\/\*[^]*?(?:\*\/|$)|^\uFEFF/g;
+
+/** Accepts comments, duplicate keys, and one document in each line. */
+function findJsonFault(text: string): number | undefined {
+  const bare = text.replaceAll(stringOrComment, (match) =>
+    match.startsWith('"') ? match : match.replaceAll(/./g, ' '),
+  );
+  const read = readLenientJson(toSource(bare));
+  const isDocument = (line: string): boolean =>
+    line.trim() === '' || readLenientJson(toSource(line)).ok;
+  return read.ok || bare.split('\n').every(isDocument) ? undefined : read.error.span.start;
+}

@@ -1,0 +1,64 @@
+/**
+ * Finds a newly used role that nothing can supply: it is not in Git, not installed, and not in the requirements.
+ * Its author has probably forgotten `git add`, or misspelled it. A project that had such a role before gets
+ * its roles in a way that we cannot see, and so gets no warning.
+ */
+import { join } from 'node:path';
+import { listMissing } from '../../analysis/questions/project-gaps.js';
+import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
+import { listRoles } from '../../analysis/playbooks/all-files.js';
+import { listRoleFolders } from '../../analysis/playbooks/locations.js';
+import type { Play, Project } from '../../analysis/playbooks/model.js';
+import type { Gap } from '../../analysis/playbooks/project-files.js';
+import { mayBeSupplied } from '../../analysis/playbooks/role-supply.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { spanOf } from '../../base/source/source.js';
+import { nearest } from '../../base/text/suggest.js';
+import type { Both } from '../both.js';
+import type { GateWarning } from '../gate-warning.js';
+import type { PlaySide } from '../plays/play-side.js';
+
+export function listUncommittedRoles(sides: Both<PlaySide>): readonly GateWarning[] {
+  const gaps = listUnsupplied(sides.new.plays().project);
+  if (gaps.length === 0) return [];
+  const old = sides.old.allPlays().project;
+  if (listUnsupplied(old).length > 0) return [];
+  // To remove a role that a play still uses is a failure, and is reported as one.
+  const earlier = new Set([
+    ...listRoles(old).installed.map(({ name }) => name),
+    ...listMissing(old).map(({ name }) => name),
+  ]);
+  const present = listRoles(sides.new.plays().project).installed.map(({ name }) => name);
+  return gaps
+    .filter(({ name }) => !earlier.has(name))
+    .map(({ name, span }) => ({
+      code: 'lint/uncommitted-role',
+      span: spanOf(span),
+      subject: name,
+      suggestion: nearest(name, present),
+    }));
+}
+
+/** The first use of each missing role that nothing can supply. */
+function listUnsupplied(project: Project): readonly Gap[] {
+  const byName = new Map<string, Gap>();
+  for (const play of project.plays)
+    for (const gap of contentsOf(project, play).gaps) {
+      if (gap.kind !== 'missing-role' || byName.has(gap.name)) continue;
+      if (!mayExistElsewhere(project, play, gap)) byName.set(gap.name, gap);
+    }
+  return [...byName.values()];
+}
+
+/** A name with a dot is one of Galaxy or of a collection, and an absolute path is outside the project. */
+const plainName = /^\w[\w/-]*$/;
+
+function mayExistElsewhere(project: Project, play: Play, gap: Gap): boolean {
+  return (
+    !plainName.test(gap.name) ||
+    mayBeSupplied(project, play, gap) ||
+    listRoleFolders(project.files.system, play.folder).some(
+      (folder) => findAbsentSubmodule(project.files.all, join(folder, gap.name)) !== undefined,
+    )
+  );
+}

@@ -1,0 +1,130 @@
+/**
+ * Finds the names that a change leaves undefined: a play reads them, nothing visible sets them, and that is new.
+ * It needs no hosts. A vault, a missing role or the inventory may set a name unseen, so it takes a sign of a mistake:
+ *
+ * - the name has lost its last definition, or
+ * - it is one slip from a known name, or
+ * - nothing suggests such a source: it looks like no secret and like no variable of a missing role, and
+ *   the variables of the inventory and of the play are in Git.
+ *
+ * A name that starts with `ansible_` may also be a fact, so it must be a slip, or of a family that the project sets.
+ */
+import { isGiven, isModuleFact } from '../../analysis/questions/given-names.js';
+import { textAfter, textBefore } from '../../analysis/questions/mentions.js';
+import {
+  isDoubtfulAnsibleName,
+  isOfProjectFamily,
+} from '../../analysis/questions/names/ansible-names.js';
+import { openMeantNames } from '../../analysis/questions/names/meant-names.js';
+import { findReads, type NameRead } from '../../analysis/questions/names/reads.js';
+import { isEvaluated } from '../../analysis/questions/names/scope.js';
+import { listSetters, listUnsetReads } from '../../analysis/questions/names/setters.js';
+import { listReaching } from '../../analysis/questions/plays/reached-files.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { isEncrypted } from '../../analysis/playbooks/project-files.js';
+import { classifyName } from '../../base/secrecy/secret-names.js';
+import type { Span } from '../../base/source/source.js';
+import type { Both } from '../both.js';
+import type { GateWarning } from '../gate-warning.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import type { PlaySide } from '../plays/play-side.js';
+import { toNameScope } from '../plays/side-users.js';
+import { listAffectedNames } from './affected-names.js';
+import { describeUnseenSetters, isIntended, listUnseenOnSide } from './name-warning.js';
+
+interface UnsetName {
+  readonly name: string;
+  readonly read: Span;
+  /** True if the old side had a definition for it. */
+  readonly isLost: boolean;
+}
+
+export function listUndefinedNames(
+  sides: Both<PlaySide>,
+  edited: readonly ChangedFile[],
+): readonly GateWarning[] {
+  const scope = toNameScope(sides.new.plays());
+  const editedPaths = new Set(edited.map((file) => file.new));
+  const unset = [...listAffectedNames(sides, edited)].flatMap(
+    (name) => findNewlyUnset(sides, name, editedPaths) ?? [],
+  );
+  if (unset.length === 0) return [];
+  const findMeant = openMeantNames(
+    scope,
+    unset.map(({ name }) => name),
+  );
+  return unset.flatMap(({ name, read, isLost }): GateWarning | [] => {
+    const unseen = listUnseenOnSide(sides.new, name, read);
+    const mayBeHidden = unseen.some(({ kind }) => kind === 'vault' || kind === 'secret store');
+    const meant = findMeant(name);
+    const isSlip =
+      meant !== undefined && (meant.difference !== 'last word' || !(isLost || mayBeHidden));
+    if (!isSlip && isGiven(name) && !isOfProjectFamily(scope, name)) return [];
+    if (!isSlip && !isLost && unseen.some(({ isLikely }) => isLikely)) return [];
+    return {
+      code: 'lint/left-undefined',
+      span: read,
+      subject: name,
+      suggestion: isSlip ? meant.name : undefined,
+      remark: describeUnseenSetters(unseen),
+    };
+  });
+}
+
+/** The cheap questions come first. A read in an edited file is preferred. */
+function findNewlyUnset(
+  sides: Both<PlaySide>,
+  name: string,
+  editedPaths: ReadonlySet<string>,
+): UnsetName | undefined {
+  if ((isGiven(name) && !isDoubtfulAnsibleName(name)) || isModuleFact(name)) return undefined;
+  const side = sides.new;
+  const scope = toNameScope(side.plays());
+  const oldScope = toNameScope(sides.old.plays());
+  const reads = listUnsetReads(scope, name).filter(({ guard }) => guard.kind !== 'optional');
+  if (reads.length === 0 || isSetByInventory(side, name)) return undefined;
+  if (listUnsetReads(oldScope, name).length > 0) return undefined;
+  const isInEdited = ({ span }: NameRead): boolean => editedPaths.has(span.source.path);
+  const read = [...reads.filter(isInEdited), ...reads].find(({ span }) =>
+    isReportable(side, span),
+  )?.span;
+  if (read === undefined || isIntended(sides, name, read)) return undefined;
+  const isLost =
+    listSetters(oldScope, name).length > listSetters(scope, name).length ||
+    wasRead(sides, name, read);
+  return { name, read, isLost };
+}
+
+/** Whether the same file read the name on the old side, where a play reached it. */
+function wasRead({ old, new: current }: Both<PlaySide>, name: string, read: Span): boolean {
+  const file = current.identify(read.source.path);
+  const scope = toNameScope(old.plays());
+  return findReads(scope.project, name, scope.sources).some(
+    ({ through, span: { source } }) =>
+      through === 'name' && old.identify(source.path) === file && isEvaluated(scope, source.path),
+  );
+}
+
+/** Also by `compose`, a host source or a service, which no search of the text finds. */
+function isSetByInventory({ side }: PlaySide, name: string): boolean {
+  return side.resolved.names.includes(name);
+}
+
+/** False if the read is probably never evaluated, or if its name may be a part of a secret. */
+function isReportable(side: PlaySide, read: Span): boolean {
+  const { project } = side.plays();
+  const { path } = read.source;
+  if (isEncrypted(project.files, path) || isInsideSecret(read)) return false;
+  // A role may have templates that no task names, and files of tasks that nothing includes.
+  const { role, kind } = classifyPath(project, path);
+  const mayBeUnused = role !== undefined && (kind === 'templates' || kind === 'tasks');
+  return !mayBeUnused || listReaching(project, path).length > 0;
+}
+
+/** A password such as `x7{{kq}}2` has its braces by chance. */
+function isInsideSecret(read: Span): boolean {
+  const [, key = '', lead = ''] =
+    /(\w+)["']? *[:=] *["']?(\S*?)\{[{%].*$/.exec(textBefore(read)) ?? [];
+  const isWholeValue = lead === '' && /^.*\}\}["']?(?:\s|$)/.test(textAfter(read));
+  return classifyName(key) !== undefined && !isWholeValue;
+}

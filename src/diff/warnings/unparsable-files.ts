@@ -1,0 +1,101 @@
+/**
+ * Finds a written YAML or JSON file that could be parsed before a change, and no longer can. It quotes no content.
+ *
+ * A hole must not be the cause. One that follows other text in an unedited line, as in `address: ⟦ip⟧`, is tried
+ * with several values. Any other may stand for whole lines, so only a fault above it counts.
+ */
+import type { FileWrite, Segment } from '../../analysis/questions/host-files/model.js';
+import { memo } from '../../base/data/memo.js';
+import { spanOf, startOf, type Span } from '../../base/source/source.js';
+import type { Both } from '../both.js';
+import type { WritePair } from '../files/pair-files.js';
+import type { GateWarning } from '../gate-warning.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { ShowPath } from '../publish/rendered-secrets.js';
+import { chooseSyntax, type FindFault } from './syntax-faults.js';
+
+/** One warning for each template, or for each task that has none. */
+export function listUnparsableFiles(
+  sides: Both<PlaySide>,
+  pairs: readonly WritePair[],
+  showPath: ShowPath,
+): readonly GateWarning[] {
+  const warnings = new Map<string, GateWarning>();
+  // Hosts that get the same file share its write.
+  const checked = new Map<FileWrite, Set<FileWrite>>();
+  for (const { writes } of pairs) {
+    const { old, new: current } = writes;
+    const findFault = current && chooseSyntax(current.path);
+    if (!old || !current || !findFault) continue;
+    const origin = current.source ?? `${current.span.source.path}:${current.span.start}`;
+    const partners = memo(checked, current, () => new Set());
+    if (warnings.has(origin) || partners.has(old)) continue;
+    partners.add(old);
+    if (!isNewlyBroken(old, current, findFault)) continue;
+    const span = locate(sides.new, current);
+    warnings.set(origin, { code: 'lint/unparsable-output', span, subject: showPath(current) });
+  }
+  return [...warnings.values()];
+}
+
+function locate({ inventory: { files } }: PlaySide, { source, span }: FileWrite): Span {
+  const template = source === undefined ? undefined : files.read(source);
+  return template?.ok === true ? startOf(template.value) : spanOf(span);
+}
+
+/** These characters stand in a text for a hole, and for a branch or loop that only a run decides. */
+const [hole, openBlock] = ['\uE000', '\uE001'];
+const marks = /[\uE000\uE001]/g;
+
+/** What a hole may be: a scalar, nothing, or a quoted string. */
+const fillings = ['0', '', '"a"'];
+
+/** The marks of a template that another program renders before it parses the file. */
+const foreignTemplate = /\{\{|\{%|<%/;
+
+function isNewlyBroken(old: FileWrite, current: FileWrite, findFault: FindFault): boolean {
+  const before = sketch(old);
+  const after = sketch(current);
+  if (before === undefined || after === undefined) return false;
+  const fill = (text: string, filling: string): string =>
+    text.replaceAll(marks, (mark) => (mark === hole ? filling : ''));
+  const sure = cutAtDoubt(after, new Set(before.split('\n')));
+  const isBroken = (filling: string): boolean => {
+    const text = fill(after, filling);
+    const offset = findFault(text);
+    if (offset === undefined || foreignTemplate.test(lineAt(text, offset))) return false;
+    return sure === after || offset < fill(sure, filling).length;
+  };
+  const tried = (before + after).includes(hole) ? fillings : [''];
+  return (
+    tried.every(isBroken) && tried.some((filling) => findFault(fill(before, filling)) === undefined)
+  );
+}
+
+/** The content with a mark for each unknown part. Undefined if it was not rendered. */
+function sketch({ content }: FileWrite): string | undefined {
+  if (content.kind !== 'text' && content.kind !== 'copy') return undefined;
+  return content.segments.map(sketchSegment).join('');
+}
+
+function sketchSegment(segment: Segment): string {
+  if ('text' in segment) return segment.text;
+  if (segment.kind === 'hole') return hole;
+  return openBlock + (segment.branches[0]?.segments ?? []).map(sketchSegment).join('');
+}
+
+/** The lines above the first one with an unknown part that may decide the syntax. */
+function cutAtDoubt(text: string, oldLines: ReadonlySet<string>): string {
+  const lines = text.split('\n');
+  const index = lines.findIndex(
+    (line) =>
+      line.includes(openBlock) ||
+      (line.includes(hole) && (line.trimStart().startsWith(hole) || !oldLines.has(line))),
+  );
+  return index < 0 ? text : lines.slice(0, index).join('\n');
+}
+
+function lineAt(text: string, offset: number): string {
+  const end = text.indexOf('\n', offset);
+  return text.slice(text.lastIndexOf('\n', offset - 1) + 1, end < 0 ? undefined : end);
+}

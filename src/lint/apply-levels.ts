@@ -1,0 +1,36 @@
+/**
+ * Gives findings their configured levels, and only then leaves out those that another finding
+ * explains. What is left out therefore never decides the exit code.
+ */
+import { minOf } from '../base/data/arrays.js';
+import { groupedBy } from '../base/data/grouped-by.js';
+import { severityRanks, type Diagnostic } from '../base/diagnostics/diagnostic.js';
+import { identify, type Explainable } from '../base/diagnostics/folding.js';
+import { withLintLevel, type LintSettings } from './settings.js';
+
+/** `findings` are not silenced. `others` are printed with them, and have their levels already. */
+export function applyLevels<T extends Explainable>(
+  findings: readonly T[],
+  settings: LintSettings,
+  others: readonly Diagnostic[] = [],
+): T[] {
+  const levelled = findings.flatMap((finding) => {
+    const diagnostic = withLintLevel(finding.diagnostic, settings);
+    return diagnostic === undefined ? [] : { ...finding, diagnostic };
+  });
+  const byPlace = groupedBy([...others, ...levelled.map(({ diagnostic }) => diagnostic)], identify);
+  const mostSevere = new Map(
+    [...byPlace].map(([place, same]) => [
+      place,
+      minOf(same.map(({ severity }) => severityRanks[severity])),
+    ]),
+  );
+  // A silenced cause was meant, so it still explains a hint.
+  const rankOf = (cause: Diagnostic): number =>
+    mostSevere.get(identify(cause)) ??
+    (settings.levelOf(cause.code) === 'off' ? Infinity : severityRanks.hint);
+  return levelled.filter(({ diagnostic: { severity }, explainedBy = [], yieldsTo = [] }) => {
+    const causes = [...explainedBy, ...yieldsTo.filter((cause) => mostSevere.has(identify(cause)))];
+    return severity === 'error' || causes.every((cause) => rankOf(cause) > severityRanks[severity]);
+  });
+}

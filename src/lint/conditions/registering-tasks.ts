@@ -1,0 +1,97 @@
+/** Says which tasks may have registered the result that a condition reads. */
+import type { Definition } from '../../analysis/questions/definitions.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { textOf } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { isInclude, type Task } from '../../analysis/playbooks/tasks.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { listCheckedTasks, type TaskList } from '../plays/checked-tasks.js';
+import { chooseDefinitions, indexDefinitions } from './reaching-definitions.js';
+import type { Conditions } from './written-conditions.js';
+
+/** A task that registers its whole result. */
+export interface Registration {
+  readonly task: Task;
+  /** The value of its `register`. */
+  readonly register: Node;
+  readonly list: TaskList;
+  /** The offset at which the next include of its list starts. `Infinity` if none follows. */
+  readonly nextInclude: number;
+}
+
+/** Maps each name to all tasks of the project that register it. */
+export const indexRegistrations = oncePerObject((project: Project) =>
+  groupedBy(listCheckedTasks(project).flatMap(listRegistrations), ({ register }) =>
+    textOf(register),
+  ),
+);
+
+function listRegistrations(list: TaskList): readonly Registration[] {
+  const registrations: Registration[] = [];
+  let nextInclude = Infinity;
+  for (const task of list.tasks.toReversed()) {
+    const register = nodeAt(task.node, 'register');
+    if (register?.kind === 'string') registrations.push({ task, register, list, nextInclude });
+    if (isInclude(task)) nextInclude = task.node.start;
+  }
+  return registrations;
+}
+
+/**
+ * Returns a function that lists the tasks which may have registered a name for some conditions. The list is empty if
+ * anything other than `register` may have set the name.
+ */
+export function openRegistrations(
+  files: LintedFiles,
+  hosts: LintedHosts | undefined,
+): (name: string, conditions: Conditions) => readonly Registration[] {
+  const { project } = files.use;
+  const listDefinitions = indexDefinitions(files, hosts);
+  const placeOf = ({ source, start }: Span): string =>
+    `${start} ${project.files.system.realPath(source.path)}`;
+  const byPlace = oncePerObject(
+    (all: readonly Registration[]) =>
+      new Map(all.map((registration) => [placeOf(registration.register), registration])),
+  );
+  return (name, { keyword, value: { source }, owners }) => {
+    const all = indexRegistrations(project).get(name);
+    if (all === undefined) return [];
+    const findRegistration = ({ span }: Definition): Registration | undefined =>
+      byPlace(all).get(placeOf(span));
+    const reader = { source, owners, seesOwnResult: keyword !== 'when' && keyword !== 'that' };
+    const definitions = listDefinitions(name, source.path) ?? [];
+    const [nearest, earlier] = chooseDefinitions(project, definitions, reader, name);
+    const [last] = nearest.map(findRegistration);
+    const owner = owners.at(-1);
+    const isLast = last !== undefined && owner !== undefined && isLastBefore(project, last, owner);
+    const registrations = (isLast ? nearest : [...nearest, ...earlier]).map(findRegistration);
+    return registrations.every((registration) => registration !== undefined) ? registrations : [];
+  };
+}
+
+/**
+ * Whether a registration is certainly the last to set its name before the `owner` of a condition runs. A `when` on the
+ * registering task does not matter, since a skipped task registers too.
+ */
+function isLastBefore(
+  project: Project,
+  { task, list, nextInclude }: Registration,
+  owner: Node,
+): boolean {
+  if (task.node === owner) return true;
+  const containsOwner = (outer: Node | undefined): boolean =>
+    outer !== undefined && outer.start <= owner.start && owner.end <= outer.end;
+  // A handler runs only if it is notified, a `rescue` only after a failure, and that failure ends its block early.
+  const isHandler =
+    classifyPath(project, list.path).kind === 'handlers' ||
+    containsOwner(nodeAt(list.play, 'handlers'));
+  const mayBePassedOver = task.blocks.some(
+    (block, index) => nodeAt(block, 'rescue') !== undefined && !containsOwner(task.parts[index]),
+  );
+  return !isHandler && !mayBePassedOver && owner.start <= nextInclude;
+}

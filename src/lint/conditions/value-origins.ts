@@ -1,0 +1,218 @@
+/**
+ * Follows a template back to the written values that it passes on unchanged: through variables, their keys,
+ * the items of the task's loop, `default` and the branches of a conditional.
+ *
+ *     mode: "{{ item.mode | default(file_mode) }}"    # each `mode` in the loop, and each value of `file_mode`
+ *
+ * It may find too few. What a filter computes has no origin, and neither has a file that nothing loads.
+ */
+import type { Definition } from '../../analysis/questions/definitions.js';
+import { mapsOf } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { readTasks, taskSections } from '../../analysis/playbooks/tasks.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { spanOf, type Span, type Spanned } from '../../base/source/source.js';
+import { wordSpan } from '../../base/source/word-span.js';
+import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
+import type { Entry, MapNode, Node, StringNode } from '../../formats/yaml/node.js';
+import { listParts } from '../../formats/yaml/walk.js';
+import { shortName } from '../../formats/jinja/expressions.js';
+import {
+  checkSyntax,
+  type JinjaNode,
+  type JinjaStatement,
+} from '../../formats/jinja/template-files.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import {
+  chooseDefinitions,
+  indexDefinitions,
+  runsWithTester,
+  type Reader,
+} from './reaching-definitions.js';
+
+export interface Origins {
+  /** A value that is no single expression is its own origin. */
+  ofValue(value: Node, reader: Reader): readonly Node[];
+  /** `text` is the template that has the expression. */
+  ofExpression(expression: JinjaNode, text: Spanned<string>, reader: Reader): readonly Node[];
+}
+
+/** One search, at one of its steps. */
+interface Search {
+  readonly reader: Reader;
+  /** How many templates have been entered. */
+  readonly depth: number;
+  /** How many more values the whole search may read. */
+  readonly budget: { left: number };
+  readonly listDefinitions: (name: string, reader: Reader) => readonly Definition[];
+  readonly project: Project;
+}
+
+/** A longer chain of variables is not followed, so a cycle ends too. */
+const maxDepth = 6;
+/** How many values one search reads, so that the work stays linear. */
+const maxReads = 2000;
+
+export function openOrigins(files: LintedFiles, hosts: LintedHosts | undefined): Origins {
+  const { project } = files.use;
+  const index = indexDefinitions(files, hosts);
+  const runsWith = runsWithTester(project);
+  const start = (reader: Reader): Search => {
+    const budget = { left: maxReads };
+    const listDefinitions: Search['listDefinitions'] = (name, at) => {
+      const all = index(name, at.source.path) ?? [];
+      budget.left -= all.length;
+      const [nearest] = chooseDefinitions(project, all, at, name);
+      return nearest.filter(
+        (definition) => definition.kind !== 'file' && runsWith(definition, at.source),
+      );
+    };
+    return { reader, depth: 0, budget, listDefinitions, project };
+  };
+  return {
+    ofValue: (value, reader) => followValue(value, start(reader)),
+    ofExpression: (expression, text, reader) => follow(expression, text, start(reader)),
+  };
+}
+
+/** The reader at a place in any file of the project. */
+export function findReader({ files }: Project, { source, start }: Span): Reader {
+  const root = /\.ya?ml$/.test(source.path) ? files.parseIf(source.path).root : undefined;
+  const all = root?.kind === 'list' ? listOwners(root) : [];
+  let low = 0;
+  for (let high = all.length; low < high;) {
+    const middle = (low + high) >> 1;
+    if ((all[middle]?.at(-1)?.start ?? 0) <= start) low = middle + 1;
+    else high = middle;
+  }
+  const owners = (all[low - 1] ?? []).filter(({ end }) => start < end);
+  return { source, owners, seesOwnResult: false };
+}
+
+/** The `owners` of each play and task in a file, in the order of the text. */
+const listOwners = oncePerObject((root: Node): readonly (readonly Node[])[] => {
+  const inList = (list: Node | undefined, outer: readonly Node[]): (readonly Node[])[] =>
+    (list ? readTasks(list) : []).map(({ blocks, node }) => [...outer, ...blocks, node]);
+  const plays = mapsOf(root).filter((item) => nodeAt(item, 'hosts'));
+  const all =
+    plays.length === 0
+      ? inList(root, [])
+      : plays.flatMap((play) => [
+          [play],
+          ...taskSections.flatMap((key) => inList(nodeAt(play, key), [play])),
+        ]);
+  return all.sort((a, b) => (a.at(-1)?.start ?? 0) - (b.at(-1)?.start ?? 0));
+});
+
+/** Empty if the value cannot be parsed. */
+export const parseValue = oncePerObject(
+  ({ value }: StringNode): readonly JinjaStatement[] =>
+    checkSyntax(value, 'value', new Map()).statements,
+);
+
+function followValue(value: Node | undefined, search: Search): readonly Node[] {
+  if (value === undefined || isSensitive(value) || --search.budget.left < 0) return [];
+  if (value.kind !== 'string' || !isTemplated(value.value)) return [value];
+  const [only, ...others] = parseValue(value);
+  if (only?.type !== 'output' || others.length > 0) return [value];
+  const depth = search.depth + 1;
+  return depth > maxDepth
+    ? []
+    : follow(only.value, { value: value.value, span: value }, { ...search, depth });
+}
+
+/** These filters give their input, or some of the items of a list. */
+const keepingFilters = /^(?:mandatory|list|flatten|unique|sort|(?:select|reject)(?:attr)?)$/;
+
+function follow(
+  node: JinjaNode | undefined,
+  text: Spanned<string>,
+  search: Search,
+): readonly Node[] {
+  const inner = (part: JinjaNode | undefined): readonly Node[] => follow(part, text, search);
+  const lookInto = (object: JinjaNode, key: string | undefined): readonly Node[] =>
+    inner(object)
+      .flatMap((outer) => pick(outer, key))
+      .flatMap((part) => followValue(part, search));
+  switch (node?.type) {
+    case 'constant':
+      return typeof node.value === 'bigint'
+        ? [{ ...spanOf(wordSpan(text, node)), kind: 'int', value: node.value }]
+        : [];
+    case 'name':
+      return followName(node.name, search);
+    case 'attribute':
+      return lookInto(node.object, node.name);
+    case 'item':
+      return lookInto(
+        node.object,
+        node.key.type === 'constant' ? String(node.key.value) : undefined,
+      );
+    case 'conditional':
+      return [node.then, node.otherwise].flatMap(inner);
+    case 'binary':
+      // A sum of lists has the items of both. A sum of numbers is another number.
+      return node.operator === '+'
+        ? [node.left, node.right].flatMap(inner).filter(({ kind }) => kind === 'list')
+        : [];
+    case 'filter': {
+      const filter = shortName(node.name);
+      if (filter === 'default' || filter === 'd')
+        return [node.value, node.args.positional[0]].flatMap(inner);
+      if (filter === 'ternary') return node.args.positional.flatMap(inner);
+      if (filter === 'dict2items') return inner(node.value).map(toPairs);
+      if (!keepingFilters.test(filter)) return [];
+      return inner(node.value).filter(({ kind }) => filter === 'mandatory' || kind === 'list');
+    }
+    default:
+      return [];
+  }
+}
+
+/** Without a key, all that a map or list holds. */
+function pick(outer: Node, key: string | undefined): readonly Node[] {
+  if (key === undefined) return listParts(outer).slice(0, maxReads);
+  const part = outer.kind === 'list' ? outer.items[Number(key)] : nodeAt(outer, key);
+  return part === undefined ? [] : [part];
+}
+
+function followName(name: string, search: Search): readonly Node[] {
+  if (search.budget.left < 0) return [];
+  const task = search.reader.owners.at(-1);
+  const loopVariable = nodeAt(task, 'loop_control', 'loop_var');
+  if (name === (loopVariable?.kind === 'string' ? loopVariable.value : 'item'))
+    return followItems(task, search);
+  return search.listDefinitions(name, search.reader).flatMap(({ kind, span, value }) =>
+    // `set_fact` evaluates its value in its own task. Other variables are evaluated where they are read.
+    followValue(
+      value,
+      kind === 'set_fact' ? { ...search, reader: findReader(search.project, span) } : search,
+    ),
+  );
+}
+
+function followItems(task: Node | undefined, search: Search): readonly Node[] {
+  const loop = entriesOf(task).find(({ key }) => /^(?:loop|with_(?:items|list|dict))$/.test(key));
+  const open = (list: Node): readonly Node[] =>
+    itemsOf(list)
+      .slice(0, maxReads)
+      .flatMap((item) => followValue(item, search));
+  const lists = followValue(loop?.value, search);
+  const items = (loop?.key === 'with_dict' ? lists.map(toPairs) : lists).flatMap(open);
+  // `with_items` flattens a list of lists.
+  return loop?.key === 'with_items'
+    ? items.flatMap((item) => (item.kind === 'list' ? open(item) : item))
+    : items;
+}
+
+/** The items that `dict2items` makes of a map, without their `key`. */
+const toPairs = oncePerObject((map: Node): Node => {
+  const toPair = (entry: Entry): MapNode => ({
+    ...spanOf(entry),
+    kind: 'map',
+    entries: [{ ...entry, key: 'value' }],
+  });
+  return { ...spanOf(map), kind: 'list', items: entriesOf(map).map(toPair) };
+});

@@ -1,0 +1,126 @@
+/** The conditions in all playbooks and roles of a project, whether or not a play reaches them. */
+import { basename } from 'node:path';
+import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
+import { itemsOf, mapsOf } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import type { Gap, TextTest } from '../../analysis/playbooks/project-files.js';
+import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
+import { readTasks, taskSections } from '../../analysis/playbooks/tasks.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { Source } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { classifyPath, liesIn } from '../../ansible/files/path-kind.js';
+
+/** The conditions of one keyword. Ansible stops at the first that is false. */
+export interface Conditions {
+  readonly keyword: string;
+  readonly value: Node;
+  /** The play and the blocks around it, outermost first, and then its own task, block or role entry. */
+  readonly owners: readonly Node[];
+}
+
+const keywords = ['when', 'changed_when', 'failed_when', 'until'];
+
+/** The files that may have plays, tasks or the dependencies of a role. */
+export const listTaskSources = oncePerObject((project: Project): readonly Source[] => {
+  const { files } = project;
+  const paths = listProjectFiles(project).filter(
+    (path) => /\.ya?ml$/.test(path) && !liesIn(project, path, 'files', 'templates'),
+  );
+  return [...new Set(paths.map((path) => files.system.realPath(path)))].flatMap(
+    (path) => files.readIf(path, (text) => startsWithItem(text) || isOfRole(project, path)) ?? [],
+  );
+});
+
+function isOfRole(project: Project, path: string): boolean {
+  const { kind, inner } = classifyPath(project, path);
+  if (kind === 'meta') return /^main\.\w+$/.test(inner);
+  return (kind === 'tasks' || kind === 'handlers') && inner === basename(path);
+}
+
+/** Whether a YAML text is a list. */
+export function startsWithItem(text: string): boolean {
+  return ['-', '['].includes(/^[ \t]*(?!---|[#%\s])(.)/m.exec(text)?.[1] ?? '');
+}
+
+export const listConditions = oncePerObject((project: Project): readonly Conditions[] =>
+  parseTaskSources(project, mayHaveCondition).flatMap(listInFile),
+);
+
+/** The playbooks and files of tasks whose text passes the test. */
+export function parseTaskSources(project: Project, test: TextTest): readonly Node[] {
+  const included = once(
+    () =>
+      new Set(
+        listDistinctScopes(project)
+          .flatMap(({ taskFiles }) => taskFiles)
+          .map((path) => project.files.system.realPath(path)),
+      ),
+  );
+  return listTaskSources(project).flatMap((source) => {
+    const { root } = project.files.parseIf(source.path, test);
+    if (root === undefined) return [];
+    const isCode =
+      liesIn(project, source.path, 'tasks', 'handlers', 'meta') ||
+      looksLikeTasks(root) ||
+      included().has(source.path);
+    return isCode ? root : [];
+  });
+}
+
+const keyOfAnsible =
+  /^(?:hosts|import_playbook|block|register|become|delegate_to|loop|with_\w+|\w+_when|debug|fail|shell|\w+\.\w+\.\w+)$/;
+
+/** Data, and the pipelines of other tools, have lists with the key `when` too. */
+function looksLikeTasks(root: Node): boolean {
+  return (
+    mapsOf(root).some(({ entries }) => entries.some(({ key }) => keyOfAnsible.test(key))) ||
+    readTasks(root).some(({ action }) => action !== '')
+  );
+}
+
+/** The files of tasks that cannot be read. */
+export function listUnreadTasks(project: Project): readonly Gap[] {
+  return listTaskSources(project).flatMap(
+    ({ path }) => (isOfRole(project, path) ? project.files.parseIf(path).gap : undefined) ?? [],
+  );
+}
+
+function mayHaveCondition(text: string): boolean {
+  return /(?:when|until|that)["']? *[:=]/.test(text);
+}
+
+function listInFile(root: Node): readonly Conditions[] {
+  const plays = mapsOf(root).filter((item) => nodeAt(item, 'hosts'));
+  return [
+    ...listInTasks(root, nodeAt(root, 'dependencies'), []),
+    ...plays.flatMap((play) => [
+      ...listInTasks(undefined, nodeAt(play, 'roles'), [play]),
+      ...taskSections.flatMap((key) => listInTasks(nodeAt(play, key), undefined, [play])),
+    ]),
+  ];
+}
+
+function listInTasks(
+  list: Node | undefined,
+  roles: Node | undefined,
+  outer: readonly Node[],
+): readonly Conditions[] {
+  const tasks = list === undefined ? [] : readTasks(list);
+  const blocksOf = new Map<Node, readonly Node[]>(itemsOf(roles).map((entry) => [entry, []]));
+  for (const { blocks, node } of tasks)
+    for (const [index, owner] of [...blocks, node].entries())
+      memo(blocksOf, owner, () => blocks.slice(0, index));
+  const own = [...blocksOf].flatMap(([owner, blocks]) =>
+    keywords.flatMap((keyword) => {
+      const value = nodeAt(owner, keyword);
+      return value === undefined ? [] : { keyword, value, owners: [...outer, ...blocks, owner] };
+    }),
+  );
+  const asserted = tasks.flatMap(({ action, args, blocks, node }) => {
+    const value = action === 'assert' ? nodeAt(args, 'that') : undefined;
+    return value ? { keyword: 'that', value, owners: [...outer, ...blocks, node] } : [];
+  });
+  return [...own, ...asserted];
+}

@@ -1,0 +1,121 @@
+/**
+ * Finds a connection variable that wins by Ansible's precedence, and still has no effect because the plugin prefers
+ * another name for the same setting. Here, ssh logs in as root:
+ *
+ *     web1 ansible_user=deploy
+ *     [all:vars]
+ *     ansible_ssh_user=root
+ *
+ * An alias with a higher precedence overrides a default on purpose, and is not reported. Neither is a value that
+ * is made of the other. If a template or a vault hides whether the two differ, the finding is a hint.
+ * The messages quote no value, since it may be a password.
+ */
+import { isUsed } from '../../analysis/questions/uses.js';
+import { isSameData } from '../../ansible/ordinary/host-layers.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo } from '../../base/data/memo.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { spanOf, textAt } from '../../base/source/source.js';
+import { someNames } from '../../base/text/some-names.js';
+import type { Entry } from '../../formats/yaml/node.js';
+import { isFalseText } from '../../inventory/model/connection.js';
+import { fixedText } from '../../inventory/resolve/connection-settings.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import type { HostLayers } from '../play-views.js';
+import { identifyEntry } from '../plays/inventory-variables.js';
+import { asHint } from '../seriousness.js';
+import { readConnection, type ConnectionValue } from './host-connections.js';
+
+/** Two names of one setting with different values on a host. */
+interface Clash {
+  readonly host: string;
+  readonly alias: ConnectionValue;
+  readonly beaten: ConnectionValue;
+  readonly isCertain: boolean;
+}
+
+export function findWinningAliases(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
+  const readNames = new Map<string, boolean>();
+  const isRead = (name: string): boolean =>
+    memo(readNames, name, () => isUsed(files.use.project, name, files.sources));
+  const clashes = hosts.views.all
+    .flatMap((view) => view.listHosts())
+    .flatMap(listClashes)
+    // Who sets both names in one place may keep the weaker one for templates.
+    .filter(({ alias, beaten }) => alias.layer !== beaten.layer || !isRead(beaten.entry.key));
+  const byAlias = groupedBy(
+    clashes,
+    ({ alias, beaten, isCertain }) =>
+      `${identifyEntry(alias.entry)} ${beaten.entry.key} ${String(isCertain)}`,
+  );
+  return [...byAlias.values()].map(report);
+}
+
+function listClashes(host: HostLayers): readonly Clash[] {
+  const { variables, values, chosenBy } = readConnection(host);
+  const isPluginKnown = chosenBy === undefined || fixedText(chosenBy.entry.value) !== undefined;
+  if (values.size < 2 || !isPluginKnown) return [];
+  return Object.values(variables).flatMap((names): Clash | [] => {
+    const weaker = names.flatMap((name) => values.get(name) ?? []);
+    const alias = weaker.pop();
+    const beaten = weaker.toSorted((a, b) => a.precedence - b.precedence).at(-1);
+    if (alias === undefined || beaten === undefined || beaten.precedence < alias.precedence)
+      return [];
+    if (isHarmless(alias.entry, beaten.entry)) return [];
+    const isCertain = [alias, beaten].every(({ entry }) => fixedText(entry.value) !== undefined);
+    return { host: host.name, alias, beaten, isCertain };
+  });
+}
+
+function isHarmless(alias: Entry, beaten: Entry): boolean {
+  if (isSameData(alias.value, beaten.value)) return true;
+  const aliasText = fixedText(alias.value);
+  const beatenText = fixedText(beaten.value);
+  if (aliasText === undefined || beatenText === undefined)
+    return isMadeOf(alias, beaten) || isMadeOf(beaten, alias);
+  return alias.key.endsWith('_checking')
+    ? isFalseText(aliasText) === isFalseText(beatenText)
+    : aliasText === beatenText;
+}
+
+/** Whether a template names another variable, as `{{ ansible_user | default('root') }}` does. */
+function isMadeOf({ value }: Entry, { key }: Entry): boolean {
+  return value.kind === 'string' && value.value.split(/\W+/).includes(key);
+}
+
+const maxRelated = 3;
+
+/** One finding at the alias, for all values that it beats. */
+function report(clashes: readonly [Clash, ...Clash[]]): Foldable {
+  const [{ alias, beaten, isCertain }] = clashes;
+  const aliasName = alias.entry.key;
+  const beatenName = beaten.entry.key;
+  const describe = (_names: readonly string[], hosts: readonly string[]): string =>
+    `Ansible connects to ${someNames(hosts)} with this \`${aliasName}\`, and ignores \`${beatenName}\`, which ${isCertain ? 'has' : 'may have'} another value`;
+  const hosts = clashes.map(({ host }) => host);
+  const related = [...groupedBy(clashes, (clash) => identifyEntry(clash.beaten.entry)).values()]
+    .slice(0, maxRelated)
+    .map(([clash]) => ({ span: spanOf(clash.beaten.entry), message: 'the ignored value' }));
+  const finding = diagnostic('lint/alias-wins', spanOf(alias.entry), describe([], hosts), {
+    related,
+    help: advise(alias, beaten),
+  });
+  return {
+    diagnostic: isCertain ? finding : asHint(finding),
+    fold: {
+      key: `${alias.entry.source.path} ${aliasName} ${beatenName}`,
+      name: aliasName,
+      hosts,
+      describe,
+    },
+  };
+}
+
+function advise(alias: ConnectionValue, beaten: ConnectionValue): string {
+  if (alias.layer === beaten.layer) return 'they are two names of one setting: remove one of them';
+  // The field of a transport has a name of its own, and cannot be renamed.
+  return textAt(alias.entry).includes(alias.entry.key)
+    ? `rename it to \`${beaten.entry.key}\`, so that the more specific value wins`
+    : `rename \`${beaten.entry.key}\` to \`${alias.entry.key}\`, so that the more specific value wins`;
+}

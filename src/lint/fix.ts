@@ -1,0 +1,181 @@
+/**
+ * `--fix`: removes unused and redundant configuration from an inventory's files. One removal can
+ * reveal another, so fixing runs in rounds until nothing more is found. Each round is verified
+ * against this inventory and all known inventories that share its files. Their output must stay the
+ * same, except for the empty groups of removed tags and services. Removals that change anything
+ * else are rejected individually. Does not write files.
+ * A tag without hosts stays if a play may read its group, or if hosts could join that: through a play, from another inventory that
+ * `ansible.cfg` names or, with `group_variables: true`, from any play. So does text that cannot be removed
+ * cleanly, such as an anchor that an alias needs.
+ */
+import { emitList } from '../ansible/output/list.js';
+import { editableFiles } from '../inventory/fix/editable-files.js';
+import { editedFiles, type FixedFile, type EditedFiles } from '../inventory/fix/edited-files.js';
+import { safeSubset } from '../inventory/fix/safe-subset.js';
+import { validatePath, type Resolution } from '../inventory/pipeline.js';
+import type { ResolvedInventory } from '../inventory/resolve/resolve.js';
+import type { System } from '../base/platform/system.js';
+import type { TextEdit } from '../base/source/edits.js';
+import { byCodePoint } from '../base/data/order.js';
+import type { Span } from '../base/source/source.js';
+import { findingsWithAdopted } from './lint.js';
+import type { Finding, Fix } from './finding.js';
+import type { Neighbours, ProjectRules } from './linted.js';
+import { lintOptionsFor, type RelatedInventories } from './neighbours.js';
+import { editsFor } from './removal-edits.js';
+import { withDisabledHosts } from './with-disabled.js';
+
+export interface Fixed {
+  readonly files: readonly FixedFile[];
+  readonly edited: EditedFiles;
+  /** The removals in file order, each with its original position and the title of its fix. */
+  readonly done: readonly { readonly span: Span; readonly title: string }[];
+  /** The inventory after the edits. */
+  readonly resolution: Resolution;
+  /** The remaining findings. */
+  readonly left: readonly Finding[];
+  readonly neighbours: Neighbours;
+}
+
+type FixableFinding = Finding & { readonly fix: Fix };
+
+/** One fix can reveal another, but no real inventory needs this many rounds. */
+const maxRounds = 50;
+
+/** The state of a run over several inventories, including the edits made for earlier ones. */
+export interface FixRun {
+  readonly peers: RelatedInventories;
+  readonly edited: EditedFiles;
+}
+
+/**
+ * Computes the fixed files. If `run` is given, `system` must already reflect its earlier edits, and
+ * the result includes them.
+ */
+export function fixInventory(
+  system: System,
+  path: string,
+  consumers: readonly string[],
+  { run, project }: { readonly run?: FixRun | undefined; readonly project?: ProjectRules } = {},
+): Fixed {
+  let files = run?.edited ?? editedFiles(system);
+  const originalSpanOf = ({ diagnostic }: Finding): Span => files.originalSpan(diagnostic.span);
+  const done: Fixed['done'][number][] = [];
+  const refused = new Set<string>();
+  let before: readonly Resolution[] | undefined;
+  const isEditable = editableFiles(system, path, consumers);
+  for (let round = 0; ; round++) {
+    const resolution = validatePath(files.system, path);
+    const options = lintOptionsFor(
+      round === 0 ? system : files.system,
+      resolution,
+      consumers,
+      run?.peers,
+    );
+    const left = findingsWithAdopted(resolution, { ...options, project });
+    const candidates =
+      round === maxRounds || !resolution.valid
+        ? []
+        : left.filter(
+            (leftover): leftover is FixableFinding =>
+              leftover.fix !== undefined &&
+              !refused.has(keyOf(leftover, originalSpanOf(leftover))) &&
+              editsFor(leftover.fix.removals, resolution.loaded.workspace.documents)?.every(
+                ({ source }) => isEditable(source.path),
+              ) === true,
+          );
+    before ??= [resolution, ...options.neighbours.resolutions];
+    const trial = { files, before, resolution };
+    const accepted = safeSubset(candidates, (subset) => changesNothing(subset, trial));
+    const isAccepted = new Set(accepted);
+    for (const candidate of candidates)
+      if (!isAccepted.has(candidate)) refused.add(keyOf(candidate, originalSpanOf(candidate)));
+    if (candidates.length === 0)
+      return {
+        files: files.changed(),
+        edited: files,
+        done: done.sort(byLocation),
+        resolution,
+        left,
+        neighbours: options.neighbours,
+      };
+    for (const candidate of accepted)
+      done.push({ span: originalSpanOf(candidate), title: candidate.fix.title });
+    files = files.withEdits(editsOf(accepted, resolution) ?? []);
+  }
+}
+
+function byLocation(
+  { span: left }: Fixed['done'][number],
+  { span: right }: Fixed['done'][number],
+): number {
+  return byCodePoint(left.source.path, right.source.path) || left.start - right.start;
+}
+
+/** Identifies a finding across rounds by its position in the original text. */
+function keyOf(finding: Finding, span: Span): string {
+  const { diagnostic, fix } = finding;
+  const { code, message } = diagnostic;
+  return [code, span.source.path, span.start, message, fix?.title].join(' ');
+}
+
+function editsOf(
+  findings: readonly FixableFinding[],
+  { loaded }: Resolution,
+): readonly TextEdit[] | undefined {
+  return editsFor(
+    findings.flatMap(({ fix }) => fix.removals),
+    loaded.workspace.documents,
+  );
+}
+
+/** The baseline against which the fixes of a round are verified. */
+interface Trial {
+  /** The files after the earlier rounds, and the inventory that they resolve to. */
+  readonly files: EditedFiles;
+  readonly resolution: Resolution;
+  /** The inventory and its neighbours before anything was changed. */
+  readonly before: readonly Resolution[];
+}
+
+function changesNothing(
+  findings: readonly FixableFinding[],
+  { files, before, resolution }: Trial,
+): boolean {
+  const edits = editsOf(findings, resolution);
+  if (edits === undefined) return false;
+  const fixedSystem = files.withEdits(edits).system;
+  return before.every((original) => {
+    const after = validatePath(fixedSystem, original.loaded.inventory.path);
+    return (
+      after.valid &&
+      isSameList(withDisabledHosts(original).resolved, withDisabledHosts(after).resolved)
+    );
+  });
+}
+
+/**
+ * Whether the output of `--list` is unchanged, apart from the groups of removed tags and services.
+ */
+function isSameList(
+  before: ResolvedInventory,
+  { inventory, ...after }: ResolvedInventory,
+): boolean {
+  const intersect = <T>(
+    definitions: ReadonlyMap<string, T>,
+    present: ReadonlyMap<string, unknown>,
+  ): ReadonlyMap<string, T> => new Map([...definitions].filter(([name]) => present.has(name)));
+  const reduced = {
+    ...before.inventory,
+    tags: intersect(before.inventory.tags, inventory.tags),
+    services: intersect(before.inventory.services, inventory.services),
+  };
+  const expected = emitList({ ...before, inventory: reduced }, true);
+  const actual = emitList({ inventory, ...after }, true);
+  for (;;) {
+    const [expectedChunk, actualChunk] = [expected.next(), actual.next()];
+    if (expectedChunk.done === true || actualChunk.done === true)
+      return expectedChunk.done === actualChunk.done;
+    if (expectedChunk.value !== actualChunk.value) return false;
+  }
+}

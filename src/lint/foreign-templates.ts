@@ -1,0 +1,42 @@
+/** Finds templates of services that are written for another engine: plays render them as Jinja. */
+import { looksLikeGo } from '../analysis/templates/syntax-errors.js';
+import { diagnostic } from '../base/diagnostics/diagnostic.js';
+import type { Template } from '../inventory/model/inventory.js';
+import { serviceFiles } from '../inventory/model/service-files.js';
+import { plain, type Finding } from './finding.js';
+import { inventoryOf, type Linted } from './linted.js';
+
+const enginesBySuffix: ReadonlyMap<string, string> = new Map([
+  ['gotmpl', 'Go'],
+  ['gotpl', 'Go'],
+  ['ctmpl', 'Go'],
+  ['tftpl', 'Terraform'],
+  ['erb', 'ERB'],
+  ['epp', 'Puppet'],
+]);
+
+export function findForeignTemplates(linted: Linted): Finding[] {
+  const templates = [...inventoryOf(linted).services.values()].flatMap(({ components }) =>
+    serviceFiles(components).flatMap(({ config }) => config.template ?? []),
+  );
+  return templates.flatMap((template) => {
+    const engine = findEngine(template);
+    if (engine === undefined) return [];
+    return plain(
+      diagnostic(
+        'lint/foreign-template',
+        template.file?.span ?? template,
+        `this looks like a template for ${engine}, but Ansible renders templates as Jinja`,
+        {
+          help: 'rewrite it in Jinja, as in `{{ name }}`; the usual suffix of such a file is `.j2`',
+        },
+      ),
+    );
+  });
+}
+
+function findEngine({ file, inline }: Template): string | undefined {
+  if (file !== undefined) return enginesBySuffix.get(file.value.split('.').at(-1) ?? '');
+  const text = inline?.value ?? '';
+  return looksLikeGo(text) && !text.includes('endraw') ? 'Go' : undefined;
+}

@@ -1,0 +1,52 @@
+/** What a lint rule can need. A run has those that its caller has: the editor, for example, only `typed`. */
+import type { UnreadSource } from '../analysis/questions/names/unseen-setters.js';
+import type { FileUse } from '../analysis/file-use/file-use.js';
+import type { OpenInventory } from '../ansible/layers/open-inventory.js';
+import type { Project } from '../analysis/playbooks/model.js';
+import type { VarsFolder } from '../ansible/vars-files/vars-folder.js';
+import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
+import type { Source } from '../base/source/source.js';
+import type { Layer } from '../inventory/resolve/layer.js';
+import type { ResolvedInventory } from '../inventory/resolve/resolved-host.js';
+import type { PlayViews } from './play-views.js';
+import type { Overrides } from './precedence/overrides.js';
+import type { LintedFile } from './written/scanned-file.js';
+
+export interface ProjectInputs {
+  readonly files: LintedFiles;
+  readonly hosts?: LintedHosts | undefined;
+  /** The playbooks of `--playbook`, or else all. Undefined if the project has no play. */
+  readonly playbooks?: Project | undefined;
+}
+
+/** The files in Ansible's own formats: INI and YAML inventories, `group_vars` and `host_vars`. */
+export interface LintedFiles {
+  /** Covers all playbooks, so that nothing is called unused because another was named. */
+  readonly use: FileUse;
+  readonly folders: readonly VarsFolder[];
+  /** The value of `--playbook-dir`. */
+  readonly playbookDir?: string | undefined;
+  /** The texts of the inventory, also of the sources that were not run. They may name variables. */
+  readonly sources: readonly Source[];
+  readonly scanned: readonly LintedFile[];
+  /** Playbooks, files of tasks, and the variables files of plays and roles. Only their ignore comments matter. */
+  readonly scanTasks: () => readonly LintedFile[];
+  /** What they set for the known hosts. If an inventory is missing or unread, all variables files count. */
+  readonly listLayers: () => readonly Layer[];
+  /** Warnings about the files and settings that were not read. */
+  readonly listUnread: () => readonly Diagnostic[];
+}
+
+/** The hosts and groups of an inventory of either kind. */
+export interface LintedHosts {
+  readonly inventory: OpenInventory;
+  readonly resolved: ResolvedInventory;
+  readonly views: PlayViews;
+  readonly listOverrides: () => Overrides;
+  /** Names what was not read and may add hosts, groups and values, such as "`aws_ec2.yml`". */
+  readonly unread: string | undefined;
+  /** The same one by one, with what each can change. */
+  readonly gaps: readonly UnreadSource[];
+  /** The part of that which may provide this group or host. */
+  readonly findUnread: (kind: VarsFolder['kind'], name: string) => string | undefined;
+}

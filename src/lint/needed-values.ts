@@ -1,0 +1,216 @@
+/**
+ * Uses a variable's trace to decide which source values are needed. A value is needed if removing
+ * it would change what a host gets. Such a value is either part of the result or hides another
+ * value that would otherwise appear.
+ * So is a value that is not known yet, or that a YAML alias copies to a place where it wins. Of several equal
+ * values, one that is needed for another reason is kept, or else the lowest.
+ */
+import {
+  fold,
+  traceEntries,
+  type Algebra,
+  type Trace,
+  type Write,
+} from '../inventory/resolve/trace.js';
+import { identical } from '../inventory/resolve/unify.js';
+import type { Entry, Node } from '../formats/yaml/node.js';
+import { pushAll } from '../base/data/arrays.js';
+import type { Span } from '../base/source/source.js';
+
+/** The effect of each source value on the hosts. A non-empty map is classified by its entries. */
+export interface Marks {
+  /** Values that some host gets, or that hide another value on some host. */
+  readonly wins: Set<Entry>;
+  /** The nodes that reach at least one host, directly or through any alias. */
+  readonly nodes: Set<Node>;
+  /** Values that some host would still get if they were removed. */
+  readonly repeats: Set<Entry>;
+  /** Choices between equal values, which are made after all hosts have been traced. */
+  readonly choices: Choice[];
+  /** Maps each overridden value to the first override found and the host on which it occurs. */
+  readonly overriddenBy: Map<Entry, { readonly span: Span; readonly host: string }>;
+}
+
+/** Equal values in consecutive layers. Only one of them is needed. */
+interface Choice {
+  readonly node: Node;
+  /** The entries with the lowest order. */
+  readonly writers: readonly Entry[];
+  readonly repeaters: Entry[];
+}
+
+/** The entries that still matter at one path. */
+interface Survivors {
+  readonly needed: Entry[];
+  /** Entries that add nothing to the lower layers. */
+  readonly redundant: Entry[];
+  /**
+   * The equal values that currently win; undefined if the result was merged from several values.
+   */
+  choice: Choice | undefined;
+  /**
+   * Whether removing these entries would expose a lower value that a higher one could merge with.
+   */
+  hides: boolean;
+  isSet: boolean;
+}
+
+/**
+ * Marks the entries that set one variable on one host. `orders` groups them by order, lowest first.
+ */
+export type MarkValues = (orders: readonly (readonly Entry[])[], host: string) => void;
+
+/** Returns a `MarkValues` function that records its results in `marks`. */
+export function valueMarker(marks: Marks): MarkValues {
+  let host = '';
+  const beat = (losers: Survivors, span: Span): void => {
+    for (const entry of entriesOf(losers))
+      if (!marks.overriddenBy.has(entry)) marks.overriddenBy.set(entry, { span, host });
+  };
+  const algebra: Algebra<undefined, Survivors> = {
+    initial: noSurvivors,
+    drop: (lower) => lower,
+    write(lower, step) {
+      if (lower.choice !== undefined && isLeaf(step) && identical(lower.choice.node, step.node)) {
+        pushAll(lower.choice.repeaters, ownEntries(step));
+        return lower;
+      }
+      if (step.keepsLower) return extended(lower, step);
+      if (step.lowerKind !== undefined) beat(lower, step.writers[0].entry);
+      return replaced(lower, step);
+    },
+    cover(lower, { writer, isCertain }) {
+      if (isCertain) beat(lower, writer.entry);
+      else win(entriesOf(lower), marks);
+      return { ...noSurvivors(), hides: !isCertain };
+    },
+  };
+  return (orders, hostName) => {
+    host = hostName;
+    markPath(traceEntries(orders), marks, algebra);
+  };
+}
+
+function noSurvivors(): Survivors {
+  return { needed: [], redundant: [], choice: undefined, hides: false, isSet: false };
+}
+
+function entriesOf({ needed, redundant, choice }: Survivors): Entry[] {
+  return choice === undefined
+    ? [...needed, ...redundant]
+    : [...needed, ...redundant, ...choice.writers, ...choice.repeaters];
+}
+
+function ownEntries({ writers, duplicates }: Write<undefined>): Entry[] {
+  return (duplicates.length === 0 ? writers : [...writers, ...duplicates]).map(
+    ({ entry }) => entry,
+  );
+}
+
+/** Whether repeating this value in a higher layer would change nothing. */
+function isLeaf({ effect, node, writers }: Write<undefined>): boolean {
+  return effect === 'replace' && node.kind !== 'map' && writers.length === 1;
+}
+
+function hasKeys({ value }: Entry): boolean {
+  return value.kind === 'map' && value.entries.length > 0;
+}
+
+/** Updates the survivors for a value that adds to the lower one. */
+function extended(lower: Survivors, step: Write<undefined>): Survivors {
+  const { node, lowerKind } = step;
+  const entries = ownEntries(step).filter((entry) => !hasKeys(entry));
+  const addsNothing = node.kind === 'map' || (node.kind === 'list' && node.items.length === 0);
+  if (addsNothing && lowerKind !== 'unknown') {
+    pushAll(lower.redundant, entries);
+    return lower;
+  }
+  pushAll(lower.needed, lower.choice?.writers ?? []);
+  pushAll(lower.needed, entries);
+  pushAll(lower.redundant, lower.choice?.repeaters ?? []);
+  lower.choice = isLeaf(step) ? { node, writers: entries, repeaters: [] } : undefined;
+  lower.hides = true;
+  return lower;
+}
+
+const mergingKinds: ReadonlySet<Node['kind'] | undefined> = new Set([
+  'map',
+  'list',
+  'unknown',
+] as const);
+
+/** Updates the survivors for a value that replaces the lower one. */
+function replaced(lower: Survivors, step: Write<undefined>): Survivors {
+  const { node, effect, lowerKind, duplicates } = step;
+  const entries = ownEntries(step);
+  const hasLower = lowerKind !== undefined || lower.hides;
+  const couldMerge =
+    node.kind === 'unknown' ? node.mayBeMap : effect !== 'replace' && effect !== 'unset';
+  const survivors: Survivors = {
+    needed: couldMerge && lower.hides ? lower.needed.concat(lower.choice?.writers ?? []) : [],
+    redundant: [],
+    choice: isLeaf(step) ? { node, writers: entries, repeaters: [] } : undefined,
+    hides: effect === 'unset' ? hasLower : lower.hides || mergingKinds.has(lowerKind),
+    isSet: effect !== 'unset',
+  };
+  if (survivors.choice !== undefined) return survivors;
+  if (!entries.some(hasKeys) || (effect === 'replace' && (hasLower || node.kind !== 'map')))
+    pushAll(survivors.needed, entries);
+  else
+    pushAll(
+      survivors.redundant,
+      entries.filter((entry) => !hasKeys(entry)),
+    );
+  // Identical values of the same order must stay identical, or they would conflict.
+  for (const duplicate of duplicates)
+    for (const leaf of leavesOf(duplicate.entry)) survivors.needed.push(leaf);
+  return survivors;
+}
+
+/** Marks the surviving entries at and below a path. Returns whether the host gets a value there. */
+function markPath(
+  path: Trace<undefined>,
+  marks: Marks,
+  algebra: Algebra<undefined, Survivors>,
+): boolean {
+  const { needed, redundant, choice, isSet } = fold(path, algebra);
+  let hasContent = needed.length > 0 || choice !== undefined;
+  for (const child of path.children.values())
+    if (markPath(child, marks, algebra)) hasContent = true;
+  win(needed, marks);
+  if (hasContent) for (const entry of redundant) marks.repeats.add(entry);
+  else win(redundant, marks);
+  if (choice === undefined) return isSet;
+  const { node, writers, repeaters } = choice;
+  for (const entry of repeaters) marks.repeats.add(entry);
+  if (node.kind !== 'unknown' && writers.length + repeaters.length > 1) marks.choices.push(choice);
+  else win(writers, marks);
+  return isSet;
+}
+
+function win(entries: readonly Entry[], { wins, nodes }: Marks): void {
+  for (const entry of entries) {
+    wins.add(entry);
+    nodes.add(entry.value);
+  }
+}
+
+/**
+ * Picks one value from each set of equal values. Prefers one that is needed anyway, then the
+ * lowest.
+ */
+export function choose(marks: Marks): void {
+  for (const { writers, repeaters } of marks.choices) {
+    if ([...writers, ...repeaters].some((entry) => marks.wins.has(entry)))
+      for (const writer of writers) marks.repeats.add(writer);
+    else win(writers, marks);
+  }
+}
+
+/** The leaf entries below an entry; the entry itself if it does not contain keys. */
+export function leavesOf(entry: Entry): Entry[] {
+  const { value } = entry;
+  return value.kind === 'map' && value.entries.length > 0
+    ? value.entries.flatMap(leavesOf)
+    : [entry];
+}

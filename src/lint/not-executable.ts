@@ -1,0 +1,27 @@
+/** Finds an inventory that Ansible would run through its shebang, but cannot. */
+import { diagnostic } from '../base/diagnostics/diagnostic.js';
+import { shellWord } from '../base/text/shell-word.js';
+import { plain, type Finding } from './finding.js';
+import type { LintedFiles } from './inputs.js';
+import type { Linted } from './linted.js';
+
+export function findNotExecutable(
+  { resolution, usesPlugin }: Linted,
+  { use }: LintedFiles,
+): Finding[] {
+  const source = resolution.loaded.workspace.documents[0]?.source;
+  const shebang = source && /^#!.*inventory-script.*/.exec(source.text)?.[0];
+  if (source === undefined || shebang === undefined) return [];
+  const mode = use.project.files.system.machine().modeOf(source.path);
+  if (mode === undefined || (mode & 0o111) !== 0 || usesPlugin()) return [];
+  return [
+    plain(
+      diagnostic(
+        'lint/not-executable',
+        { source, start: 0, end: shebang.length },
+        'the inventory has a shebang but is not executable, so Ansible cannot read it',
+        { help: `run \`chmod +x ${shellWord(source.name)}\`, or enable the inventory plugin` },
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,167 @@
+/** Gives the rules the files and hosts of a project, in the same way for both kinds of inventory. */
+import type { FileUse } from '../analysis/file-use/file-use.js';
+import { isNotForAnsible } from '../analysis/file-use/project-text.js';
+import type { Files } from '../ansible/files/files.js';
+import type { OpenInventory } from '../ansible/layers/open-inventory.js';
+import type { Project } from '../analysis/playbooks/model.js';
+import { readPlaySettings, type PlaySettings } from '../ansible/vars-files/play-settings.js';
+import { openPlayFolders } from '../ansible/vars-files/precedence.js';
+import { readVarsFile } from '../ansible/vars-files/read-vars-file.js';
+import type { VarsFolder } from '../ansible/vars-files/vars-folder.js';
+import { groupedBy } from '../base/data/grouped-by.js';
+import { once } from '../base/data/memo.js';
+import { isWithin } from '../base/source/relative-path.js';
+import type { Source } from '../base/source/source.js';
+import type { FileLayer } from '../inventory/resolve/host-files.js';
+import type { ResolvedInventory } from '../inventory/resolve/resolved-host.js';
+import type { ProjectInputs } from './inputs.js';
+import { openPlayViews } from './play-views.js';
+import { listAcceptingFiles } from './plays/unloaded-vars.js';
+import { listUnloadableFiles } from './plays/unloadable-files.js';
+import { collectOverrides } from './precedence/overrides.js';
+import { isOwnLayer, rankTypedLayers } from './precedence/typed-layers.js';
+import { describeUnread, listSourceTexts } from './unread-sources.js';
+import {
+  scanInventories,
+  scanTaskFiles,
+  scanVarsFiles,
+  type LintedFile,
+} from './written/scanned-file.js';
+
+/** The project around an inventory. */
+export interface LintedProject {
+  /** Covers all playbooks, so that nothing is called unused because another was named. */
+  readonly use: FileUse;
+  /** The playbooks of `--playbook`, or else all. */
+  readonly named: Project;
+  readonly playbookDir: string | undefined;
+}
+
+export function openInputs(
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  { use, named, playbookDir }: LintedProject,
+): ProjectInputs {
+  const { files } = inventory;
+  const isTyped = inventory.format === 'typed';
+  const views = openPlayViews(inventory, resolved, use.project.plays, playbookDir);
+  const playFolders = [undefined, ...views.all.map(({ folder }) => folder)];
+  const folders = listVarsFolders(
+    files,
+    playFolders.map((folder) => inventory.readSettings(folder)),
+  );
+  // A large typed inventory would cost much here, and has nothing for these rules.
+  const ownViews = isTyped && folders.length === 0 && !inventory.merged ? [] : views.all;
+  const listHosts = once(() => ownViews.flatMap((view) => view.listHosts()));
+  const ofHosts = new Set(listHosts().flatMap(({ layers }) => layers));
+  const layers = [...ofHosts].filter((layer) => !isTyped || !isOwnLayer(layer));
+  const paths = new Set(layers.map(({ vars }) => vars.source.path));
+  const { unread, findUnread, gaps } = describeUnread(inventory);
+  const others = once(() => (unread === undefined ? [] : readVarsFiles(files, folders, paths)));
+  const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, paths)];
+  return {
+    files: {
+      use,
+      folders,
+      playbookDir,
+      sources: listSourceTexts(inventory),
+      scanned,
+      scanTasks: () =>
+        scanTaskFiles(use.project, [
+          ...listAcceptingFiles(use.project).filter(
+            ({ path }) => !folders.some((folder) => isWithin(folder.path, path)),
+          ),
+          ...listBrokenSources(use, scanned),
+        ]),
+      listLayers: () => [...layers, ...others()],
+      listUnread: () => [
+        ...ownViews
+          .flatMap((view) => view.listUnread())
+          .filter(({ code }) => !isTyped || code === 'ansible/unread-vars-file'),
+        ...others().flatMap((file) => file.unread ?? []),
+      ],
+    },
+    hosts: {
+      inventory,
+      resolved,
+      views,
+      unread,
+      findUnread,
+      gaps,
+      listOverrides: once(() =>
+        collectOverrides(isTyped ? rankTypedLayers(inventory, listHosts()) : listHosts()),
+      ),
+    },
+    playbooks: use.project.plays.length === 0 ? undefined : named,
+  };
+}
+
+/** For a project in `folder` that has no inventory. */
+export function openInputsWithoutHosts(
+  files: Files,
+  folder: string,
+  { use, named, playbookDir }: LintedProject,
+): ProjectInputs {
+  const { plays } = use.project;
+  const settings = readPlaySettings(files.system, [folder], playbookDir, files.config());
+  const folders = listVarsFolders(files, [
+    settings,
+    ...[...new Set(plays.map((play) => play.folder.path))].map((playbookFolder) => ({
+      ...settings,
+      playbookFolder,
+    })),
+  ]);
+  const layers = readVarsFiles(files, folders, new Set());
+  const scanned = scanVarsFiles(files, folders, new Set());
+  return {
+    files: {
+      use,
+      folders,
+      sources: [],
+      scanned,
+      scanTasks: () => scanTaskFiles(use.project, listBrokenSources(use, scanned)),
+      listLayers: () => layers,
+      listUnread: () => layers.flatMap((file) => file.unread ?? []),
+    },
+    playbooks: plays.length === 0 ? undefined : named,
+  };
+}
+
+/** The files that are not valid YAML, for their ignore comments. Omits those in `scanned`. */
+function listBrokenSources(use: FileUse, scanned: readonly LintedFile[]): readonly Source[] {
+  const paths = once(() => new Set(scanned.map(({ root }) => root.source.path)));
+  return [...listUnloadableFiles(use).values()]
+    .map(({ span }) => span.source)
+    .filter(({ path }) => !paths().has(path));
+}
+
+function listVarsFolders(
+  { system }: Files,
+  settings: readonly PlaySettings[],
+): readonly VarsFolder[] {
+  const folders = settings.flatMap((play) => openPlayFolders(system, play).all);
+  return [...groupedBy(folders, ({ path }) => system.realPath(path)).values()].map(
+    ([first]) => first,
+  );
+}
+
+/** The files that Ansible would read for some group or host, each once, except those in `used`. */
+function readVarsFiles(
+  files: Files,
+  folders: readonly VarsFolder[],
+  used: ReadonlySet<string>,
+): readonly FileLayer[] {
+  const seen = new Set([...used].map((path) => files.system.realPath(path)));
+  return folders.flatMap((folder) =>
+    folder.entries.flatMap((entry) => {
+      const [{ kind }, owner] = [folder, folder.findOwner(entry)];
+      return folder.findFiles(entry).flatMap((path) => {
+        const target = files.system.realPath(path);
+        if (seen.has(target) || isNotForAnsible(path)) return [];
+        seen.add(target);
+        const name = kind === 'group_vars' ? owner : undefined;
+        return { ...readVarsFile(files, { kind, owner, path }), name, order: undefined };
+      });
+    }),
+  );
+}

@@ -1,0 +1,87 @@
+/**
+ * Merges a typed inventory with the other sources that `ansible.cfg` names, so that `lint` checks
+ * those too. Whatever is wrong with them is a warning, and a missing Ansible is a note.
+ * Loads late: most typed inventories are the only source.
+ */
+import type { OpenOptions } from '../analysis/questions/analysis.js';
+import { findAnsible } from '../ansible/ask/start-driver.js';
+import type { Environment } from '../ansible/environments/environment.js';
+import type { Files } from '../ansible/files/files.js';
+import { openTyped, type OpenInventory } from '../ansible/layers/open-inventory.js';
+import { loadMixed } from '../ansible/ordinary/load-mixed.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../base/diagnostics/diagnostic.js';
+import { isWithin } from '../base/source/relative-path.js';
+import { listLeftOut, locateDisabling } from '../inventory/model/disabled-hosts.js';
+import type { Host } from '../inventory/model/inventory.js';
+import type { Resolution } from '../inventory/pipeline.js';
+import { asHint } from './seriousness.js';
+import { readConfiguredLevels, withLintLevel } from './settings.js';
+import { withDisabledHosts } from './with-disabled.js';
+
+export interface OtherSources {
+  /** Undefined if Ansible has read none of them. */
+  readonly merged: OpenInventory | undefined;
+  /** The sources that were not read, at the levels of `ansible.cfg`. No comment silences these. */
+  readonly gaps: readonly Diagnostic[];
+  /** The other warnings from reading. */
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** Unlike `Analysis.open`, this reads no state. */
+export async function mergeOtherSources(
+  files: Files,
+  resolution: Resolution,
+  environment: Environment,
+  options: OpenOptions,
+): Promise<OtherSources> {
+  const request = { ...options, sources: environment.sources };
+  const merge = ({ loaded, resolved }: Resolution): Promise<Outcome<OpenInventory>> => {
+    const alone = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
+    return loadMixed(alone, request, new Map());
+  };
+  const others = describeOtherSources(await merge(withDisabledHosts(resolution)), environment);
+  const disabled = listLeftOut(resolution.loaded.inventory);
+  if (others.merged === undefined || disabled.length === 0) return others;
+  const listed = new Set((await merge(resolution)).value.listHosts());
+  const stillListed = disabled.filter(({ name }) => listed.has(name)).map(reportStillListed);
+  return { ...others, warnings: [...others.warnings, ...stillListed] };
+}
+
+function reportStillListed(host: Host): Diagnostic {
+  return diagnostic(
+    'lint/disabled-host',
+    locateDisabling(host).span,
+    `\`${host.name}\` is disabled, but another source of Ansible lists it too, so plays still run on it, without its values from here`,
+    {
+      help: 'take it out of the other source as well',
+      forGate: {
+        cause:
+          'A disabled host is also listed by another source of Ansible, so plays still run on it.',
+      },
+    },
+  );
+}
+
+/** The diagnostics are those of merging. */
+export function describeOtherSources(
+  { value, diagnostics }: Outcome<OpenInventory>,
+  { sources, typed }: Environment,
+): OtherSources {
+  const { system } = value.files;
+  const levels = readConfiguredLevels(system);
+  const isLeftOut = ({ code }: Diagnostic): boolean => code === 'ansible/uncertain-value';
+  const lacksAnsible = value.merged === undefined && findAnsible(system) === undefined;
+  const findings = [...value.warnings, ...diagnostics]
+    // Each typed inventory is checked on its own.
+    .filter(({ span }) => !typed.includes(span.source.path))
+    .map((finding) => (lacksAnsible && isLeftOut(finding) ? asHint(finding) : finding));
+  const isGap = (finding: Diagnostic): boolean =>
+    isLeftOut(finding) ||
+    (['import/ansible-failed', 'import/needs-running'].includes(finding.code) &&
+      sources.some((source) => isWithin(source, finding.span.source.path)));
+  return {
+    merged: value.merged && value,
+    gaps: findings.filter(isGap).flatMap((finding) => withLintLevel(finding, levels) ?? []),
+    warnings: findings.filter((finding) => !isGap(finding)),
+  };
+}

@@ -1,0 +1,177 @@
+/** Whether a file that a play names is missing. One that does not exist here may exist when the play runs. */
+import { basename, dirname, normalize, resolve } from 'node:path';
+import type { FileUse } from '../../analysis/file-use/file-use.js';
+import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
+import { listProjectFiles, listRoles } from '../../analysis/playbooks/all-files.js';
+import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { walkProject } from '../../analysis/playbooks/project-walk.js';
+import { keywordOf, type Task } from '../../analysis/playbooks/tasks.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Explainable } from '../../base/diagnostics/folding.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
+import type { System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import { isIgnoredByGit } from '../../analysis/playbooks/ignore-files.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { isThirdParty } from './third-party.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+
+export interface NamedFile {
+  readonly name: string;
+  /** The folder that Ansible tries first. */
+  readonly subfolder: 'tasks' | 'vars' | 'templates' | 'files' | '';
+  /** The value that has the name, and the task around it. */
+  readonly span: Span;
+  readonly owner: Span;
+}
+
+/** Whether the file is on the host, or the task is prepared for its absence. */
+export function mayBeAbsent(task: Task): boolean {
+  const flags = [nodeAt(task.args, 'remote_src'), keywordOf(task, 'ignore_errors')];
+  return (
+    flags.some((flag) => flagOf(flag) === true) ||
+    flagOf(keywordOf(task, 'failed_when')) === false ||
+    stringsIn(itemsOf(keywordOf(task, 'when'))).some(testsExistence)
+  );
+}
+
+export function testsExistence(jinja: string): boolean {
+  return /\bis (?:exists|file)\b/.test(jinja);
+}
+
+/** The place of the name of a file or role within a value or task, or the whole span if it is not written that way. */
+export function spanOfName(span: Span, name: string): Span {
+  const text = textAt(span);
+  const isWhole = (index: number): boolean =>
+    !/[\w./-]/.test(text.charAt(index - 1) + text.charAt(index + name.length));
+  // The title of a task comes first, and may have the name too.
+  const title = /^name:.*\n(?=[^]*_role:)/.exec(text)?.[0] ?? '';
+  let index = name === '' ? -1 : text.indexOf(name, title.length);
+  while (index >= 0 && !isWhole(index)) index = text.indexOf(name, index + 1);
+  const start = span.start + index;
+  return index < 0 ? span : { source: span.source, start, end: start + name.length };
+}
+
+/** Makes the hint on a missing file or role needless if `lint/misspelled-path` is printed for it. */
+export function yieldToSlip(span: Span, name: string): Pick<Explainable, 'yieldsTo'> {
+  return { yieldsTo: [diagnostic('lint/misspelled-path', spanOfName(span, name), '')] };
+}
+
+/** The user is meant to copy a sample. */
+const endings = ['', '.sample', '.example', '.dist'];
+
+/** The role or folder of the file that has the name comes first. */
+export function listCandidates(
+  project: Project,
+  { name, subfolder, span }: NamedFile,
+  others: readonly string[] = [],
+): readonly string[] {
+  const folder = dirname(span.source.path);
+  const { kind, home: above = folder } = classifyPath(project, span.source.path);
+  const home = kind === 'tasks' || kind === 'handlers' ? above : folder;
+  return [home, folder, ...others].flatMap((base) => [
+    resolve(base, subfolder, name),
+    resolve(base, name),
+  ]);
+}
+
+/** The folders in which Ansible looks for a name: those of the role and the file that have it, and those of the playbooks. */
+export function listSearchedFolders(project: Project, named: NamedFile): readonly string[] {
+  const { home = [] } = classifyPath(project, named.span.source.path);
+  return listCandidates(project, { ...named, name: '' }, [home, listFolders(project)].flat());
+}
+
+/**
+ * The callers of a file decide where Ansible searches, so any file whose path ends in the name counts. The exception
+ * is a template in `files/`, where no caller looks.
+ */
+export function isMissing(use: FileUse, named: NamedFile): boolean {
+  const [{ project }, { name, owner }] = [use, named];
+  const { source, start, end } = owner;
+  const exists = (path: string): boolean => project.files.system.kindOf(path) !== undefined;
+  if (/^$|^[/~]|[$*]|\{[{%#]/.test(name) || listCandidates(project, named).some(exists))
+    return false;
+  const { isTest } = classifyPath(project, source.path);
+  const tail = tailOf(name);
+  const isOfOtherTask = (line: Span): boolean =>
+    line.source.path !== source.path || line.end < start || line.start > end;
+  const candidates = listCandidates(project, named, listFolders(project));
+  return !(
+    isTest ||
+    isThirdParty(project, source.path) ||
+    candidates.some((path) => endings.some((ending) => exists(path + ending))) ||
+    listNamesakes(project, name).length > listMisplaced(project, named).length ||
+    listRoles(project).missing.some((role) => tail.includes(`/${role}/`)) ||
+    candidates.some(checkoutTester(project, project.root)) ||
+    listWriters(use, name).some(isOfOtherTask)
+  );
+}
+
+/** For a template, the files of that name in the folders `files/`. */
+export function listMisplaced(project: Project, { name, subfolder }: NamedFile): readonly string[] {
+  if (subfolder !== 'templates') return [];
+  return listNamesakes(project, name).filter((path) => {
+    const { kind, inner } = classifyPath(project, path);
+    return kind === 'files' && inner === normalize(name);
+  });
+}
+
+function listNamesakes(project: Project, name: string): readonly string[] {
+  const tail = tailOf(name);
+  return (indexPaths(project).get(basename(tail)) ?? []).filter((path) => path.endsWith(tail));
+}
+
+/** What the path of a file with this name ends in. */
+function tailOf(name: string): string {
+  return `/${normalize(name).replaceAll(/^(?:\.\.\/)+|\/$/g, '')}`;
+}
+
+const listFolders = oncePerObject(({ root, plays }: Project) => [
+  ...new Set([root, ...plays.map(({ folder }) => folder.path)]),
+]);
+
+/** The files of the project and their folders, by their last names. */
+const indexPaths = oncePerObject((project: Project) => {
+  const paths = new Set([
+    ...walkProject(project.files.all, project.root).files,
+    ...listProjectFiles(project),
+  ]);
+  for (const path of paths) paths.add(dirname(path));
+  return groupedBy(paths, (path) => basename(path));
+});
+
+/** Returns a function that says whether a path may only be missing from the checkout around `folder`. */
+export function checkoutTester(project: Project, folder: string): (path: string) => boolean {
+  const { system, all } = project.files;
+  const root = workTreeOf(system, folder) ?? project.root;
+  return (path) =>
+    !isWithin(root, path) ||
+    isIgnoredByGit(all, root, path) ||
+    passesBrokenLink(system, path) ||
+    findAbsentSubmodule(all, path) !== undefined;
+}
+
+function passesBrokenLink(system: System, path: string): boolean {
+  const missing =
+    pathAndParents(path).findLast((part) => system.kindOf(part) === undefined) ?? path;
+  return system.listFolder(dirname(missing))?.includes(basename(missing)) === true;
+}
+
+/** The lines with a `dest` or a command that have the name of the file. An earlier task may create it. */
+export function listWriters(use: FileUse, path: string): readonly Span[] {
+  return indexWriters(use).get(basename(path)) ?? [];
+}
+
+const indexWriters = oncePerObject(({ text }: FileUse) => {
+  const byName = new Map<string, Span[]>();
+  const writes = /(?<![\w-])(?:dest|creates|cmd|command|shell|script)(?::\s|=)/;
+  for (const line of text.findLines(writes, /\.ya?ml$/))
+    for (const name of textAt(line).match(/[\w.-]+/g) ?? [])
+      memo(byName, name, () => []).push(line);
+  return byName;
+});

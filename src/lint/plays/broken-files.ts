@@ -1,0 +1,51 @@
+/** Reports the files of tasks, handlers and variables that are not valid YAML, at the place of the error. */
+import { basename } from 'node:path';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import type { Source, Span } from '../../base/source/source.js';
+import type { LintedFiles } from '../inputs.js';
+import { listUnloadableFiles } from './unloadable-files.js';
+import type { YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
+
+export function findBrokenFiles({ use, listUnread }: LintedFiles): readonly Foldable[] {
+  const { project } = use;
+  const faults = listUnloadableFiles(use);
+  if (faults.size === 0) return [];
+  // A variables file of a known host has the warning `ansible/unread-vars-file`.
+  const ofHosts = new Set(
+    listUnread().map(({ span }) => project.files.system.realPath(span.source.path)),
+  );
+  return [...faults].flatMap(([path, fault]) =>
+    ofHosts.has(path) ? [] : { diagnostic: report(project, fault) },
+  );
+}
+
+function report(project: Project, { span, cause, help }: YamlFault): Diagnostic {
+  const message = `Ansible cannot load this file: ${cause}`;
+  const finding = diagnostic('lint/broken-file', span, message, { help });
+  return mayHoldSecrets(project, span.source)
+    ? { ...finding, secrets: [listValues(span.source)] }
+    : finding;
+}
+
+/** In these files, a value may be a secret whatever its name is, as when the inventory declares it sensitive. */
+function mayHoldSecrets(project: Project, { path }: Source): boolean {
+  return (
+    findVarsParent(project, path) !== undefined ||
+    /vault|secret|passw|credential|private/i.test(basename(path))
+  );
+}
+
+/** All of each line but its indentation and its key. */
+function listValues(source: Source): readonly Span[] {
+  return Array.from(
+    source.text.matchAll(/^([ \t]*(?:- +)*(?:[\w.-]+:(?:[ \t]+|$))?)(.*)/gm),
+    ({ 1: lead = '', 2: value = '', index }) => ({
+      source,
+      start: index + lead.length,
+      end: index + lead.length + value.length,
+    }),
+  ).filter(({ start, end }) => start < end);
+}

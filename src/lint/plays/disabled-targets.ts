@@ -1,0 +1,76 @@
+/**
+ * Finds the tasks and templates that still name a disabled host. Ansible runs `delegate_to: NAME` for a
+ * host that it does not know, and then without its address, user or jump host. `hostvars['NAME']` is undefined.
+ */
+import { findDefinitions } from '../../analysis/questions/definitions.js';
+import { findLinesIn } from '../../analysis/file-use/project-text.js';
+import { memo } from '../../base/data/memo.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import { isDisabled, locateDisabling } from '../../inventory/model/disabled-hosts.js';
+import type { Host } from '../../inventory/model/inventory.js';
+import { publicText } from '../../inventory/resolve/connection-settings.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { listVariables } from './inventory-variables.js';
+
+/** `delegate_to: db1`, or `delegate_to: "{{ primary }}"` with the name of a variable. */
+const delegation =
+  /\bdelegate_to: +["']?(?:\{\{ *(?<variable>\w+) *\}\}|(?<host>[^\s"',{}]+))["']?(?= *(?:$|[,}#]))/g;
+
+/** `hostvars['db1']`, `hostvars.get("db1")`, `hostvars.db1`, or `hostvars[primary]` with the name of a variable. */
+const lookUp =
+  /\bhostvars(?:(?:\[|\.get\() *\\?["']+(?<host>[^\s"'\\]+)["'\\]+ *[\]),]|\.(?<word>\w+)|\[ *(?<variable>\w+) *\])/g;
+
+export function findDisabledTargets(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
+  const { inventory } = hosts.resolved;
+  const disabled = new Map(inventory.hosts.filter(isDisabled).map((host) => [host.name, host]));
+  if (disabled.size === 0) return [];
+  const valuesByName = new Map<string, readonly (string | undefined)[]>();
+  const listValues = (variable: string): (string | undefined)[] =>
+    [
+      ...listVariables(files, hosts).flatMap(({ name, entry }) =>
+        name === variable ? entry.value : [],
+      ),
+      ...findDefinitions(files.use.project, variable).definitions.flatMap(
+        ({ value }) => value ?? [],
+      ),
+    ].map(publicText);
+  const listTargets = ({ variable, host, word }: Partial<Record<string, string>> = {}): Host[] => {
+    const names =
+      variable === undefined ? [host ?? word] : memo(valuesByName, variable, listValues);
+    return [...new Set(names)].flatMap((name) => disabled.get(name ?? '') ?? []);
+  };
+  return listLines(files).flatMap((line) =>
+    [delegation, lookUp].flatMap((pattern) =>
+      [...textAt(line).matchAll(pattern)].flatMap(({ 0: text, index, groups }) => {
+        const start = line.start + index;
+        const span = { source: line.source, start, end: start + text.length };
+        return listTargets(groups).map((host) => report(span, host, pattern === delegation));
+      }),
+    ),
+  );
+}
+
+/** The lines of the project, and those of the inventory, which may lie outside it. */
+function listLines({ use, sources }: LintedFiles): readonly Span[] {
+  const pattern = /delegate_to|hostvars/;
+  const paths = new Set(sources.map(({ path }) => path));
+  return [
+    ...use.text.findLines(pattern).filter(({ source }) => !paths.has(source.path)),
+    ...sources.flatMap((source) => findLinesIn(source, pattern)),
+  ];
+}
+
+function report(span: Span, host: Host, isDelegation: boolean): Foldable {
+  const message = isDelegation
+    ? `this task is delegated to \`${host.name}\`, which is disabled: Ansible still runs it there, but without that host's address, user and jump host`
+    : `\`${host.name}\` is disabled, so Ansible has no \`hostvars\` for it`;
+  return {
+    diagnostic: diagnostic('lint/disabled-host', span, message, {
+      related: [locateDisabling(host)],
+      help: 'name another host; or enable it, and keep it out of plays with a tag and a pattern such as `web:!maintenance`',
+    }),
+    fold: { key: `${host.name} ${String(isDelegation)}`, name: host.name, describe: () => message },
+  };
+}

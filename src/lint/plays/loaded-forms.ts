@@ -1,0 +1,53 @@
+/** The files that Ansible would load as playbooks, tasks, handlers or the metadata of a role, whether or not a play reaches them. */
+import { dirname, join } from 'node:path';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { mapsOf } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { isEvidentPlaybook } from '../../analysis/playbooks/play-signs.js';
+import type { Form } from '../../analysis/playbooks/refusals/model.js';
+import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { parseTaskSources } from '../conditions/written-conditions.js';
+
+export interface LoadedForm {
+  readonly root: Node;
+  readonly form: Form;
+}
+
+export const listLoadedForms = oncePerObject((project: Project): readonly LoadedForm[] => {
+  const findForm = createFormFinder(project);
+  return parseTaskSources(project, () => true).flatMap((root) => {
+    const form = findForm(root);
+    return form === undefined ? [] : { root, form };
+  });
+});
+
+/** Returns a function that says what Ansible loads a file as, if its place or an include shows that. */
+function createFormFinder(project: Project): (root: Node) => Form | undefined {
+  const { system } = project.files;
+  const included = once(
+    () =>
+      new Set(
+        listDistinctScopes(project)
+          .flatMap(({ taskFiles }) => taskFiles)
+          .map((path) => system.realPath(path)),
+      ),
+  );
+  return (root) => {
+    const { path } = root.source;
+    const { kind, inner } = classifyPath(project, path);
+    const isMain = /^main\.ya?ml$/.test(inner);
+    if (kind === 'meta' && isMain)
+      return system.kindOf(join(dirname(path), '..', 'tasks')) ? 'metadata' : undefined;
+    const isPlaybook = mapsOf(root).some(
+      (item) =>
+        (nodeAt(item, 'hosts') !== undefined && isEvidentPlaybook(project, item)) ||
+        item.entries.some(({ key }) => key.endsWith('import_playbook')),
+    );
+    if (isPlaybook) return 'playbook';
+    if (kind === 'tasks' || kind === 'handlers') return isMain ? kind : 'tasks or handlers';
+    return included().has(path) ? 'tasks or handlers' : undefined;
+  };
+}

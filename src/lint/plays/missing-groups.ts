@@ -1,0 +1,60 @@
+/**
+ * Finds a read such as `groups['web']` that fails because no such group exists. Optional groups are common, so a read
+ * is reported only if a play with hosts evaluates it without a guard. Nothing is reported if a source was not read, if
+ * another inventory may have the group, or if a task may create it.
+ */
+import { openCatalog } from '../../analysis/questions/catalog/catalog.js';
+import {
+  openFailingReads,
+  type FailingStep,
+} from '../../analysis/questions/catalog/failing-reads.js';
+import { expectsUnset, findReads, type KeyRead } from '../../analysis/questions/names/reads.js';
+import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { isMissingEverywhere, isReportedAsSlip } from './unmatched-names.js';
+
+export function findMissingGroups(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
+  if (hosts.unread !== undefined) return [];
+  const { project } = files.use;
+  const reads = findReads(project, 'groups', files.sources)
+    .flatMap(({ keys }) => keys.slice(0, 1))
+    .filter(({ guard }) => !expectsUnset(guard));
+  const openSearch = once(() =>
+    openFailingReads(
+      openCatalog(openPlays(project, hosts.inventory, hosts.resolved), {}),
+      files.sources,
+    ),
+  );
+  return [...groupedBy(reads, ({ key }) => key)]
+    .filter(([group]) => isMissingEverywhere(files, hosts, group))
+    .filter(([group]) => !isReportedAsSlip(files, hosts, group))
+    .flatMap(([, readsOfGroup]) => readsOfGroup)
+    .flatMap((read) => {
+      const failing = openSearch()(read.span, read.key);
+      return failing ? report(read, failing) : [];
+    });
+}
+
+function report({ key, span }: KeyRead, { step, host }: FailingStep): Foldable {
+  const message = `there is no group \`${key}\`, so this read fails`;
+  const { source, start, end } = step.node;
+  const isInStep = source.path === span.source.path && start <= span.start && span.start < end;
+  const reader = { source, start, end: start };
+  return {
+    diagnostic: diagnostic('lint/missing-group', span, message, {
+      help: 'correct the name; if the group is optional, declare it without hosts, or add `| default([])`',
+      related: isInStep
+        ? []
+        : [{ span: reader, message: `this task needs it on \`${host || 'localhost'}\`` }],
+    }),
+    fold: {
+      key,
+      name: key,
+      describe: ({ length }) => `there is no group \`${key}\`, so ${length} reads of it fail`,
+    },
+  };
+}

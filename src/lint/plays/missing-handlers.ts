@@ -1,0 +1,86 @@
+/**
+ * Finds a `notify` that names no handler of its play. Ansible fails only when the task changes something.
+ * It is a hint if the task has a condition and another play has the handler, since the condition may keep them apart.
+ */
+import type { Step } from '../../analysis/questions/plays/steps.js';
+import { indexPossibleSteps } from '../../analysis/questions/plays/written-scopes.js';
+import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
+import { handlersOfPlay, handlersOfScope } from '../../analysis/playbooks/handlers.js';
+import {
+  describePlay,
+  type Play,
+  type Project,
+  type TaskScope,
+} from '../../analysis/playbooks/model.js';
+import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { keyOfFiles, listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
+import { keywordOf } from '../../analysis/playbooks/tasks.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { nearestName } from '../../formats/yaml/advice.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { LintedFiles } from '../inputs.js';
+import { asHint } from '../seriousness.js';
+import { isThirdParty } from './third-party.js';
+
+interface Notification {
+  readonly name: string;
+  readonly node: Node;
+  readonly task: Node;
+}
+
+export function findMissingHandlers({ use: { project } }: LintedFiles): readonly Foldable[] {
+  const handlersOf = oncePerObject((play: Play) => handlersOfPlay(project, play));
+  const listAll = once(
+    () =>
+      new Set(
+        listDistinctScopes(project).flatMap((scope) => [...handlersOfScope(project, scope).names]),
+      ),
+  );
+  const outward = new Map<unknown, readonly Notification[]>();
+  const findings = new Map<Node, Foldable>();
+  // The handlers of all services share one play.
+  for (const play of project.plays.filter(({ service }) => service === undefined))
+    for (const scope of listDistinctScopes(project, [play]))
+      for (const { name, node, task } of memo(outward, keyOfFiles(scope), () =>
+        listOutward(project, scope),
+      )) {
+        if (findings.get(node)?.diagnostic.severity === 'warning' || handlersOf(play).mayHave(name))
+          continue;
+        const steps = indexPossibleSteps(project, play, task.source.path).get(task);
+        if (steps === undefined) continue;
+        const message = `${describePlay(play)} has no handler \`${name}\``;
+        const finding = diagnostic('lint/missing-handler', node, message, {
+          help:
+            nearestName(name, handlersOf(play).names) ??
+            'add the handler or its role to the play, or remove the name',
+        });
+        const mayBeMeant = steps.every(isConditional) && listAll().has(name);
+        findings.set(node, {
+          diagnostic: mayBeMeant ? asHint(finding) : finding,
+          fold: { key: `${node.source.path}\n${name}`, name, describe: () => message },
+        });
+      }
+  return [...findings.values()];
+}
+
+/** The fixed names that a role notifies and does not handle itself. */
+function listOutward(project: Project, scope: TaskScope): readonly Notification[] {
+  return listTasks(project, scope, (text) => text.includes('notify')).flatMap((task) =>
+    itemsOf(keywordOf(task, 'notify')).flatMap((node) => {
+      const name = textOf(node) ?? '';
+      const isFine =
+        name === '' || isTemplated(name) || handlersOfScope(project, scope).mayHave(name);
+      return isFine || isThirdParty(project, node.source.path)
+        ? []
+        : { name, node, task: task.node };
+    }),
+  );
+}
+
+function isConditional({ node, task, parent }: Step): boolean {
+  const hasCondition = [node, ...(task?.blocks ?? [])].some((owner) => nodeAt(owner, 'when'));
+  return hasCondition || (parent !== undefined && isConditional(parent));
+}

@@ -1,0 +1,61 @@
+/**
+ * Finds the entries of `vars_files` that lead to no file, unless the file may only be missing from this checkout.
+ * That is so if `.gitignore` covers it, or if it lies outside the repository, behind a broken link or in an
+ * empty submodule. A path that is absolute, has a template, or has an alternative that exists is not checked.
+ */
+import { join, resolve } from 'node:path';
+import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
+import { locate } from '../../analysis/playbooks/locate-files.js';
+import { lineOf, type Play, type Project } from '../../analysis/playbooks/model.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import type { Span } from '../../base/source/source.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { LintedFiles } from '../inputs.js';
+import { asHint } from '../seriousness.js';
+import { checkoutTester, listWriters } from './absent-files.js';
+
+export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] {
+  const { project } = use;
+  const entries = project.plays
+    .filter(({ node }) => !project.files.isInstalled(node.source.path))
+    .flatMap((play) => itemsOf(nodeAt(play.node, 'vars_files')).map((entry) => ({ play, entry })));
+  // A play that is imported several times has its entries each time.
+  return [...groupedBy(entries, ({ entry }) => entry)].flatMap(([entry, uses]) => {
+    const names = itemsOf(entry).map((item) => textOf(item) ?? '');
+    const isMissing = ({ play }: { readonly play: Play }): boolean =>
+      names.every((name) => isCertainlyMissing(project, play, name));
+    if (names.length === 0 || !uses.every(isMissing)) return [];
+    const writer = names.map((name) => listWriters(use, name).at(-1)).find(Boolean);
+    return report(entry, names, uses[0].play, writer);
+  });
+}
+
+function isCertainlyMissing(project: Project, { folder, node }: Play, name: string): boolean {
+  if (/^$|^[/~]|\$|\{[{%#]/.test(name)) return false;
+  const { system } = project.files;
+  if (locate({ project, folder, file: node.source.path }, 'vars', name).paths.length > 0)
+    return false;
+  const mayBeElsewhere = checkoutTester(project, folder.path);
+  const inVars = join(folder.path, 'vars');
+  return (
+    !mayBeElsewhere(resolve(folder.path, name)) &&
+    !(system.kindOf(inVars) === 'folder' && mayBeElsewhere(resolve(inVars, name)))
+  );
+}
+
+function report(entry: Node, names: readonly string[], play: Play, writer?: Span): Foldable {
+  const doubt = writer ? `unless ${lineOf(writer)} creates it, ` : '';
+  const message = `${doubt}${someNames(names)} in \`vars_files\` ${agreeing(names, 'does', 'do')} not exist, so the play runs without its variables or, on ansible-core 2.14, fails`;
+  const finding = diagnostic('lint/missing-vars-file', entry, message, {
+    help: "correct the path, which starts at the playbook's folder, or remove it; if the file is private, add it to `.gitignore`",
+  });
+  const key = names.map((name) => resolve(play.folder.path, name)).join('\n');
+  return {
+    diagnostic: writer ? asHint(finding) : finding,
+    fold: { key, name: names[0] ?? '', describe: () => message },
+  };
+}

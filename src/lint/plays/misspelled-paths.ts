@@ -1,0 +1,127 @@
+/**
+ * Finds the missing roles, sources of `copy` and files of lookups that are one slip from one that exists:
+ *
+ *     copy: {src: recpies/celadon.txt, dest: /recipe}     # the role has files/recipes/celadon.txt
+ *
+ * Without such a neighbour, the role may only not be installed and the file may be private. These get a hint from
+ * `unread-parts.ts` and `missing-files.ts`.
+ */
+import { basename, dirname, extname, join } from 'node:path';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { findCollection } from '../../analysis/playbooks/collections.js';
+import { hasRoleFiles, listRoleFolders } from '../../analysis/playbooks/locations.js';
+import type { Play, Project } from '../../analysis/playbooks/model.js';
+import { findNearPath, type NearPath } from '../../analysis/playbooks/near-paths.js';
+import type { Gap } from '../../analysis/playbooks/project-files.js';
+import { isInSupplyLists, mayBeSupplied } from '../../analysis/playbooks/role-supply.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import { asWord, suggestName } from '../../formats/yaml/advice.js';
+import type { RuleFinding } from '../finding.js';
+import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
+import { listLookedUpFiles } from '../syntax/looked-up-files.js';
+import { checkoutTester, isMissing, listSearchedFolders, spanOfName } from './absent-files.js';
+import { listNamedByTasks } from './missing-files.js';
+import { listGaps } from './play-gaps.js';
+import { isThirdParty } from './third-party.js';
+
+export function findMisspelledPaths(
+  files: LintedFiles,
+  { hosts }: Partial<ProjectInputs>,
+): readonly RuleFinding[] {
+  return [...findMisspelledRoles(files.use.project), ...findMisspelledFiles(files, hosts)];
+}
+
+/** Reports each misspelled role at the first use of its name, where the hint on a missing role would be. */
+function findMisspelledRoles(project: Project): readonly RuleFinding[] {
+  const unchecked = new Set(listGaps(project).filter(({ kind }) => kind === 'missing-role'));
+  return project.plays.flatMap((play) =>
+    contentsOf(project, play).gaps.flatMap((gap) => {
+      const meant = unchecked.delete(gap) ? findMeantRole(project, play, gap) : undefined;
+      if (meant === undefined) return [];
+      return { diagnostic: report('role', gap.name, gap.span, meant), meant };
+    }),
+  );
+}
+
+function findMeantRole(project: Project, play: Play, gap: Gap): string | undefined {
+  const { files } = project;
+  const { folder } = play;
+  const { path } = gap.span.source;
+  const [, collection, shortName = gap.name] = /^(\w+\.\w+)\.(\w+)$/.exec(gap.name) ?? [];
+  const installed = collection && findCollection(files.system, folder, collection);
+  const caller = classifyPath(project, path).role;
+  const bases = installed
+    ? [join(installed, 'roles')]
+    : [...listRoleFolders(files.system, folder), ...(caller ? [dirname(caller)] : []), folder.path];
+  const near = findNearPath(files, bases, installed ? shortName : gap.name, (candidate) =>
+    hasRoleFiles(files.system, candidate),
+  );
+  if (near === undefined || isThirdParty(project, path) || mayBeSupplied(project, play, gap))
+    return undefined;
+  // Git may ignore the whole folder into which roles are installed. That is no excuse if the requirements name the near
+  // role.
+  if (mayBeElsewhere(project, near) && !isInSupplyLists(project, near.name)) return undefined;
+  return installed ? `${collection}.${near.name}` : near.name;
+}
+
+function findMisspelledFiles(
+  files: LintedFiles,
+  hosts: LintedHosts | undefined,
+): readonly RuleFinding[] {
+  const { use } = files;
+  const { project } = use;
+  const copied = listNamedByTasks(project).filter(({ subfolder }) => subfolder === 'files');
+  const isNamedAfterHost = createHostTest(files, hosts);
+  return [...copied, ...listLookedUpFiles(files, hosts)].flatMap((named) => {
+    if (!isMissing(use, named)) return [];
+    const { name, span, subfolder } = named;
+    const near = findNearPath(project.files, listSearchedFolders(project, named), name);
+    if (near === undefined || mayBeElsewhere(project, near) || isNamedAfterHost(near)) return [];
+    if (listPreparedNames(use).has(basename(name))) return [];
+    const finding = report(subfolder === 'files' ? 'file' : 'template', name, span, near.name);
+    return { diagnostic: finding, meant: near.name };
+  });
+}
+
+/** Whether the missing path may only be absent from this checkout, as one that Git ignores is. */
+function mayBeElsewhere(project: Project, { missingPath }: NearPath): boolean {
+  return checkoutTester(project, project.root)(missingPath);
+}
+
+/**
+ * Returns a function that says whether a missing file is named after a host. For a host `webb`, `webb.key` is no slip
+ * for `weba.key`.
+ */
+function createHostTest(
+  { use }: LintedFiles,
+  hosts: LintedHosts | undefined,
+): (near: NearPath) => boolean {
+  const wordsOfHosts = once(
+    () => new Set(hosts?.inventory.listHosts().flatMap((host) => host.split(/[._-]/))),
+  );
+  const hostVars = join(use.project.root, 'host_vars');
+  return ({ segment, word }) =>
+    wordsOfHosts().has(word) ||
+    [word, segment, basename(segment, extname(segment))].some(
+      (name) => use.findInOthers(hostVars, name)?.isCertain,
+    );
+}
+
+/** The names of the files that the lookup `password` or a module with a `path` may create, or that a task tests for. */
+const listPreparedNames = oncePerObject(({ text }: LintedFiles['use']): ReadonlySet<string> => {
+  const prepares = /(?<![\w-])path(?::\s|=)|\(["'](?:ansible\.builtin\.)?password["']/;
+  return new Set(
+    text.findLines(prepares, /\.ya?ml$/).flatMap((line) => textAt(line).match(/[\w.-]+/g) ?? []),
+  );
+});
+
+function report(noun: string, name: string, span: Span, meant: string): Diagnostic {
+  const message = `the ${noun} \`${name}\` does not exist`;
+  return diagnostic('lint/misspelled-path', spanOfName(span, name), message, {
+    help: suggestName(name, meant, { style: asWord }),
+    forGate: { cause: `The ${noun} does not exist, and its name is one slip from one that does.` },
+  });
+}

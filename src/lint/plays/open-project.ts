@@ -1,0 +1,115 @@
+/**
+ * Opens the project around an inventory for `lint`.
+ * Loads late: `validate` does not need it.
+ */
+import { dirname } from 'node:path';
+import {
+  openFileUse,
+  type FileUse,
+  type FileUseOptions,
+} from '../../analysis/file-use/file-use.js';
+import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { openProject, withServices } from '../../analysis/playbooks/project.js';
+import { isFileLayer } from '../../analysis/file-use/other-uses.js';
+import { openVaultCopies } from '../../analysis/file-use/vault-copies.js';
+import { withoutText } from '../../ansible/ordinary/used-files.js';
+import { decryptVarsFile } from '../../ansible/vars-files/read-vars-file.js';
+import type { VarsFile } from '../../inventory/resolve/host-files.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { ProjectRules } from '../linted.js';
+import { readConfiguredLevels } from '../settings.js';
+import { openInputs, type LintedProject } from '../open-inputs.js';
+import { withDisabledHosts } from '../with-disabled.js';
+import { findFilledGroups, findPossibleTargets } from './targeted-groups.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { listServices } from '../../analysis/playbooks/service-plays.js';
+import { memo } from '../../base/data/memo.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
+import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
+import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import type { Files } from '../../ansible/files/files.js';
+
+export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'> &
+  Pick<FileUseOptions, 'opened'>;
+
+export function openLintedProject(
+  files: Files,
+  inventories: readonly string[],
+  { playbooks, playbookDir, opened }: PlaybookChoice,
+): LintedProject {
+  const use = openFileUse(files, inventories, { playbooks, opened });
+  const named =
+    playbooks.length === 0
+      ? use.project
+      : openProject(files, { ...opened, inventories, playbooks });
+  return { use, named, playbookDir };
+}
+
+/** What the project adds to the rules of these typed inventories. */
+export function openProjectRules(
+  files: Files,
+  inventories: readonly string[],
+  options: PlaybookChoice,
+): ProjectRules {
+  const { system } = files;
+  const project = openLintedProject(files, inventories, options);
+  const decrypted = new Map<string, VarsFile>();
+  const open: ProjectRules['openInputs'] = ({ loaded, resolved }, merged) => {
+    const inventory = merged ?? openTyped(files, loaded, { whole: resolved });
+    for (const [path, file] of decrypted) memo(inventory.varsFiles, path, () => file);
+    const included = loaded.workspace.documents.slice(1).map(({ source }) => source.path);
+    const hasOthers = inventories.length > 1 || included.length > 0;
+    const use = hasOthers ? project.use.narrowTo(inventory.path, included) : project.use;
+    return openInputs(
+      inventory,
+      inventory.select(everything).value,
+      addServices(project, use, inventory),
+    );
+  };
+  return {
+    levels: readConfiguredLevels(system),
+    findTarget: findPossibleTargets(project.use),
+    mayFill: findFilledGroups(project.use),
+    openInputs: open,
+    async decrypt(resolution, keyring) {
+      const layers = resolution.valid ? open(withDisabledHosts(resolution)).files.listLayers() : [];
+      const matchCopies = openVaultCopies(resolution.resolved.inventory, keyring);
+      for (const file of layers.filter(isFileLayer)) {
+        const { path } = file.vars.source;
+        if (!file.isEncrypted) continue;
+        const opened =
+          decrypted.get(path) ?? withoutText(await decryptVarsFile(files, file, keyring));
+        decrypted.set(path, await matchCopies(opened));
+      }
+    },
+  };
+}
+
+/** Several inventories share a project, but each has its own services. */
+function addServices(linted: LintedProject, use: FileUse, inventory: OpenInventory): LintedProject {
+  const { named } = linted;
+  const services = listServices(inventory);
+  const project = withServices(use.project, services);
+  return {
+    ...linted,
+    use: { ...use, project },
+    named: named === use.project ? project : withServices(named, services),
+  };
+}
+
+/** Returns a function that finds the project of one of `inventories`. Each project is read once. */
+export function openProjectsOf(
+  files: Files,
+  inventories: readonly string[],
+  options: PlaybookChoice,
+): (inventory: string) => ProjectRules {
+  const { system } = files;
+  const identify = (path: string): string =>
+    `${workTreeOf(system, dirname(path)) ?? ''}\n${findNearestConfig(system, path) ?? ''}`;
+  const members = groupedBy(inventories, identify);
+  const projects = new Map<string, ProjectRules>();
+  return (path) =>
+    memo(projects, identify(path), (key) =>
+      openProjectRules(files, members.get(key) ?? [path], options),
+    );
+}

@@ -1,0 +1,130 @@
+/**
+ * Finds values of a host or group that a play reads, but replaces first with its own or a role's. Only
+ * what is certain counts. `set_fact`, encrypted files and missing roles are ignored: they may change
+ * which value wins, but not that this one loses.
+ * The finding is a hint if another play does see the value.
+ */
+import { findUses, lineAround } from '../../analysis/questions/uses.js';
+import type { FileUse } from '../../analysis/file-use/file-use.js';
+import { isFileLayer, isLink } from '../../analysis/file-use/other-uses.js';
+import { describeLayer } from '../../ansible/layers/host-layers.js';
+import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import { describePlay, type Play, type Project } from '../../analysis/playbooks/model.js';
+import { findFirstRead } from '../../analysis/playbooks/reads.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { spanOf, textAt } from '../../base/source/source.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { openDoubts } from '../precedence/doubts.js';
+import { isLoadedByPlay } from '../precedence/overrides.js';
+import { asHint, unlessRefuted } from '../seriousness.js';
+import { listVariables, type Variable } from './inventory-variables.js';
+import { findLosses, type Loss } from './play-losses.js';
+import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+
+export function findOverriddenByPlay(
+  files: LintedFiles,
+  hosts: LintedHosts,
+  project: Project,
+): readonly Foldable[] {
+  const { use, sources } = files;
+  const maps = new Set(listPossibleVars(project).above.map(({ vars }) => vars));
+  const names = new Set([...maps].flatMap(({ entries }) => entries).map(({ key }) => key));
+  const variables = listVariables(files, hosts).filter(
+    ({ name, layer }) => names.has(name) && layer.kind !== 'inventory' && layer.name !== 'all',
+  );
+  if (variables.length === 0) return [];
+  const losses = findLosses(project, hosts, variables);
+  const findDoubt = doubtFinder(files, hosts, project);
+  const verdicts = new Map<string, boolean>();
+  const isReadFromHostvars = (name: string): boolean =>
+    findUses(use.project, name, sources).uses.some(
+      ({ how, span }) => how === 'hostvars' || textAt(lineAround(span)).includes('hostvars'),
+    );
+  return variables.flatMap((variable) => {
+    const loss = losses.get(variable);
+    if (loss === undefined || isLoadedByPlay(variable, use)) return [];
+    const isUsed =
+      loss.isUsedByAPlay ||
+      isLinked(use, variable) ||
+      memo(verdicts, variable.name, isReadFromHostvars);
+    return unlessRefuted(report(variable, loss, isUsed), findDoubt(variable, loss));
+  });
+}
+
+/** Returns a function that names an unread source which may change the hosts of the value, or of a play that reads it. */
+function doubtFinder(
+  files: LintedFiles,
+  linted: LintedHosts,
+  project: Project,
+): (variable: Variable, loss: Loss) => string | undefined {
+  if (linted.inventory.unreadSources.length === 0) return () => undefined;
+  const doubts = openDoubts(files, linted);
+  const ofPlay = oncePerObject(({ node }: Play) =>
+    stringsIn(itemsOf(nodeAt(node, 'hosts')))
+      .flatMap((pattern) => pattern.split(/[\s,:&!]+/))
+      .filter((name) => name !== '' && name !== 'all')
+      .map((name) =>
+        /^[\w.-]+$/.test(name) ? doubts.ofMembers('group_vars', name) : linted.unread,
+      )
+      .find(Boolean),
+  );
+  const readers = new Map<string, Play | undefined>();
+  const findReader = (name: string): Play | undefined =>
+    project.plays.find(
+      (play) =>
+        ofPlay(play) !== undefined &&
+        contentsOf(project, play).scopes.some((scope) => findFirstRead(project, scope, name)),
+    );
+  return ({ name, layer }, { hosts }) => {
+    const ofValue =
+      layer.name === undefined
+        ? doubts.ofMembers('host_vars', [...hosts][0] ?? '')
+        : doubts.ofMembers('group_vars', layer.name);
+    const reader = ofValue === undefined ? memo(readers, name, findReader) : undefined;
+    return reader === undefined ? ofValue : ofPlay(reader);
+  };
+}
+
+/** Other hosts may get the value through the other name of its file. */
+function isLinked(use: FileUse, { layer, entry }: Variable): boolean {
+  return (
+    isFileLayer(layer) && (isLink(layer, use) || use.findReader(entry.source.path) !== undefined)
+  );
+}
+
+function report(
+  variable: Variable,
+  { play, hosts, winner, rule, read }: Loss,
+  isUsed: boolean,
+): Foldable {
+  const { name, layer, entry } = variable;
+  const describe = (names: readonly string[], on: readonly string[]): string =>
+    `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, 'is', 'are')} lost on ${someNames(on)}: ${describePlay(play)} reads ${agreeing(names, 'another value', 'other values')}`;
+  const finding = diagnostic(
+    'lint/overridden-by-play',
+    spanOf(entry),
+    describe([name], [...hosts]),
+    {
+      related: [
+        { span: spanOf(winner), message: `${rule} over the inventory` },
+        { span: spanOf(read), message: 'it is read here' },
+      ],
+      help: "move the winning value to where the inventory overrides it, such as a role's `defaults/`",
+    },
+  );
+  const key = [
+    entry.source.path,
+    winner.source.path,
+    describeLayer(layer),
+    describePlay(play),
+  ].join('\n');
+  return {
+    diagnostic: isUsed ? asHint(finding) : finding,
+    fold: { key, name, hosts: [...hosts], describe },
+  };
+}

@@ -1,0 +1,121 @@
+/**
+ * Finds a result that is lost before anything reads it, because a skipped task registers one too:
+ *
+ *     - {apt: …, register: added, when: flavour == 'old'}
+ *     - {dnf: …, register: added, when: flavour == 'new'}
+ *     - {command: …, when: added is changed}
+ */
+import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
+import { readsIn, type Use } from '../../analysis/playbooks/file-reads.js';
+import { lineOf } from '../../analysis/playbooks/model.js';
+import { isInclude, type Task } from '../../analysis/playbooks/tasks.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import type { Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { LintedFiles } from '../inputs.js';
+import { isThirdParty } from './third-party.js';
+import { listWrittenTasks } from './written-tasks.js';
+
+interface Result {
+  readonly task: Task;
+  readonly index: number;
+  readonly name: Node;
+  /** The unread result that it replaces even if its task is skipped. */
+  readonly lost: Node | undefined;
+}
+
+export function findOverwrittenResults({ use: { project } }: LintedFiles): readonly Foldable[] {
+  return listWrittenTasks(project, repeatsRegister)
+    .flatMap(check)
+    .filter(({ diagnostic: { span } }) => !isThirdParty(project, span.source.path));
+}
+
+function repeatsRegister(text: string): boolean {
+  const names = text.match(/register: *["']?\w+/g) ?? [];
+  return new Set(names).size < names.length;
+}
+
+function check(tasks: readonly Task[]): readonly Foldable[] {
+  const findings: Foldable[] = [];
+  const conditional = tasks.filter(
+    (task) => nodeAt(task.node, 'register') && listConditions(task).length > 0,
+  );
+  const byName = groupedBy(conditional, ({ node }) => textOf(nodeAt(node, 'register')));
+  const unread = new Map<string, Result>();
+  let mayBeReadUpTo = -1;
+  for (const [index, task] of tasks.entries()) {
+    const name = nodeAt(task.node, 'register');
+    const key = textOf(name) ?? '';
+    const earlier = unread.get(key);
+    const isLost = earlier && earlier.index >= mayBeReadUpTo && areAlternatives(earlier.task, task);
+    if (name !== undefined && (byName.get(key)?.length ?? 0) > 1)
+      unread.set(key, { task, index, name, lost: isLost ? earlier.name : undefined });
+    for (const [word, read] of unread.size === 0 ? [] : listReads(task, unread)) {
+      const result = unread.get(word);
+      if (result?.lost && needsContent(read) && mayRunAlone(task, result.task) && !isRescue(task))
+        findings.push(report(word, result.name, result.lost, read.span));
+      unread.delete(word);
+    }
+    // Another file may read any result.
+    if (isInclude(task) || task.action === 'template') mayBeReadUpTo = index;
+  }
+  return findings;
+}
+
+/** The reads of these results in a task, and in the `when` of its blocks. */
+function listReads(
+  { node, blocks }: Task,
+  results: ReadonlyMap<string, Result>,
+): readonly (readonly [string, Use])[] {
+  const guards = blocks.map((block) => ({
+    ...block,
+    entries: block.entries.filter(({ key }) => key === 'when'),
+  }));
+  return [node, ...guards]
+    .map(readsIn)
+    .flatMap((reads) =>
+      [...reads.words()]
+        .filter((word) => results.has(word))
+        .flatMap((word) => reads.find(word).map((use) => [word, use] as const)),
+    );
+}
+
+/** A skipped task leaves its result defined too. */
+function needsContent({ how, span: { source, end } }: Use): boolean {
+  return how === 'name' && !source.text.startsWith(' is defined', end);
+}
+
+/** A task that fails is the last of its block, so its result is still there. */
+function isRescue({ blocks, parts }: Task): boolean {
+  return blocks.some((block, index) => nodeAt(block, 'rescue') === parts[index]);
+}
+
+function listConditions({ blocks, node }: Task): readonly string[] {
+  return [...blocks, node]
+    .flatMap((owner) => itemsOf(nodeAt(owner, 'when')))
+    .flatMap((condition) => (textOf(condition) ?? '').split(/\band\b/))
+    .map((text) => text.replaceAll(/[\s()"']|\| *bool\b/g, ''));
+}
+
+function areAlternatives(first: Task, second: Task): boolean {
+  return mayRunAlone(first, second) && mayRunAlone(second, first);
+}
+
+/** Whether `other` has a condition that `task` lacks. */
+function mayRunAlone(task: Task, other: Task): boolean {
+  const own = new Set(listConditions(task));
+  return listConditions(other).some((condition) => !own.has(condition));
+}
+
+function report(name: string, second: Span, first: Span, read: Span): Foldable {
+  const message = `even if this task is skipped, it replaces the result \`${name}\` of ${lineOf(first)}`;
+  return {
+    diagnostic: diagnostic('lint/overwritten-result', second, message, {
+      help: 'register two names, and read both',
+      related: [{ span: read, message: `\`${name}\` is first read here` }],
+    }),
+  };
+}

@@ -1,0 +1,17 @@
+/** What the playbooks and roles of a project need, and what could not be read. */
+import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { distinctGaps, type Gap } from '../../analysis/playbooks/project-files.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { listUnreadTasks } from '../conditions/written-conditions.js';
+
+export const listGaps = oncePerObject((project: Project): readonly Gap[] => {
+  const { below, above } = listPossibleVars(project);
+  return distinctGaps([
+    ...project.gaps,
+    ...project.plays.flatMap((play) => contentsOf(project, play).gaps),
+    ...[...below, ...above].flatMap(({ gap }) => gap ?? []),
+    ...listUnreadTasks(project),
+  ]);
+});

@@ -1,0 +1,87 @@
+/** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
+import type { FileUse } from '../../analysis/file-use/file-use.js';
+import { compileGlob } from '../../inventory/hosts/patterns/glob.js';
+import { buildGroups } from '../../ansible/output/groups.js';
+import { listGroupReads } from '../../analysis/playbooks/computed-groups.js';
+import { fitsPattern } from '../../analysis/playbooks/name-pattern.js';
+import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { canCreate, listCreated, listFillers } from '../../analysis/playbooks/run-time.js';
+import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
+import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import { regexMatcher } from '../../formats/jinja/expressions.js';
+import type { Resolution } from '../../inventory/pipeline.js';
+import type { ProjectRules } from '../linted.js';
+
+/** Returns a function that finds a play that targets a group, or a task that fills or reads it. */
+export function findTargets({ project, text }: FileUse): (group: string) => Span | undefined {
+  const patterns = once(() =>
+    project.plays.flatMap(({ node }) =>
+      stringsIn(itemsOf(nodeAt(node, 'hosts')))
+        .flatMap((pattern) =>
+          pattern.startsWith('~') ? pattern : pattern.split(/[^\p{L}\w.*?-]+/u),
+        )
+        .filter((part) => /[\p{L}\p{N}]/u.test(part))
+        .map((part) => ({ span: node, matches: compilePart(part) })),
+    ),
+  );
+  const firstReads = once(() => {
+    const byWord = new Map<string, Span>();
+    for (const line of text.findLines(/\bgroups *[[.]|\bin +group(?:s|_names)\b/))
+      for (const word of textAt(line).split(/[^\p{L}\w-]+/u)) memo(byWord, word, () => line);
+    return byWord;
+  });
+  return (group) => {
+    if (project.plays.length === 0) return undefined;
+    return (
+      patterns().find(({ matches }) => matches(group))?.span ??
+      listCreated(project).find((task) => task.kind === 'group' && canCreate(task, group))?.span ??
+      firstReads().get(group)
+    );
+  };
+}
+
+/** Like `findTargets`, but also finds the computed names that may give a group, and the `group_vars` that wait for its hosts. */
+export function findPossibleTargets(use: FileUse): ProjectRules['findTarget'] {
+  const findNamed = findTargets(use);
+  const listReads = oncePerObject(({ loaded }: Resolution) => {
+    const sources = loaded.workspace.documents.map(({ source }) => source);
+    const reads = listGroupReads(use.project, sources);
+    return [...groupedBy(reads, ({ pattern }) => JSON.stringify(pattern)).values()];
+  });
+  const listFolders = oncePerObject(({ loaded }: Resolution) => {
+    const { system } = use.project.files;
+    const settings = readPlaySettings(system, [loaded.inventory.path]);
+    return openPlayFolders(system, settings).all.filter(({ kind }) => kind === 'group_vars');
+  });
+  return (group, resolution) => {
+    const span = findNamed(group);
+    if (span !== undefined) return { span, isCertain: true };
+    const [read] = listReads(resolution).find(([{ pattern }]) => fitsPattern(pattern, group)) ?? [];
+    if (read !== undefined) return { span: read.span, isCertain: read.pattern.length === 1 };
+    const [path] = listFolders(resolution).flatMap((folder) => folder.findFiles(group));
+    return path === undefined
+      ? undefined
+      : { span: fileStart(use.project.files.system, path), isCertain: false, isFile: true };
+  };
+}
+
+/** Returns a function that says whether a task may put a host into a group. */
+export function findFilledGroups(use: FileUse): ProjectRules['mayFill'] {
+  const indexChildren = oncePerObject(
+    ({ resolved }: Resolution) =>
+      new Map(buildGroups(resolved).map(({ name, children }) => [name, children])),
+  );
+  return (group, resolution) =>
+    listFillers(use.project, group, (name) => indexChildren(resolution).get(name)).length > 0;
+}
+
+function compilePart(part: string): (group: string) => boolean {
+  if (!part.startsWith('~')) return compileGlob(part);
+  const matcher = regexMatcher(part.slice(1), 'search');
+  return (group) => typeof matcher !== 'function' || matcher(group) !== false;
+}

@@ -1,0 +1,19 @@
+/** Tells the files of installed roles and collections from the project's own. */
+import { join } from 'node:path';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+
+/** `ansible-galaxy` marks the roles that it installs. */
+export function isThirdParty({ root, files }: Project, path: string): boolean {
+  return (
+    (files.isInstalled(path) &&
+      (!isWithin(root, path) || classifyPath({ root, files }, path).isInCollections)) ||
+    pathAndParents(path).some(
+      (folder) =>
+        folder.length > root.length &&
+        files.system.kindOf(join(folder, 'meta', '.galaxy_install_info')) === 'file',
+    )
+  );
+}

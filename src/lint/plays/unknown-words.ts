@@ -1,0 +1,84 @@
+/** Finds the modules that do not exist, and the arguments and choices that a builtin module lacks. */
+import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
+import { isTaskKeyword } from '../../analysis/playbooks/keywords.js';
+import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import type { Task } from '../../analysis/playbooks/tasks.js';
+import { readCall } from '../../analysis/playbooks/written-call.js';
+import { checkCall, type Literal } from '../../analysis/vocabulary/check-call.js';
+import { openVocabulary, type Vocabulary } from '../../analysis/vocabulary/check-name.js';
+import type { WrongWord } from '../../analysis/vocabulary/model.js';
+import { isForOtherVersion } from '../../analysis/vocabulary/version-guards.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { spanOf, textAt, type Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Entry, Node } from '../../formats/yaml/node.js';
+import type { LintedFiles, ProjectInputs } from '../inputs.js';
+import { findInstalledVersion } from '../installed-version.js';
+import { reportWrongWord } from '../wrong-words.js';
+import { listCheckedTasks, type TaskList } from './checked-tasks.js';
+import { listSearched } from './searched-collections.js';
+import { listArguments } from './written-arguments.js';
+
+export function findUnknownWords(
+  { use: { project } }: LintedFiles,
+  { hosts }: Partial<ProjectInputs>,
+): readonly Foldable[] {
+  const vocabulary = openVocabulary(project, findInstalledVersion(project, hosts));
+  const findings = listCheckedTasks(project).flatMap((list) =>
+    list.tasks.flatMap((task) => checkTask(vocabulary, list, task)),
+  );
+  // Tasks may share their arguments through an alias.
+  const keyOf = ({ diagnostic: { span, message } }: Foldable): string =>
+    `${span.source.path}:${span.start} ${message}`;
+  return [...new Map(findings.map((finding) => [keyOf(finding), finding])).values()];
+}
+
+function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly Foldable[] {
+  const { project } = vocabulary;
+  const [module, rival] = task.node.entries.filter(({ key }) => !isTaskKeyword(key));
+  const call = readCall(task.node, module);
+  // `refused-files.ts` reports a task with two modules, and `include`.
+  if (rival !== undefined || call.module === 'include' || !/^[\w.]+$/.test(call.module)) return [];
+  const entries = listArguments(task, call);
+  const words = checkCall(vocabulary, {
+    module: call.writtenModule,
+    args: { keys: [...entries.keys()], listValues: (key) => listLiterals(entries.get(key)?.value) },
+    listSearched: () => listSearched(project, list, task),
+    folder: project.plays[0]?.folder ?? project.openFolder(project.root),
+  }).filter((wrong) => !isForOtherVersion(project, wrong, task.node));
+  if (words.length === 0) return [];
+  const action = nodeAt(task.node, 'action') ?? nodeAt(task.node, 'local_action');
+  const name = module ?? nodeAt(action, 'module') ?? action ?? task.node;
+  return words.map((wrong) => ({
+    diagnostic: reportWrongWord(wrong, locateWord(wrong, name, entries)),
+  }));
+}
+
+function listLiterals(value: Node | undefined): readonly Literal[] {
+  return itemsOf(value).flatMap((item): Literal | [] => {
+    if (item.kind === 'bool') return item.value;
+    const text = isSensitive(item) ? undefined : textOf(item);
+    return text === undefined || isTemplated(text) ? [] : text.trim();
+  });
+}
+
+/** `name` is the key or the text that names the module. */
+function locateWord(wrong: WrongWord, name: Span, entries: ReadonlyMap<string, Entry>): Span {
+  if (wrong.kind !== 'argument' && wrong.kind !== 'choice') return narrow(name, '', wrong.word);
+  const entry = entries.get(wrong.kind === 'choice' ? wrong.argument : wrong.word);
+  if (entry === undefined) return spanOf(name);
+  // The entries of `key=value` all have the place of their whole line.
+  const isInLine = entry.start === entry.value.start;
+  if (wrong.kind === 'argument')
+    return isInLine ? narrow(entry, '', wrong.word, '=') : spanOf(entry);
+  return isInLine ? narrow(entry, `${entry.key}=`, wrong.word) : spanOf(entry.value);
+}
+
+/** The place of `word` between `lead` and `tail`, or the whole span if it is not written that way. */
+function narrow(span: Span, lead: string, word: string, tail = ''): Span {
+  const spaced = ` ${textAt(span).replaceAll(/[\s"']/g, ' ')}`;
+  const index = spaced.indexOf(` ${lead}${word}${tail}`);
+  const start = span.start + index + lead.length;
+  return index < 0 ? spanOf(span) : { source: span.source, start, end: start + word.length };
+}

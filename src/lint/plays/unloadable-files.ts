@@ -1,0 +1,154 @@
+/**
+ * The project's own files of tasks, handlers and variables that are not valid YAML. A file counts if a play
+ * loads it, or if it lies where Ansible looks for such files. In the second case, skeletons, tests, samples and
+ * the files that a task copies or renders are spared. Broken playbooks are left to `unread-parts.ts`.
+ */
+import { basename, dirname, extname, join, normalize, resolve } from 'node:path';
+import type { FileUse } from '../../analysis/file-use/file-use.js';
+import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
+import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
+import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { findRoleFiles } from '../../analysis/playbooks/roles.js';
+import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { textAt } from '../../base/source/source.js';
+import { startsWithItem } from '../conditions/written-conditions.js';
+import { isThirdParty } from './third-party.js';
+import { findYamlFault, type YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
+
+/** Maps the real path of each file to its first fault. */
+export const listUnloadableFiles = oncePerObject((use: FileUse): ReadonlyMap<string, YamlFault> => {
+  const { project } = use;
+  const { files } = project;
+  const realPath = (path: string): string => files.system.realPath(path);
+  const loaded = new Set(listLoadedPaths(project));
+  const playbooks = once(
+    () =>
+      new Set(
+        project.gaps
+          .filter(({ kind }) => kind === 'invalid')
+          .map(({ span }) => realPath(span.source.path)),
+      ),
+  );
+  const faults = new Map<string, YamlFault>();
+  const placed = listProjectFiles(project).filter((path) => liesWhereLoaded(project, path));
+  for (const path of new Set([...loaded, ...placed])) {
+    const fault = files.admits(path) ? findYamlFault(files.all, path) : undefined;
+    if (fault === undefined || isThirdParty(project, path) || playbooks().has(realPath(path)))
+      continue;
+    if (loaded.has(path) || !mayBeNeverLoaded(use, path)) memo(faults, realPath(path), () => fault);
+  }
+  return faults;
+});
+
+const roleParts = ['tasks', 'handlers', 'defaults', 'vars', 'meta'] as const;
+
+/** The files that plays load. A name with a template, or a folder, may also stand for files of other formats. */
+function listLoadedPaths(project: Project): readonly string[] {
+  const named = listNamedFiles(project).flatMap(({ paths, isTemplated }) =>
+    isTemplated || paths.length > 1 ? paths.filter((path) => mayBeMeant(project, path)) : paths,
+  );
+  const ofScopes = listDistinctScopes(project).flatMap(({ use, taskFiles }) => [
+    ...taskFiles.filter((path) => mayBeMeant(project, path)),
+    ...roleParts.flatMap((part) =>
+      use === undefined ? [] : findRoleFiles(project.files, use.role, part, use.args),
+    ),
+  ]);
+  return [...named, ...ofScopes];
+}
+
+function mayBeMeant(project: Project, path: string): boolean {
+  const { kind } = classifyPath(project, path);
+  return hasYamlName(path) && !isNotForAnsible(path) && kind !== 'templates' && kind !== 'files';
+}
+
+function hasYamlName(path: string): boolean {
+  return /\.(?:ya?ml|json)$/.test(path);
+}
+
+const listPlayFolders = oncePerObject(
+  ({ plays }: Project) => new Set(plays.map(({ folder }) => folder.path)),
+);
+
+/** Other tools have folders named `tasks` and `vars` too, so outside roles only those beside a playbook count. */
+function liesWhereLoaded(project: Project, path: string): boolean {
+  const { kind, role, home = '', inner } = classifyPath(project, path);
+  const isBesidePlaybook = listPlayFolders(project).has(home);
+  switch (kind) {
+    case 'group_vars':
+      return hasYamlName(path) || extname(path) === '';
+    case 'host_vars':
+      // The name of a host may have dots.
+      return hasYamlName(path) || extname(path) === '' || /^[\w-]+(?:\.[\w-]+){2,}$/.test(inner);
+    case 'meta':
+      return role !== undefined && /^(?:main|argument_specs)\.ya?ml$/.test(inner);
+    case 'defaults':
+    case 'vars':
+      return hasYamlName(path) && (role !== undefined || isBesidePlaybook);
+    case 'tasks':
+    case 'handlers':
+      return (
+        /\.ya?ml$/.test(path) &&
+        (role !== undefined ||
+          (isBesidePlaybook && project.files.readIf(path, startsWithItem) !== undefined))
+      );
+    default:
+      return false;
+  }
+}
+
+function mayBeNeverLoaded(use: FileUse, path: string): boolean {
+  const { project } = use;
+  return (
+    classifyPath(project, path).isTest ||
+    isNotForAnsible(path) ||
+    isInSkeleton(project, path) ||
+    isCopied(use, path)
+  );
+}
+
+/** Such as `skeleton`, `role_template`, `_example` and `{{ cookiecutter.name }}`. */
+const skeletonName =
+  /\{[{%]|(?:^|[._-])(?:skel|skeletons?|cookiecutter|scaffold(?:ing)?|boilerplate|templates?|tmpl|tpl|examples?|samples?)(?:$|[_-])/i;
+
+const generatorFiles = ['cookiecutter.json', 'copier.yml', 'copier.yaml'];
+
+/** Whether the file is a pattern from which a tool or a person makes real ones. */
+function isInSkeleton({ root, files }: Project, path: string): boolean {
+  const { system, all } = files;
+  const config = all.config().file;
+  const setting = config?.lookUp('galaxy', 'role_skeleton');
+  const configured = config && setting && resolve(dirname(config.path), setting);
+  return pathAndParents(dirname(path))
+    .filter((folder) => folder.length > root.length)
+    .some(
+      (folder) =>
+        folder === configured ||
+        skeletonName.test(basename(folder)) ||
+        generatorFiles.some((name) => system.kindOf(join(folder, name)) === 'file'),
+    );
+}
+
+/** Whether a `src` or a lookup names the file. A name without a folder counts only beside it. */
+function isCopied(use: FileUse, path: string): boolean {
+  const names = listCopiedNames(use);
+  return pathAndParents(dirname(dirname(path))).some((folder) =>
+    names.has(path.slice(folder.length).replace(/^\//, '')),
+  );
+}
+
+/** The relative paths, without a leading `../`, in the lines that copy, render or look up a file. */
+const listCopiedNames = oncePerObject(({ text }: FileUse): ReadonlySet<string> => {
+  const lines = text.findLines(/\bsrc["']? *[:=]|\b(?:lookup|query|q) *\(/, /\.(?:ya?ml|j2)$/);
+  return new Set(
+    lines.flatMap((line) =>
+      (textAt(line).match(/[\w./-]+/g) ?? [])
+        .filter(hasYamlName)
+        .map((name) => (name.includes('/') ? name : join(dirname(line.source.path), name)))
+        .map((name) => normalize(name).replace(/^(?:\.{0,2}\/)+/, '')),
+    ),
+  );
+});

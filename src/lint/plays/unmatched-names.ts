@@ -1,0 +1,241 @@
+/**
+ * Finds the groups and hosts that plays or variables files name, and that the inventory lacks. Optional groups
+ * are common, so a name in a play needs a second sign: a twin in the inventory, or a variables file.
+ * If another environment has the name, or if it has only two characters, the twin must be one that nothing uses.
+ */
+import { join } from 'node:path';
+import type { FileUse } from '../../analysis/file-use/file-use.js';
+import { findUnusedVarsFiles } from '../../analysis/file-use/unused-vars-files.js';
+import { listNamedTargets, type NamedTarget } from '../../analysis/playbooks/named-targets.js';
+import type { Play } from '../../analysis/playbooks/model.js';
+import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import type { Span } from '../../base/source/source.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
+import { someNames } from '../../base/text/some-names.js';
+import { didYouMean } from '../../base/text/suggest.js';
+import { findTwins } from '../../base/text/twins.js';
+import { constructedGroup, safeName } from '../../inventory/model/safe-name.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { asHint } from '../seriousness.js';
+import { findPatternRanges } from './pattern-ranges.js';
+import { findTargets } from './targeted-groups.js';
+
+type Kind = VarsFolder['kind'];
+type Owners = Readonly<Record<Kind, ReadonlySet<string>>>;
+
+const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
+  group_vars: new Set(['all', ...inventory.listGroups().map(({ name }) => name)]),
+  host_vars: new Set(inventory.listHosts()),
+}));
+
+const searchOf = oncePerObject((files: LintedFiles) =>
+  oncePerObject((hosts: LintedHosts) => {
+    const unmatched = listUnmatched(files, hosts);
+    const use: FileUse = {
+      ...files.use,
+      findExpectation: (name) =>
+        unmatched.has(name) ? files.use.findProvisioner(name) : files.use.findExpectation(name),
+      findCreator: (kind, name) =>
+        files.use.findCreator(kind, name, listPlays(unmatched.get(name))),
+    };
+    return { unmatched, use, misspelled: findMisspelled({ ...files, use }, hosts, unmatched) };
+  }),
+);
+
+/** Whether this rule warns of a name, so that no other needs to. */
+export function isReportedAsSlip(files: LintedFiles, hosts: LintedHosts, name: string): boolean {
+  return searchOf(files)(hosts).misspelled.get(name)?.severity === 'warning';
+}
+
+/** Whether the inventory lacks a group, and no task, unread source or other inventory may provide it. */
+export function isMissingEverywhere(
+  files: LintedFiles,
+  hosts: LintedHosts,
+  group: string,
+): boolean {
+  if (isGroup(hosts, group)) return false;
+  const { unread, doubt } = findSupply(files.use, hosts, group, ['group_vars']);
+  return unread === undefined && doubt === undefined;
+}
+
+function isGroup(hosts: LintedHosts, name: string): boolean {
+  return name === 'ungrouped' || listOwners(hosts).group_vars.has(name);
+}
+
+/** A name that has a variables file is reported with that file. */
+export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
+  const { unmatched, use, misspelled } = searchOf(files)(hosts);
+  const isTyped = hosts.inventory.format === 'typed';
+  const owners = { ...listOwners(hosts), findUnread: hosts.findUnread, isTyped };
+  const unused = findUnusedVarsFiles(use, files.folders, owners);
+  const byOwner = groupedBy(unused, ({ owner }) => owner);
+  const ofFiles = unused.map(({ owner = '', ...finding }): Foldable => {
+    const [targets, ofName] = [unmatched.get(owner), misspelled.get(owner)];
+    if (targets === undefined) return { diagnostic: finding };
+    const describe = (names: readonly string[]): string =>
+      `${someNames(names)} are for \`${owner}\`, which the inventory lacks`;
+    return {
+      diagnostic: {
+        ...finding,
+        ...(ofName?.help && { help: ofName.help }),
+        related: relateTargets(targets),
+      },
+      explainedBy: ofName?.severity === 'warning' && finding.severity === 'hint' ? [ofName] : [],
+      fold: { key: owner, name: finding.span.source.name, describe },
+    };
+  });
+  // In `node[05:12]`, the mistake is the range, and not the name before it.
+  const ranges = groupedBy(
+    findPatternRanges(files, hosts).map((range) => range.diagnostic),
+    ({ span }) => placeOf(span),
+  );
+  const ofNames = [...misspelled].map(([name, finding]) => ({
+    diagnostic: finding,
+    explainedBy: [...(byOwner.get(name) ?? []), ...(ranges.get(placeOf(finding.span)) ?? [])],
+  }));
+  return [...ofNames, ...ofFiles];
+}
+
+/** Undefined unless only patterns have the name. */
+function listPlays(targets: readonly NamedTarget[] | undefined): readonly Play[] | undefined {
+  const plays = targets?.flatMap(({ play }) => play ?? []);
+  return plays?.length === targets?.length ? plays : undefined;
+}
+
+/** The places that name each group or host which the inventory lacks. */
+function listUnmatched(
+  { use, sources, listLayers }: LintedFiles,
+  hosts: LintedHosts,
+): ReadonlyMap<string, readonly [NamedTarget, ...NamedTarget[]]> {
+  const owners = listOwners(hosts);
+  const isNoGroup = (name: string): boolean => !isGroup(hosts, name);
+  const written = new Set([...sources, ...listLayers().map(({ vars }) => vars.source)]);
+  const targets = listNamedTargets(use.project, [...written], isNoGroup).filter(
+    ({ name, how }) =>
+      how !== 'pattern' || !(owners.host_vars.has(name) || controllerNames.has(name)),
+  );
+  return groupedBy(targets, ({ name }) => name);
+}
+
+/** Shorter names, such as `lb` and `db`, are twins by chance. */
+const minLength = 3;
+
+/** One finding for each name that has a twin. */
+function findMisspelled(
+  files: LintedFiles,
+  hosts: LintedHosts,
+  unmatched: ReturnType<typeof listUnmatched>,
+): ReadonlyMap<string, Diagnostic> {
+  const owners = listOwners(hosts);
+  const twins = findTwins(unmatched.keys(), [...owners.group_vars, ...owners.host_vars]);
+  const isInUse = useTester(files, hosts);
+  const findings = new Map<string, Diagnostic>();
+  for (const [name, targets] of unmatched) {
+    const kinds = listKinds(targets);
+    const renamed = [safeName(name), constructedGroup(name)];
+    const candidates = [...renamed, ...(twins.get(name) ?? [])].filter(
+      (twin) =>
+        twin !== 'all' &&
+        kinds.some((kind) => owners[kind].has(twin)) &&
+        !targets.some(({ isBeside }) => isBeside(twin)),
+    );
+    if (candidates.length === 0) continue;
+    const supply = findSupply(files.use, hosts, name, kinds);
+    const unused = candidates.find((twin) => !isInUse(twin));
+    const mayBeMeant = supply.isElsewhere || name.length < minLength;
+    const twin = unused ?? (mayBeMeant ? undefined : candidates[0]);
+    if (twin === undefined || supply.isCreated) continue;
+    const doubt = supply.unread ?? (unused === undefined ? supply.doubt : undefined);
+    const isRenamed = hosts.inventory.loaded?.inventory.tags.has(name) === true;
+    const help = isRenamed ? `the tag \`${name}\` becomes the group \`${twin}\`` : didYouMean(twin);
+    findings.set(name, report(targets, help, doubt));
+  }
+  return findings;
+}
+
+function listKinds(targets: readonly NamedTarget[]): readonly Kind[] {
+  return targets.some(({ how }) => how === 'pattern')
+    ? ['group_vars', 'host_vars']
+    : ['group_vars'];
+}
+
+/** Where a name may come from, other than from the inventory. */
+interface Supply {
+  readonly isCreated: boolean;
+  /** True if another environment has it. */
+  readonly isElsewhere: boolean;
+  /** Set if a source of this inventory that was not read may have it. */
+  readonly unread: string | undefined;
+  readonly doubt: string | undefined;
+}
+
+function findSupply(
+  use: FileUse,
+  hosts: LintedHosts,
+  name: string,
+  kinds: readonly Kind[],
+): Supply {
+  const folder = use.project.plays[0]?.folder.path ?? use.project.root;
+  const creators = kinds.flatMap((kind) => use.findCreator(kind, name) ?? []);
+  const others = kinds.flatMap((kind) => use.findInOthers(join(folder, kind), name) ?? []);
+  const [unread] = kinds.flatMap((kind) => hosts.findUnread(kind, name) ?? []);
+  return {
+    isCreated: creators.some(({ isCertain }) => isCertain),
+    isElsewhere: others.some(({ isCertain }) => isCertain),
+    unread: unread && `${unread} provides it`,
+    doubt: (creators[0] ?? others[0] ?? use.findProvisioner(name))?.reason,
+  };
+}
+
+/** A host is used through its groups, and so is a group with a parent. */
+function useTester({ use, folders }: LintedFiles, hosts: LintedHosts): (name: string) => boolean {
+  const findTarget = findTargets(use);
+  const groups = hosts.inventory.listGroups().filter(({ name }) => name !== 'all');
+  const children = new Set(groups.flatMap((group) => group.children));
+  return (name) =>
+    listOwners(hosts).host_vars.has(name) ||
+    children.has(name) ||
+    folders.some((folder) => folder.findEntry(name) !== undefined) ||
+    findTarget(name) !== undefined;
+}
+
+const consequences: Readonly<Record<NamedTarget['how'], string>> = {
+  pattern: 'this part of the pattern matches no host',
+  groups: '`groups` has no such key',
+  group_names: 'no host has it in `group_names`',
+};
+
+function placeOf({ source, start }: Span): string {
+  return `${start} ${source.path}`;
+}
+
+const maxRelated = 3;
+
+/** A play that is imported twice has its pattern twice. */
+function relateTargets(targets: readonly NamedTarget[], except?: Span): Diagnostic['related'] {
+  const others = targets.filter(
+    ({ span }) => except === undefined || placeOf(span) !== placeOf(except),
+  );
+  return [...groupedBy(others, ({ span }) => placeOf(span)).values()]
+    .slice(0, maxRelated)
+    .map(([{ span, name }]) => ({ span, message: `\`${name}\` is expected here` }));
+}
+
+function report(
+  targets: readonly [NamedTarget, ...NamedTarget[]],
+  help: string,
+  doubt: string | undefined,
+): Diagnostic {
+  const [{ name, how, span }] = targets;
+  const fact = `there is no ${how === 'pattern' ? 'group or host' : 'group'} \`${name}\``;
+  const message = doubt ? `${fact}, unless ${doubt}` : `${fact}, so ${consequences[how]}`;
+  const finding = diagnostic('lint/unmatched-name', span, message, {
+    help,
+    related: relateTargets(targets, span),
+  });
+  return doubt ? asHint(finding) : finding;
+}

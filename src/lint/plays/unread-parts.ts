@@ -1,0 +1,109 @@
+/**
+ * Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of
+ * cause, and the guessed roles. A playbook that cannot be parsed gets a warning, and `broken-files.ts` has those of other files.
+ */
+import { listRoleUses } from '../../analysis/questions/role-uses.js';
+import { adviseOnSettings, dismissGuesses } from '../../analysis/playbooks/needed-setting.js';
+import { inAbsentSubmodules } from '../../analysis/playbooks/absent-submodules.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { maxLength, type Gap } from '../../analysis/playbooks/project-files.js';
+import { displayName } from '../../base/source/display-name.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { someNames } from '../../base/text/some-names.js';
+import type { LintedFiles } from '../inputs.js';
+import { yieldToSlip } from './absent-files.js';
+import { listGaps } from './play-gaps.js';
+import { isThirdParty } from './third-party.js';
+import { listUnloadableFiles } from './unloadable-files.js';
+
+const reportedGaps: Readonly<
+  Partial<Record<Gap['kind'], readonly [plural: string, help: string]>>
+> = {
+  'missing-role': [
+    'are roles that are not installed',
+    'install the roles, so that their variables are checked too',
+  ],
+  'missing-playbook': ['are playbooks that were not found', 'install or restore the playbooks'],
+  invalid: ['cannot be read', 'fix the files, so that they are checked too'],
+  limit: ['were not read to the end', 'name the playbooks with `--playbook`'],
+};
+
+export function findUnreadPlayFiles({ use }: LintedFiles): readonly Foldable[] {
+  return [...reportGaps(use), ...reportGuesses(use.project)];
+}
+
+/** They have the code of missing roles, so that a project which lets those fail its check sees these fail too. */
+function reportGuesses(project: Project): readonly Foldable[] {
+  const hints = new Map<string, Foldable>();
+  const uses = listRoleUses(project);
+  dismissGuesses(
+    project.files.system,
+    uses.map(({ role }) => role),
+  );
+  for (const { role, node } of uses) {
+    const { name, path, needs } = role;
+    if (needs === undefined) continue;
+    const help = adviseOnSettings([needs]);
+    const place = displayName(project.files.system, path);
+    const message = `Ansible does not find the role \`${name}\`; it was guessed to be \`${place}\``;
+    const describe = (names: readonly string[]): string =>
+      `${someNames(names)} are roles that Ansible does not find; they were guessed to be in \`${displayName(project.files.system, needs.folder) || '.'}\``;
+    memo(hints, `${name}\n${help}`, () => ({
+      diagnostic: diagnostic('lint/not-checked', node, message, { help }),
+      fold: { key: help, name, describe, isBrief: true },
+    }));
+  }
+  return [...hints.values()];
+}
+
+function reportGaps(use: LintedFiles['use']): readonly Foldable[] {
+  const { project } = use;
+  return listGaps(project).flatMap((gap) => {
+    const { kind, name, span, message, submodule } = gap;
+    if (isBrokenPlaybook(project, gap)) return { diagnostic: reportBrokenPlaybook(gap) };
+    if (
+      kind === 'invalid' &&
+      listUnloadableFiles(use).has(project.files.system.realPath(span.source.path))
+    )
+      return [];
+    // The message on a submodule has the command in it.
+    const [plural, help] =
+      submodule === undefined ? (reportedGaps[kind] ?? []) : [inAbsentSubmodules];
+    // This program's own roles read no variable that users name.
+    if (plural === undefined || name.startsWith('inventory_script.core.')) return [];
+    const describe = (names: readonly string[]): string => `${someNames(names)} ${plural}`;
+    return {
+      diagnostic: diagnostic('lint/not-checked', span, message, { help }),
+      fold: { key: plural, name, describe, isBrief: true },
+      ...(kind === 'missing-role' && yieldToSlip(span, name)),
+    };
+  });
+}
+
+/** The gaps of the project itself are those of its playbooks. One that cannot be opened may be any other file. */
+function isBrokenPlaybook(project: Project, { kind, span }: Gap): boolean {
+  const { files, gaps } = project;
+  const { path } = span.source;
+  if (kind !== 'invalid' || !listGapPaths(gaps).has(path) || isThirdParty(project, path))
+    return false;
+  const read = files.all.read(path, maxLength);
+  return read.ok ? files.parseIf(path).root === undefined : read.error.failure === 'not-text';
+}
+
+const listGapPaths = oncePerObject(
+  (gaps: readonly Gap[]) =>
+    new Set(gaps.flatMap(({ kind, span }) => (kind === 'invalid' ? span.source.path : []))),
+);
+
+function reportBrokenPlaybook({ span, message }: Gap): Diagnostic {
+  return diagnostic(
+    'lint/broken-playbook',
+    span,
+    `the playbook ${message}, so Ansible cannot run it`,
+    {
+      help: 'pass the file to `lint` to see the error',
+    },
+  );
+}

@@ -1,0 +1,143 @@
+/**
+ * Finds variables that nothing in the project reads, although they are named like those of an installed
+ * role, or have a twin that is read. Such a name is usually misspelled, or the role has renamed it.
+ * Reads through `hostvars` or a computed name count. A name that starts with that of a group or of a missing
+ * role does not count as having a role's prefix.
+ * A missing role may read anything, so on its hosts the finding is a hint, unless `unset-reads.ts` finds the name that was meant.
+ */
+import { compareWithMissingRoles } from '../../analysis/questions/names/unseen-setters.js';
+import { listRoles, readDefaults } from '../../analysis/playbooks/all-files.js';
+import type { Project, Role } from '../../analysis/playbooks/model.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import { didYouMean, nearest } from '../../base/text/suggest.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import type { LintedFiles, ProjectInputs } from '../inputs.js';
+import { listVariables, type Variable } from './inventory-variables.js';
+import { asHint } from '../seriousness.js';
+import { findMisspelled, hideSecret } from './misspelled-variables.js';
+import { joinPairs, type UnreadFinding } from './name-pairs.js';
+import { firstWord, unreadTester, missingReaderTester } from './unread-tests.js';
+import { openUnsetReads, type UnsetRead } from './unset-reads.js';
+
+interface RoleNames {
+  readonly role: Role;
+  readonly defaults: readonly string[];
+}
+
+const minPrefixed = 3;
+
+export function findUnreadVariables(
+  files: LintedFiles,
+  _named: Project,
+  { hosts }: Partial<ProjectInputs>,
+): readonly Foldable[] {
+  const { project } = files.use;
+  const variables = listVariables(files, hosts);
+  const groups = [
+    ...(hosts?.inventory.listGroups() ?? []).map(({ name }) => name),
+    ...files.listLayers().flatMap(({ kind, name }) => (kind === 'group_vars' ? (name ?? []) : [])),
+  ];
+  const groupNames = new Set(groups.map((name) => name.replaceAll('-', '_')));
+  const isUnread = unreadTester(files);
+  const byPrefix = groupedBy(
+    listRoles(project).installed.map((role): RoleNames => ({
+      role,
+      defaults: readDefaults(project, role).map(({ key }) => key),
+    })),
+    ({ defaults }) => findPrefix(defaults),
+  );
+  const isOfMissingRole = (name: string): boolean =>
+    compareWithMissingRoles(project, name) !== undefined;
+  const reachesMissing = missingReaderTester(project, hosts);
+  const mayHavePrefix = (name: string): boolean =>
+    name.includes('_') && !isOfMissingRole(name) && !startsWithGroup(name, groupNames);
+  const findRoles = ({ name }: Variable): readonly RoleNames[] | undefined =>
+    mayHavePrefix(name) ? byPrefix.get(firstWord(name)) : undefined;
+  const withPrefix = variables.flatMap((variable) => {
+    const roles = findRoles(variable);
+    if (roles === undefined || !isUnread(variable)) return [];
+    const meant = openUnsetReads(files).findSimilar(variable.name, `${firstWord(variable.name)}_`);
+    const mayBeRead = meant === undefined && reachesMissing(variable);
+    const finding = meant
+      ? reportMeant(variable, meant, reachesMissing(variable))
+      : report(variable, roles, mayBeRead);
+    // Without an inventory, any name may start with that of a group.
+    return hosts === undefined || mayBeRead
+      ? { ...finding, diagnostic: asHint(finding.diagnostic) }
+      : finding;
+  });
+  const lacksPrefix = (variable: Variable): boolean => findRoles(variable) === undefined;
+  const misspelled = findMisspelled(files, hosts, variables, lacksPrefix);
+  const reported = new Set(misspelled.map((finding) => identifyPlace(finding.diagnostic.span)));
+  // A role with few defaults has no known prefix, but its name is likely to be one.
+  const roleWords = new Set(listRoles(project).installed.map(({ name }) => firstWord(name)));
+  const namedAfterRole = variables.flatMap((variable) => {
+    const { name, entry } = variable;
+    const word = firstWord(name);
+    if (!roleWords.has(word) || byPrefix.has(word) || !mayHavePrefix(name)) return [];
+    if (hosts === undefined || reported.has(identifyPlace(entry))) return [];
+    const meant = isUnread(variable) && openUnsetReads(files).findSimilar(name, `${word}_`);
+    return meant ? reportMeant(variable, meant, reachesMissing(variable)) : [];
+  });
+  return joinPairs(files, [...withPrefix, ...misspelled, ...namedAfterRole]);
+}
+
+function identifyPlace({ source, start }: Span): string {
+  return `${start} ${source.path}`;
+}
+
+/** The word with which at least three, and at least half, of the defaults start. */
+function findPrefix(defaults: readonly string[]): string | undefined {
+  const minimum = Math.max(minPrefixed, defaults.length / 2);
+  return [...groupedBy(defaults, firstWord)].find(
+    ([word, names]) => word !== '' && names.length >= minimum,
+  )?.[0];
+}
+
+/** Projects compute such names from `group_names`. */
+function startsWithGroup(name: string, groups: ReadonlySet<string>): boolean {
+  return [...name.matchAll(/_|$/g)].some(({ index }) => groups.has(name.slice(0, index)));
+}
+
+function reportMeant(
+  { name, entry }: Variable,
+  meant: UnsetRead,
+  mayBeRead: boolean,
+): UnreadFinding {
+  const message = `nothing reads \`${name}\`, while the role \`${meant.role.name}\` reads \`${meant.name}\`, which nothing sets`;
+  const finding = diagnostic('lint/unread-variable', spanOf(entry), message, {
+    help: didYouMean(meant.name),
+    related: [{ span: meant.span, message: `\`${meant.name}\` is read here` }],
+  });
+  return {
+    diagnostic: hideSecret(finding, entry, meant.name),
+    pair: { unread: name, meant: meant.name, mayBeRead },
+  };
+}
+
+function report(
+  { name, entry }: Variable,
+  roles: readonly RoleNames[],
+  mayBeRead: boolean,
+): UnreadFinding {
+  const prefix = `${firstWord(name)}_`;
+  const endings = roles
+    .flatMap(({ defaults }) => defaults)
+    .flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []));
+  const ending = nearest(name.slice(prefix.length), endings);
+  const similar = ending && prefix + ending;
+  const owner = roles.find(({ defaults }) => defaults.includes(similar ?? '')) ?? roles[0];
+  const describe = (names: readonly string[]): string =>
+    `nothing reads ${someNames(names)}, although ${agreeing(names, 'it is', 'they are')} named like the variables of the role \`${owner?.role.name ?? ''}\`${mayBeRead ? '; a role that is not installed may' : ''}`;
+  const help =
+    similar === undefined
+      ? "compare with the role's defaults, then rename or remove"
+      : didYouMean(similar);
+  const key = [entry.source.path, owner?.role.path, similar, mayBeRead].join('\n');
+  const finding = diagnostic('lint/unread-variable', spanOf(entry), describe([name]), { help });
+  const pair = similar === undefined ? undefined : { unread: name, meant: similar, mayBeRead };
+  return { diagnostic: hideSecret(finding, entry, similar), fold: { key, name, describe }, pair };
+}

@@ -1,0 +1,127 @@
+/**
+ * Finds the arguments of builtin modules that cannot work as they are written:
+ *
+ *     validate: visudo -c        # without `%s`
+ *     command: ls | wc -l        # no shell reads the `|`, and none reads one in `validate`
+ *     dest: ~                    # null, not the home folder
+ *
+ * No message quotes a value, since a command may hold a secret.
+ */
+import { flagOf, textOf } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import type { Task } from '../../analysis/playbooks/tasks.js';
+import { findModule, readCall } from '../../analysis/playbooks/written-call.js';
+import { mayBeAdded } from '../../analysis/vocabulary/added-names.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { identify } from '../../base/diagnostics/folding.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { spanOf, textAt, type Span } from '../../base/source/source.js';
+import { wordSpan } from '../../base/source/word-span.js';
+import type { Entry } from '../../formats/yaml/node.js';
+import type { RuleFinding } from '../finding.js';
+import type { LintedFiles } from '../inputs.js';
+import { listCheckedTasks } from './checked-tasks.js';
+import { findShellOperator } from './shell-operators.js';
+import { listArguments } from './written-arguments.js';
+
+type Arguments = ReadonlyMap<string, Entry>;
+
+const modulesWithValidate: ReadonlySet<string> = new Set(
+  'assemble blockinfile copy lineinfile replace template'.split(' '),
+);
+
+/** Maps a module to the paths that it needs. Each path is a list of the arguments that can stand for it. */
+const neededPaths: ReadonlyMap<string, readonly (readonly string[])[]> = new Map(
+  Object.entries({
+    assemble: 'src dest',
+    blockinfile: 'path|dest|destfile|name',
+    copy: 'src|content dest',
+    fetch: 'src dest',
+    file: 'path|dest|name',
+    find: 'paths|path|name',
+    get_url: 'dest',
+    git: 'dest|clone',
+    lineinfile: 'path|dest|destfile|name',
+    replace: 'path|dest|destfile|name',
+    slurp: 'src|path',
+    stat: 'path|dest|name',
+    template: 'src dest',
+    unarchive: 'src dest',
+  }).map(([module, paths]) => [module, paths.split(' ').map((names) => names.split('|'))]),
+);
+
+/** The arguments that are no paths but make one needless, as `content` does for `src`. */
+const replacingPath: ReadonlySet<string> = new Set(['content', 'clone']);
+
+export function findUnusableArguments({ use: { project } }: LintedFiles): readonly RuleFinding[] {
+  const findings = listCheckedTasks(project).flatMap(({ tasks }) =>
+    tasks.flatMap((task) => checkTask(project, task)),
+  );
+  // Tasks may share their arguments through an alias.
+  return [...new Map(findings.map((finding) => [identify(finding.diagnostic), finding])).values()];
+}
+
+function checkTask(project: Project, task: Task): readonly RuleFinding[] {
+  const call = readCall(task.node, findModule(task.node));
+  const { module, writtenModule } = call;
+  if (module !== 'command' && !neededPaths.has(module)) return [];
+  const args = listArguments(task, call);
+  const findings =
+    module === 'command'
+      ? checkCommand(args)
+      : [
+          ...checkPaths(module, args),
+          ...(modulesWithValidate.has(module) ? checkValidate(args) : []),
+        ];
+  if (findings.length === 0 || writtenModule.startsWith('ansible.builtin.')) return findings;
+  return mayBeAdded(project, 'module', module) ? [] : findings;
+}
+
+function checkCommand(args: Arguments): readonly RuleFinding[] {
+  const command = args.get('_raw_params') ?? args.get('cmd');
+  if (command === undefined || flagOf(args.get('_uses_shell')?.value) === true) return [];
+  const help = 'use the module `shell`; if the program is meant to get this word, put it in quotes';
+  return checkOperator('command', command, help);
+}
+
+function checkValidate(args: Arguments): readonly RuleFinding[] {
+  const entry = args.get('validate');
+  // Ansible makes a command even of `validate: no`.
+  const text = entry?.value.kind === 'bool' ? String(entry.value.value) : textOf(entry?.value);
+  if (entry === undefined || text === undefined || text === '') return [];
+  if (text.includes('%s') || isTemplated(text))
+    return checkOperator('validate', entry, "run a shell, as in `sh -c '… %s …'`");
+  const message = '`validate` lacks `%s`, so the task fails whenever it has to write the file';
+  const help = 'write `%s` where the command takes the file to check';
+  return [report(spanOf(entry), message, help)];
+}
+
+function checkOperator(subject: string, { value }: Entry, help: string): readonly RuleFinding[] {
+  const command = isSensitive(value) ? '' : (textOf(value) ?? '');
+  const range = findShellOperator(command);
+  if (range === undefined) return [];
+  const operator = command.slice(range.start, range.end);
+  const shown = operator === '`' ? 'a backtick' : `\`${operator}\``;
+  const message = `\`${subject}\` runs no shell, so the program gets ${shown} as plain text`;
+  return [report(wordSpan({ value: command, span: spanOf(value) }, range), message, help)];
+}
+
+function checkPaths(module: string, args: Arguments): readonly RuleFinding[] {
+  return (neededPaths.get(module) ?? []).flatMap((names) => {
+    const given = names.flatMap((name) => args.get(name) ?? []);
+    const path = given.find(({ key }) => !replacingPath.has(key));
+    if (path === undefined || given.some(({ value }) => value.kind !== 'null')) return [];
+    const help =
+      textAt(path.value) === '~'
+        ? 'YAML reads `~` as null; for the home folder, write `"~"`, with the quotes'
+        : 'write the path';
+    return report(spanOf(path), `\`${path.key}\` is null, so \`${module}\` gets no path`, help);
+  });
+}
+
+/** Makes a finding whose message the gate may print, since it has only words of Ansible and of the shell. */
+function report(span: Span, message: string, help: string): RuleFinding {
+  const forGate = { cause: `${message}.` };
+  return { diagnostic: diagnostic('lint/unusable-argument', span, message, { help, forGate }) };
+}

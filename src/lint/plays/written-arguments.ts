@@ -1,0 +1,31 @@
+/** The arguments that a task gives its module, in any of the ways to write them. */
+import { mapsOf } from '../../analysis/playbooks/fields.js';
+import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import type { Task } from '../../analysis/playbooks/tasks.js';
+import type { WrittenCall } from '../../analysis/playbooks/written-call.js';
+import { spanOf } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Entry, Node } from '../../formats/yaml/node.js';
+
+/**
+ * Maps the name of each argument that certainly reaches the module to its entry. An argument written with the module
+ * beats one under the keyword `args`.
+ */
+export function listArguments(
+  task: Task,
+  { entries, freeForm }: WrittenCall,
+): ReadonlyMap<string, Entry> {
+  const written = [
+    ...mapsOf(nodeAt(task.node, 'args')).flatMap((map) => map.entries),
+    ...entries,
+    ...(freeForm ? [{ ...spanOf(freeForm), key: '_raw_params', value: freeForm }] : []),
+  ];
+  const args = new Map(written.map((entry) => [entry.key, entry]));
+  for (const [key, { value }] of args)
+    if (isTemplated(key) || mayBeOmitted(value)) args.delete(key);
+  return args;
+}
+
+function mayBeOmitted(value: Node): boolean {
+  return value.kind === 'string' && isTemplated(value.value) && /\bomit\b/.test(value.value);
+}

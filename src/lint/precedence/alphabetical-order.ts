@@ -1,0 +1,48 @@
+/** Reports values that win only because of the alphabet. */
+import { findAnsibleRule } from '../../ansible/layers/loss-rules.js';
+import { isSameData } from '../../ansible/ordinary/host-layers.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { spanOf } from '../../base/source/source.js';
+import { pathText } from '../../base/text/path-text.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { asHint, unlessRefuted } from '../seriousness.js';
+import type { OverrideContext } from './doubts.js';
+import { isLoaded, type Override } from './overrides.js';
+import { isTypedLayer } from './typed-layers.js';
+
+export function checkAlphabet(
+  override: Override,
+  { use, doubts, isTyped }: OverrideContext,
+): readonly Foldable[] {
+  const { keys, winner, loser, high, low, hosts } = override;
+  if (isTypedLayer(high.layer) || isTypedLayer(low.layer)) return [];
+  if (findAnsibleRule(high.layer, low.layer).rule !== 'alphabet') return [];
+  if (isSameData(winner.node, loser.node)) return [];
+  const [first, second] = [low.layer.name ?? '', high.layer.name ?? ''];
+  const name = isSensitive(high.entry.value) ? high.entry.key : pathText(keys);
+  const describe = (names: readonly string[], on: readonly string[]): string =>
+    `${someNames(names)} of group \`${second}\` ${agreeing(names, 'overrides the value', 'override the values')} from \`${first}\` on ${someNames(on)} only because of alphabetical order`;
+  const finding = diagnostic(
+    'import/alphabetical-order',
+    spanOf(high.entry),
+    describe([name], hosts),
+    {
+      related: [{ span: spanOf(low.entry), message: `\`${first}\` sets it here` }],
+      help: isTyped
+        ? 'set `priority` on the tag that should win, or move the values to tags, whose `order` decides'
+        : 'set `ansible_group_priority` on the group that should win, in the inventory file',
+    },
+  );
+  // Two encrypted values may be equal.
+  const isCertain =
+    ![winner.node, loser.node].some(({ kind }) => kind === 'vault') && !isLoaded(override, use);
+  const key = [high.entry.source.path, low.entry.source.path, first, second].join('\n');
+  return [
+    unlessRefuted(
+      { diagnostic: isCertain ? finding : asHint(finding), fold: { key, name, hosts, describe } },
+      doubts.ofWinner(override),
+    ),
+  ];
+}

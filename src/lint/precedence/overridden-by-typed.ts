@@ -1,0 +1,84 @@
+/**
+ * Reports a value in `group_vars` that a typed inventory overrides with another on every listed host, as happens
+ * when someone edits a file that an import has copied. Either value may be a secret, so excerpts show neither.
+ * It is a hint if only narrower groups or single hosts override it, because it may be a default for new hosts.
+ */
+import { findVarsFolder, isFileLayer, isLink } from '../../analysis/file-use/other-uses.js';
+import { describeLayer } from '../../ansible/layers/host-layers.js';
+import { isSameData } from '../../ansible/ordinary/host-layers.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import type { FileLayer } from '../../inventory/resolve/host-files.js';
+import { asHint } from '../seriousness.js';
+import type { OverrideContext } from './doubts.js';
+import type { Setting, UnusedValue } from './overrides.js';
+import { isTypedLayer } from './typed-layers.js';
+import { isAliased, judge } from './unused-values.js';
+
+/** Returns a function that checks one value. Its result is undefined if this rule does not apply. */
+export function typedOverrideChecker(
+  context: OverrideContext,
+  hosts: readonly string[],
+): (value: UnusedValue) => readonly Foldable[] | undefined {
+  const listsLocalhost = hosts.some((host) => controllerNames.has(host));
+  // All findings share the list, because folding keeps only that of the first.
+  const hidden: Span[] = [];
+  return (value) => {
+    const { layer, entry, replacements } = value;
+    if (!context.isTyped || !isFileLayer(layer)) return undefined;
+    const winners = replacements.flatMap(
+      (list) => list.findLast((high) => isTypedLayer(high.layer)) ?? [],
+    );
+    const isAsWide = ({ layer: { name } }: Setting): boolean =>
+      name !== undefined && context.groups.contains(name, layer.owner);
+    const winner = winners.find(isAsWide) ?? winners[0];
+    if (winner === undefined || winners.length < replacements.length) return undefined;
+    if (winners.some((high) => isSameData(high.entry.value, entry.value))) return undefined;
+    const isLost = isAsWide(winner) || replacements.every((list) => list.some(isAsWide));
+    const user = isAliased(value) ? 'an alias' : findOtherUser(layer, context, listsLocalhost);
+    const [verdict, help] =
+      user === undefined
+        ? judge(entry.key, layer, isLost ? 'lost' : 'default')
+        : judgeShared(winner, user);
+    const describe = (names: readonly string[]): string =>
+      `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, ...verdict)}`;
+    const message = 'this value wins: the values of this inventory win over `group_vars`';
+    const related = [{ span: spanOf(winner.entry), message }];
+    hidden.push(spanOf(entry.value), spanOf(winner.entry.value));
+    const finding = {
+      ...diagnostic('import/unused-value', entry, describe([entry.key]), { related, help }),
+      secrets: [hidden],
+    };
+    const key = [entry.source.path, winner.entry.source.path, layer.name, help].join('\n');
+    return [
+      { diagnostic: isLost ? finding : asHint(finding), fold: { key, name: entry.key, describe } },
+    ];
+  };
+}
+
+/** The words for a value that must stay, because `user` may need it. */
+function judgeShared({ entry }: Setting, user: string): ReturnType<typeof judge> {
+  const overridden = 'overridden by the inventory on every listed host';
+  return [
+    [`is ${overridden}`, `are ${overridden}`],
+    `change it in \`${entry.source.name}\` for these hosts; ${user} may still use the value here`,
+  ];
+}
+
+/** Names what would notice if a value were removed from the file. */
+function findOtherUser(
+  file: FileLayer,
+  { use, groups, doubts }: OverrideContext,
+  listsLocalhost: boolean,
+): string | undefined {
+  if (use.findReader(file.vars.source.path) !== undefined || isLink(file, use))
+    return 'a play or a link that names this file';
+  if (file.owner === 'all' && !listsLocalhost) return 'the implicit `localhost`';
+  if (groups.mayGrow(file.owner)) return 'a host that a play adds';
+  if (use.findInOthers(findVarsFolder(file), file.owner) !== undefined) return 'another inventory';
+  const source = doubts.ofMembers(file.kind, file.owner);
+  return source && `a host of ${source}`;
+}

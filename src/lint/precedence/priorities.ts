@@ -1,0 +1,113 @@
+/** Finds `ansible_group_priority` where Ansible ignores it, and a priority in spite of which a deeper group wins. */
+import { findAnsibleRule } from '../../ansible/layers/loss-rules.js';
+import { isSameData } from '../../ansible/ordinary/host-layers.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { someNames } from '../../base/text/some-names.js';
+import type { Item } from '../../formats/inventory-text/item.js';
+import { variableLayers } from '../../inventory/model/variable-layers.js';
+import { plain, type Finding } from '../finding.js';
+import { filesOf, type Linted } from '../linted.js';
+import { asHint, unlessRefuted } from '../seriousness.js';
+import { listSections } from '../written/inventory-lines.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
+import { openDoubts } from './doubts.js';
+
+const code = 'lint/ineffective-priority';
+
+const typedHelp = 'instead, set `priority` on the tag whose `group_vars` should win';
+
+function isPriority({ key }: Pick<Item, 'key'>): boolean {
+  return key === 'ansible_group_priority';
+}
+
+/** The `vars` of a typed inventory reach Ansible as variables of hosts, which rank no group. */
+export function findPrioritiesInVars(linted: Linted): Finding[] {
+  const message = '`ansible_group_priority` has no effect in `vars`';
+  return variableLayers(filesOf(linted))
+    .flatMap(({ entries }) => entries.filter(isPriority))
+    .map((entry) => plain(diagnostic(code, entry, message, { help: typedHelp })));
+}
+
+export function findMisplacedPriorities(
+  { scanned: files }: LintedFiles,
+  { hosts }: Partial<ProjectInputs>,
+): readonly Foldable[] {
+  const help =
+    hosts?.inventory.format === 'typed'
+      ? typedHelp
+      : "set it among the group's variables in the inventory file";
+  const report = (span: Span, place: string): Foldable => ({
+    diagnostic: diagnostic(code, span, `\`ansible_group_priority\` has no effect ${place}`, {
+      help,
+      forGate: { cause: `It has no effect ${place}.` },
+    }),
+  });
+  const inFiles = files.flatMap(({ content, root }) => (content === 'vars' ? root.children : []));
+  const onHosts = listSections(files, 'hosts').flatMap(({ lines }) =>
+    lines.flatMap(({ children }) => children),
+  );
+  return [
+    ...inFiles
+      .filter(isPriority)
+      .map((item) =>
+        report(item, 'in a variables file, which Ansible reads after it has ordered the groups'),
+      ),
+    ...onHosts.filter(isPriority).map((item) => report(item, 'on a host')),
+  ];
+}
+
+/** It is a hint if the priority decides another value. */
+export function findOutrankedPriorities(
+  files: LintedFiles,
+  hosts: LintedHosts,
+): readonly Foldable[] {
+  const doubts = openDoubts(files, hosts);
+  const ruled = groupedBy(
+    hosts.listOverrides().overrides,
+    ({ high, low }) => findAnsibleRule(high.layer, low.layer).rule,
+  );
+  const deciding = new Set(ruled.get('priority')?.map(({ high }) => high.layer.name));
+  const outranked = groupedBy(ruled.get('depth') ?? [], ({ high, low, winner, loser }) => {
+    const [deep, shallow] = [high.layer.rank?.group, low.layer.rank?.group];
+    const isOutranked = (shallow?.priority ?? 0) > Math.max(deep?.priority ?? 1, 1);
+    return isOutranked && !isSameData(winner.node, loser.node) ? shallow?.name : undefined;
+  });
+  return listPriorities(files, hosts).flatMap(({ group, span }) => {
+    const losses = outranked.get(group);
+    if (span === undefined || losses === undefined) return [];
+    const [{ high }] = losses;
+    const names = losses
+      .filter((loss) => loss.high.layer.name === high.layer.name)
+      .map(({ low }) => low.entry.key);
+    const message = `group \`${group}\` loses ${someNames(names)} to the deeper group \`${high.layer.name ?? ''}\`: a priority only orders groups of the same depth`;
+    const finding = diagnostic(code, span, message, {
+      related: [{ span: spanOf(high.entry), message: 'this value wins' }],
+      help: 'nest the two groups equally deep, or set the value on the hosts',
+      forGate: {
+        cause:
+          'The group loses to a deeper one, because a priority only orders groups of the same depth.',
+      },
+    });
+    const doubt = doubts.ofWinner(losses[0]);
+    return unlessRefuted({ diagnostic: deciding.has(group) ? asHint(finding) : finding }, doubt);
+  });
+}
+
+/** Where each group gets its priority: in an ordinary source, or from its tag. */
+function listPriorities(
+  { scanned }: LintedFiles,
+  { inventory }: LintedHosts,
+): readonly { readonly group: string; readonly span: Span | undefined }[] {
+  return [
+    ...listSections(scanned, 'vars').map(({ group, lines }) => ({
+      group,
+      span: lines.findLast(isPriority),
+    })),
+    ...inventory
+      .listGroups()
+      .map(({ name, prioritySpan }) => ({ group: name, span: prioritySpan })),
+  ];
+}

@@ -1,0 +1,103 @@
+/**
+ * Reports maps that lose keys because they are replaced whole. That is how Ansible works, and mostly
+ * intended, so each variable gets one hint. It is a warning where the project needs a dropped key.
+ */
+import { flagOf } from '../../analysis/playbooks/fields.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { spanOf } from '../../base/source/source.js';
+import { someNames } from '../../base/text/some-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { asHint, unlessRefuted } from '../seriousness.js';
+import type { OverrideContext } from './doubts.js';
+import { keyReadFinder, type KeyRead } from './key-reads.js';
+import { isLoaded, type Override } from './overrides.js';
+
+interface Replacement {
+  readonly override: Override;
+  /** The paths of the keys that are dropped, and of the hosts that lose them. Only the read ones, if there is a `read`. */
+  readonly lost: readonly string[];
+  readonly hosts: readonly string[];
+  readonly read: KeyRead | undefined;
+}
+
+export function findReplacedMaps(
+  files: LintedFiles,
+  linted: LintedHosts,
+  context: OverrideContext,
+): readonly Foldable[] {
+  const findRead = keyReadFinder(files, linted);
+  const replacements = linted.listOverrides().overrides.flatMap((override): Replacement | [] => {
+    const { winner, loser, high } = override;
+    if (high.layer.combines === 'merge' || isSensitive(winner.node) || isSensitive(loser.node))
+      return [];
+    const lost = listLostKeys(winner.node, loser.node);
+    if (lost.length === 0) return [];
+    const isEmptied = winner.node.kind === 'map' && winner.node.entries.length === 0;
+    const isIntended = isEmptied || isLoaded(override, files.use);
+    const needed = isIntended ? [] : lost.filter((keys) => !isTurnedOff(winner.node, keys));
+    const read = findRead(high.entry.key, needed, override.hosts);
+    const paths = (read ? [read.keys] : lost).map((keys) => keys.join('.'));
+    return { override, lost: paths, hosts: read?.hosts ?? override.hosts, read };
+  });
+  const kinds = groupedBy(
+    replacements,
+    ({ override, read }) => `${read === undefined} ${override.high.entry.key}`,
+  );
+  return [...kinds].flatMap(([key, kind]) => {
+    const allLost = [...new Set(kind.flatMap(({ lost }) => lost))];
+    return kind.map((replacement) => report(replacement, { key, allLost }, context));
+  });
+}
+
+function report(
+  { override, lost, hosts, read }: Replacement,
+  { key, allLost }: { readonly key: string; readonly allLost: readonly string[] },
+  { doubts, groups }: OverrideContext,
+): Foldable {
+  const { high, low } = override;
+  const describe = (keys: string, on: readonly string[]): string =>
+    `the map \`${high.entry.key}\` replaces a lower map whole, which drops ${keys} on ${someNames(on)}`;
+  const message = describe(someNames(lost), hosts);
+  const finding = diagnostic('import/replaced-map', spanOf(high.entry), message, {
+    related: [
+      { span: spanOf(low.entry), message: 'the replaced map' },
+      ...(read ? [{ span: read.span, message: `this reads \`${lost.join('')}\`` }] : []),
+    ],
+    help: read ? 'repeat the key here' : 'repeat the keys here if they are needed',
+  });
+  const fold = {
+    key,
+    name: high.layer.name ?? hosts[0] ?? '',
+    hosts,
+    describe: (_names: readonly string[], on: readonly string[]) =>
+      describe(allLost.length === 1 ? someNames(allLost) : `some of ${someNames(allLost)}`, on),
+  };
+  if (read === undefined) return { diagnostic: asHint(finding), fold };
+  // No source can change the order of two groups if one contains the other.
+  const [inner, outer] = [high.layer.rank?.group?.name, low.layer.rank?.group?.name];
+  const isOrderFixed = inner === undefined || outer === undefined || groups.contains(outer, inner);
+  const doubt = isOrderFixed ? undefined : doubts.ofWinner(override);
+  return unlessRefuted({ diagnostic: finding, fold }, doubt);
+}
+
+const enablingKeys = ['enabled', 'enable', 'active'];
+
+/** Whether a map on the way to a key has an entry such as `enabled: false`, which the readers test first. */
+function isTurnedOff(map: Node, keys: readonly string[]): boolean {
+  return keys.some((_key, depth) =>
+    enablingKeys.some((name) => flagOf(nodeAt(map, ...keys.slice(0, depth), name)) === false),
+  );
+}
+
+function listLostKeys(high: Node, low: Node): readonly (readonly string[])[] {
+  if (high.kind !== 'map' || low.kind !== 'map') return [];
+  return low.entries.flatMap(({ key, value }) => {
+    const kept = findEntry(high, key)?.value;
+    return kept === undefined ? [[key]] : listLostKeys(kept, value).map((keys) => [key, ...keys]);
+  });
+}

@@ -1,0 +1,294 @@
+/**
+ * Converts removals to text edits that preserve everything else: comments, blank lines, quotes and
+ * order. All removals in one map are planned together, so that they do not overlap. A comment
+ * directly above a key is removed with the key. If more keys follow directly, however, the comment
+ * stays, because it may be their heading. Anything that cannot be removed cleanly is kept.
+ */
+import type { Document, Entry, MapNode } from '../formats/yaml/node.js';
+import { pathAt } from '../formats/yaml/path-at.js';
+import {
+  isLineBreak,
+  skipBlanks,
+  startOfLine,
+  startOfNextLine,
+  trimmedEnd,
+} from '../base/yaml-tokens/characters.js';
+import { isCommentLine, linesBefore } from '../base/yaml-tokens/lines.js';
+import { isProperty } from '../base/yaml-tokens/token.js';
+import { tokensIn } from '../base/yaml-tokens/tokens.js';
+import { pushAll } from '../base/data/arrays.js';
+import type { TextEdit } from '../base/source/edits.js';
+import type { Source, Span } from '../base/source/source.js';
+import type { Removal } from './finding.js';
+import {
+  blockRange,
+  withoutDoubleBlanks,
+  type BlockRange,
+  type RangeEdit,
+} from './removal-lines.js';
+
+/** The edits for all `removals`, sorted and without overlaps; undefined if one is not possible. */
+export function editsFor(
+  removals: readonly Removal[],
+  documents: readonly Document[],
+): readonly TextEdit[] | undefined {
+  const edits: TextEdit[] = [];
+  for (const { source, root } of documents) {
+    const fileRemovals = removals.filter(
+      (removal) =>
+        (removal.kind === 'key' ? removal.key : removal.span).source.path === source.path,
+    );
+    if (fileRemovals.length === 0) continue;
+    if (root?.kind !== 'map') return undefined;
+    const ranges = rangesIn(source, root, fileRemovals);
+    if (ranges === undefined) return undefined;
+    for (const range of merged(ranges)) edits.push({ source, ...range });
+  }
+  return edits;
+}
+
+function rangesIn(
+  source: Source,
+  root: MapNode,
+  removals: readonly Removal[],
+): RangeEdit[] | undefined {
+  const ranges: RangeEdit[] = [];
+  const keys = new Set<number>();
+  for (const removal of removals) {
+    if (removal.kind === 'key') keys.add(removal.key.start);
+    else ranges.push(textRange(source, removal.span));
+  }
+  const maps = new Map<
+    MapNode,
+    { readonly owner: Entry | undefined; readonly removed: Set<Entry> }
+  >();
+  for (const start of keys) {
+    const steps = pathAt(root, start);
+    const entry = steps.at(-1)?.entry;
+    if (entry?.start !== start) return undefined;
+    if (holdsAnchor(entry)) return undefined;
+    if (steps.slice(0, -1).some((step) => step.entry !== undefined && keys.has(step.entry.start)))
+      continue;
+    const parent = steps.at(-2);
+    const map = parent === undefined ? root : parent.node;
+    if (map.kind !== 'map') return undefined;
+    const mapRemoval = maps.get(map);
+    if (mapRemoval === undefined)
+      maps.set(map, { owner: parent?.entry, removed: new Set([entry]) });
+    else mapRemoval.removed.add(entry);
+  }
+  for (const [map, { owner, removed }] of maps) {
+    const mapRanges = rangesOfMap(source, map, owner, removed);
+    if (mapRanges === undefined) return undefined;
+    pushAll(ranges, mapRanges);
+  }
+  return ranges;
+}
+
+/** Whether the entry defines an anchor that may be used outside of it. */
+export function holdsAnchor(entry: Entry): boolean {
+  const { source, start } = entry;
+  const { text } = source;
+  const end = endOf(entry);
+  return findTokens({ source, start, end }, '&').some((anchor) => {
+    const name = anchor.slice(1);
+    const first = text.indexOf(`*${name}`);
+    return first >= 0 && (first < entry.start || text.includes(`*${name}`, end));
+  });
+}
+
+/** The text of the tokens in a span that start with `prefix`. */
+function findTokens(span: Span, prefix: string): string[] {
+  const { text } = span.source;
+  if (!text.slice(span.start, span.end).includes(prefix)) return [];
+  return [...tokensIn(span)]
+    .filter(({ start }) => text.startsWith(prefix, start))
+    .map(({ start, end }) => text.slice(start, end));
+}
+
+/**
+ * Returns the range to delete for a span. If the span ends a line, the range includes the blanks
+ * before it. If the span is alone on its line, the range covers the whole line.
+ */
+function textRange({ text }: Source, { start, end }: Span): RangeEdit {
+  if (!isLineBreak(text, skipBlanks(text, end))) return { start, end, text: '' };
+  const lineStart = startOfLine(text, start);
+  const from = trimmedEnd(text, lineStart, start);
+  return { start: from, end: from === lineStart ? startOfNextLine(text, end) : end, text: '' };
+}
+
+function rangesOfMap(
+  source: Source,
+  map: MapNode,
+  owner: Entry | undefined,
+  removed: ReadonlySet<Entry>,
+): RangeEdit[] | undefined {
+  const { text } = source;
+  const shape = shapeOf(map);
+  const isEmptied = removed.size === shape.entries.length && !shape.hasMerge;
+  const positions = [...removed]
+    .map((entry) => shape.positions.get(entry) ?? -1)
+    .sort((a, b) => a - b);
+  if (text[map.start] === '{') return flowRanges(map, shape, positions, isEmptied);
+  const ranges = blockRanges(text, shape.entries, positions);
+  if (!isEmptied) return ranges;
+  return owner === undefined || ranges === undefined
+    ? undefined
+    : emptied(text, map, owner, ranges);
+}
+
+/** The entries of a map in source order, without those from merge keys. */
+interface MapShape {
+  readonly entries: readonly Entry[];
+  readonly positions: ReadonlyMap<Entry, number>;
+  readonly hasMerge: boolean;
+}
+
+const shapes = new WeakMap<MapNode, MapShape>();
+
+function shapeOf(map: MapNode): MapShape {
+  let shape = shapes.get(map);
+  if (shape === undefined) {
+    const entries = map.entries
+      .filter(
+        (entry) => entry.source === map.source && entry.start >= map.start && entry.end <= map.end,
+      )
+      .sort((a, b) => a.start - b.start);
+    const hasMerge = findTokens(map, '<<').includes('<<');
+    const positions = new Map(entries.map((entry, position) => [entry, position]));
+    shapes.set(map, (shape = { entries, positions, hasMerge }));
+  }
+  return shape;
+}
+
+/** Inserts `{}` after a key whose entries are all removed, so that its value stays a map. */
+function emptied(
+  text: string,
+  map: MapNode,
+  owner: Entry,
+  ranges: readonly RangeEdit[],
+): RangeEdit[] | undefined {
+  const offset = endOfHead(owner);
+  return offset === owner.end || !text.slice(offset, map.start).includes('\n')
+    ? undefined
+    : [{ start: offset, end: offset, text: ' {}' }, ...ranges];
+}
+
+/**
+ * Computes the ranges to delete from a block map. Works backwards, because a comment is removed
+ * only if all keys directly below it are removed.
+ */
+function blockRanges(
+  text: string,
+  entries: readonly Entry[],
+  removed: readonly number[],
+): RangeEdit[] | undefined {
+  const ranges: (RangeEdit & { readonly isFirst: boolean })[] = [];
+  let isNextRemoved = false;
+  let nextPosition = -1;
+  for (const position of [...removed].reverse()) {
+    const key = entries[position];
+    if (key === undefined) return undefined;
+    const range: BlockRange | undefined = blockRange(text, {
+      key,
+      valueEnd: endOf(key),
+      nextKey: entries[position + 1],
+      isNextRemoved: isNextRemoved && nextPosition === position + 1,
+    });
+    if (range === undefined) return undefined;
+    isNextRemoved = !range.isFollowed;
+    nextPosition = position;
+    const lowerRange = ranges.at(-1);
+    const isFirst = position === 0 && ![...linesBefore(text, range.start, 1)].some(isCommentLine);
+    if (lowerRange?.start === range.end)
+      ranges[ranges.length - 1] = { ...range, end: lowerRange.end, isFirst };
+    else ranges.push({ ...range, isFirst });
+  }
+  return ranges
+    .reverse()
+    .map((range) =>
+      text[range.start - 1] === '\n' || range.start === 0
+        ? withoutDoubleBlanks(text, range, range.isFirst)
+        : range,
+    );
+}
+
+function flowRanges(
+  map: MapNode,
+  { entries, hasMerge }: MapShape,
+  removed: readonly number[],
+  isEmptied: boolean,
+): RangeEdit[] | undefined {
+  const { source } = map;
+  if (hasMerge) return undefined;
+  if (isEmptied)
+    return withoutComments(source, [{ start: map.start + 1, end: map.end - 1, text: '' }]);
+  const isRemoved = new Set(removed);
+  const ranges: RangeEdit[] = [];
+  for (const position of removed) {
+    const entry = entries[position];
+    if (entry === undefined) return undefined;
+    const nextEntry = entries[position + 1];
+    if (nextEntry !== undefined)
+      ranges.push({ start: entry.start, end: nextEntry.start, text: '' });
+    else {
+      const lastRemaining = entries.findLast((_, index) => !isRemoved.has(index));
+      ranges.push({
+        start: lastRemaining === undefined ? entry.start : endOf(lastRemaining),
+        end: endOf(entry),
+        text: '',
+      });
+    }
+  }
+  return withoutComments(source, ranges);
+}
+
+/**
+ * Returns undefined if any range contains a comment: in a flow map, it is unclear which entry a
+ * comment describes.
+ */
+function withoutComments(source: Source, ranges: RangeEdit[]): RangeEdit[] | undefined {
+  return ranges.some((range) => findTokens({ source, ...range }, '#').length > 0)
+    ? undefined
+    : ranges;
+}
+
+/** Returns the offset at which an entry's source text ends. */
+function endOf(entry: Entry): number {
+  const { value, source, end } = entry;
+  const hasInlineValue = value.source === source && value.start >= end && value.end > value.start;
+  return hasInlineValue ? value.end : endOfHead(entry);
+}
+
+/** Returns the offset after a key's colon and any tag, anchor or alias on the same line. */
+function endOfHead({ source, end }: Entry): number {
+  let headEnd = end;
+  for (const token of tokensIn({ source, start: end, end: source.text.length })) {
+    if (token.startsLine || !(token.kind === ':' || token.kind === 'alias' || isProperty(token)))
+      break;
+    headEnd = token.end;
+  }
+  return headEnd;
+}
+
+/** Sorts ranges and merges those that touch or overlap. */
+function merged(ranges: readonly RangeEdit[]): RangeEdit[] {
+  const sorted = [...ranges].sort((a, b) => a.start - b.start || a.end - b.end);
+  const mergedRanges: RangeEdit[] = [];
+  for (const range of sorted) {
+    const last = mergedRanges.at(-1);
+    if (
+      last === undefined ||
+      range.start > last.end ||
+      (range.start === last.end && range.text !== '')
+    )
+      mergedRanges.push(range);
+    else
+      mergedRanges[mergedRanges.length - 1] = {
+        start: last.start,
+        end: Math.max(last.end, range.end),
+        text: last.text + range.text,
+      };
+  }
+  return mergedRanges;
+}

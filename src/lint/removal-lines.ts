@@ -1,0 +1,100 @@
+/**
+ * Finds the lines of one key in a block map: the key, its value and the comments that belong to it.
+ * Uses only the text.
+ */
+import {
+  isLineBreak,
+  skipBlanks,
+  skipWhitespace,
+  startOfNextLine,
+} from '../base/yaml-tokens/characters.js';
+import {
+  columnOf,
+  isCommentLine,
+  isEmptyLine,
+  lineAt,
+  linesBefore,
+  linesFrom,
+  readLine,
+  type Line,
+} from '../base/yaml-tokens/lines.js';
+import type { Span } from '../base/source/source.js';
+
+export interface RangeEdit {
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+}
+
+/** A key of a block map, with the end of its value and the next key in the same map. */
+export interface BlockKey {
+  readonly key: Span;
+  readonly valueEnd: number;
+  readonly nextKey: Span | undefined;
+  /** True if the next key and all keys that directly follow it are also removed. */
+  readonly isNextRemoved: boolean;
+}
+
+/** The lines to remove. `isFollowed` is true if the line directly below them is kept. */
+export type BlockRange = RangeEdit & { readonly isFollowed: boolean };
+
+/** The lines to remove with a key; undefined if they contain anything else. */
+export function blockRange(
+  text: string,
+  { key, valueEnd, nextKey, isNextRemoved }: BlockKey,
+): BlockRange | undefined {
+  const line = lineAt(text, key.start);
+  const column = key.start - line.start;
+  if (line.key?.column !== column) return undefined;
+  if (line.dashes.length > 0) {
+    // The next key moves up to the dash, provided that only white space precedes it.
+    return skipWhitespace(text, valueEnd) === nextKey?.start
+      ? { start: key.start, end: nextKey.start, text: '', isFollowed: true }
+      : undefined;
+  }
+  const rest = skipBlanks(text, valueEnd);
+  if (!isLineBreak(text, rest) && text[rest] !== '#') return undefined;
+  // Comments that are indented more than the key belong to its value.
+  const end = skipDown(
+    text,
+    startOfNextLine(text, valueEnd),
+    (below) => isCommentLine(below) && columnOf(below) > column,
+  );
+  const nextLine = readLine(text, end);
+  const isFollowed = !isNextRemoved && !nextLine.isBlank && columnOf(nextLine) === column;
+  const heading = skipUp(
+    text,
+    line.start,
+    (above) => isCommentLine(above) && columnOf(above) === column,
+  );
+  // Comments at the start of a file describe the whole file.
+  return { start: isFollowed || heading === 0 ? line.start : heading, end, text: '', isFollowed };
+}
+
+/**
+ * Extends a removal so that it leaves no stray blank lines: two in a row, at the end of the file,
+ * or at the start of a map.
+ */
+export function withoutDoubleBlanks(
+  text: string,
+  { start, end }: RangeEdit,
+  isFirst: boolean,
+): RangeEdit {
+  const blankStart = skipUp(text, start, isEmptyLine);
+  if (!isFirst && start > 0 && blankStart === start) return { start, end, text: '' };
+  const blankEnd = skipDown(text, end, isEmptyLine);
+  return { start: blankEnd < text.length ? start : blankStart, end: blankEnd, text: '' };
+}
+
+/** Skips matching lines downwards from `start`, and returns the offset where they end. */
+function skipDown(text: string, start: number, matches: (line: Line) => boolean): number {
+  for (const line of linesFrom(text, start)) if (!matches(line)) return line.start;
+  return text.length;
+}
+
+/** Skips matching lines upwards from `end`, and returns the offset where they begin. */
+function skipUp(text: string, end: number, matches: (line: Line) => boolean): number {
+  for (const line of linesBefore(text, end))
+    if (!matches(line)) return startOfNextLine(text, line.end);
+  return 0;
+}

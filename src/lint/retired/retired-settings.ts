@@ -1,0 +1,74 @@
+/** Finds the lines of the project's `ansible.cfg` that Ansible ignores, or will drop. No message quotes a value. */
+import { minorOf } from '../../ansible/plugin-setup/python-packages.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { startOf, type Span } from '../../base/source/source.js';
+import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import { findHome, type ConfigFile } from '../../formats/ansible-config/read-config.js';
+import { readSource } from '../../inventory/load/read-source.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { findInstalledVersion } from '../installed-version.js';
+import { asHint } from '../seriousness.js';
+import { retired, type DeadKey } from './retired-table.js';
+
+export function findRetiredSettings(
+  { use: { project } }: LintedFiles,
+  hosts: LintedHosts | undefined,
+): readonly Diagnostic[] {
+  const { all, system } = project.files;
+  const config = all.config();
+  const { file } = config;
+  if (file === undefined || findHome(config) === undefined) return [];
+  const locate = (section: string, key?: string): Span => {
+    const source = readSource(system, file.path).value ?? fileStart(system, file.path).source;
+    return { ...startOf(source), ...(source.text !== '' && file.locate(section, key)) };
+  };
+  const ofKeys = retired.deadKeys
+    .filter(({ successor }) => !hasDefault(file, successor))
+    .flatMap((dead) =>
+      dead.sections
+        .filter((section) => file.lookUp(section, dead.key) !== undefined)
+        .map((section) =>
+          reportKey(dead, section, locate(section, dead.key), findInstalledVersion(project, hosts)),
+        ),
+    );
+  const ofSections = retired.deadSections
+    .filter((section) => file.listKeys(section).some((key) => !hasDefault(file, key)))
+    .map((section) => reportSection(file, section, locate(section)));
+  const deprecated = retired.settings.flatMap(({ key, values, subject, droppedBy, help }) => {
+    const value = config.get({ type: 'string', env: [], ini: [`defaults.${key}`] })?.value;
+    if (value === undefined || values?.includes(value) === false) return [];
+    const message = `${droppedBy} drops ${subject}`;
+    return diagnostic('lint/deprecated', locate('defaults', key), message, { help });
+  });
+  return [...ofKeys, ...ofSections, ...deprecated];
+}
+
+function hasDefault(file: ConfigFile, key: string): boolean {
+  return file.lookUp('defaults', key) !== undefined;
+}
+
+/** It is only a hint while the installed `version` reads the key. */
+function reportKey(
+  { key, successor, since }: DeadKey,
+  section: string,
+  span: Span,
+  version: string | undefined,
+): Diagnostic {
+  const help = `write \`${successor}\`${section === 'defaults' ? '' : ' below `[defaults]`'}`;
+  const report = (message: string): Diagnostic =>
+    diagnostic('lint/dead-setting', span, message, { help });
+  if (since === undefined)
+    return report(`Ansible ignores \`${key}\`: in this file, the setting has another name`);
+  const message = `ansible-core 2.${since} and later ignore \`${key}\``;
+  const isStillRead = minorOf(version ?? '') < since;
+  return isStillRead
+    ? asHint(report(`${message}, although the installed ${version ?? ''} reads it`))
+    : report(message);
+}
+
+function reportSection(file: ConfigFile, section: string, span: Span): Diagnostic {
+  // Ansible refuses a file that repeats a section.
+  const help = file.locate('defaults') ? 'move its lines to `[defaults]`' : 'write `[defaults]`';
+  const message = `Ansible ignores the section \`[${section}]\`, and all settings in it`;
+  return diagnostic('lint/dead-setting', span, message, { help });
+}

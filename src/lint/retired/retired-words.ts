@@ -1,0 +1,18 @@
+/**
+ * Finds what `retired-table.ts` lists: the settings and variables that a newer Ansible drops.
+ * Conditions in `{{ }}` are found by `../conditions/broken-conditions.ts`, which knows their types.
+ */
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import type { LintedFiles, ProjectInputs } from '../inputs.js';
+import { findRetiredSettings } from './retired-settings.js';
+import { findRetiredVariables } from './retired-variables.js';
+
+export function findRetiredWords(
+  files: LintedFiles,
+  { hosts }: Partial<ProjectInputs>,
+): readonly Foldable[] {
+  return [
+    ...findRetiredSettings(files, hosts).map((diagnostic) => ({ diagnostic })),
+    ...findRetiredVariables(files, hosts),
+  ];
+}

@@ -1,0 +1,101 @@
+/**
+ * Runs the rules that `records/` lists, and treats all findings alike: comments silence them, then the
+ * settings give them their levels, and then those with one cause are folded.
+ * If one mistake breaks two rules, only the finding that names the cause is reported. The other stays if it is
+ * an error, if its level is higher, or if the first is turned off. A comment that silences the first hides the
+ * other only if that is a hint. A finding in an installed role gets other advice (`installed-advice.ts`).
+ */
+import type { Steps } from '../base/data/steps.js';
+import { secretsOf } from '../base/diagnostics/conceal.js';
+import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
+import { foldFindings } from '../base/diagnostics/folding.js';
+import type { Span } from '../base/source/source.js';
+import { applyLevels } from './apply-levels.js';
+import { plain, type Finding, type RuleFinding } from './finding.js';
+import { adviseOnInstalled, adviseOnInstalledWinner } from './installed-advice.js';
+import { lintRules } from './records/all-records.js';
+import type { LintInputs, LintRule } from './rule.js';
+import { levelUnreadSource, type LintSettings } from './settings.js';
+import { createSilencer } from './silencer.js';
+import { createElsewhereTest } from './unchecked-comments.js';
+import { reviseAnsibleWarnings } from './written/ansible-warnings.js';
+import { withoutSecretHosts } from './written/assigned-secrets.js';
+
+export interface RunOptions {
+  readonly settings: LintSettings;
+  readonly realPath: (path: string) => string;
+  /** The warnings from reading the inventory. They count as findings. */
+  readonly earlier?: readonly Diagnostic[];
+  /** What the caller prints together with the findings. It has its levels already. */
+  readonly printed?: readonly Diagnostic[];
+}
+
+/** The findings of a run before they are folded. */
+export interface Unfolded {
+  readonly findings: readonly RuleFinding[];
+  /** The parts of files that no excerpt may show. */
+  readonly secrets: readonly Span[];
+}
+
+export function* runRules(inputs: LintInputs, options: RunOptions): Steps<Finding[]> {
+  const { findings, secrets } = yield* collectFindings(inputs, options, lintRules);
+  const fixes = new Map(findings.map(({ diagnostic, fix }) => [diagnostic, fix]));
+  const folded = foldFindings(findings);
+  const foldedFixes = folded.map((finding) => fixes.get(finding));
+  const hosts = inputs.hosts?.inventory.listHosts() ?? [];
+  return withoutSecretHosts(folded, hosts).map((shown, index) => ({
+    diagnostic:
+      secrets.length === 0 ? shown : { ...shown, secrets: [...(shown.secrets ?? []), secrets] },
+    fix: foldedFixes[index],
+  }));
+}
+
+/** Runs `rules`, and applies the comments and levels. */
+export function* collectFindings(
+  inputs: LintInputs,
+  { settings, realPath, earlier = [], printed = [] }: RunOptions,
+  rules: readonly LintRule[],
+): Steps<Unfolded> {
+  const ofTyped: RuleFinding[] = [];
+  const ofProject: RuleFinding[] = earlier.map(plain);
+  for (const { needs, find } of rules) {
+    for (const finding of find(inputs)) {
+      if (finding === undefined) yield undefined;
+      else (needs.includes('typed') ? ofTyped : ofProject).push(finding);
+    }
+    yield undefined;
+  }
+  const resolution = inputs.typed?.resolution;
+  const { files } = inputs;
+  const commented = files === undefined ? [] : [...files.scanned, ...files.scanTasks()];
+  const silencer = createSilencer(realPath, commented, {
+    ...resolution?.silencing,
+    sources: resolution?.loaded.workspace.documents.map(({ source }) => source) ?? [],
+  });
+  const asInstalled = (finding: RuleFinding): RuleFinding | undefined =>
+    files && adviseOnInstalled(files.use.project, finding);
+  const reported = [
+    // For these, the editor offers to add the comment.
+    ...silencer.filter(ofTyped).map((finding) => asInstalled(finding) ?? finding),
+    // A comment for one of Ansible's warnings also silences the findings that stand for it.
+    ...silencer
+      .filter(reviseAnsibleWarnings(silencer.filter(ofProject), inputs))
+      .map(
+        (finding) =>
+          asInstalled(finding) ??
+          silencer.advise(files ? adviseOnInstalledWinner(files.use.project, finding) : finding),
+      ),
+  ];
+  const ofSettings = [
+    ...silencer
+      .checkComments(createElsewhereTest(inputs))
+      .map((finding) => asInstalled(finding) ?? finding),
+    ...settings.diagnostics.map(plain),
+  ];
+  const unreadSources = inputs.hosts?.inventory.unreadSources ?? [];
+  const levelled = [
+    ...unreadSources.flatMap((error) => levelUnreadSource(error, settings)).map(plain),
+    ...applyLevels<RuleFinding>([...reported, ...ofSettings], settings, printed),
+  ];
+  return { findings: levelled, secrets: secretsOf(ofProject.map(({ diagnostic }) => diagnostic)) };
+}

@@ -1,0 +1,94 @@
+/**
+ * Finds hosts with the same address and port. They are probably one machine with two names, on
+ * which every play runs twice. Ignores the local machine, hosts behind different jump hosts, and
+ * addresses set by a tag or the inventory, which are meant for several hosts.
+ * It covers SSH, WinRM and PSRP.
+ */
+import { diagnostic } from '../base/diagnostics/diagnostic.js';
+import { usesSsh } from '../inventory/model/connection.js';
+import { isDisabled } from '../inventory/model/disabled-hosts.js';
+import { connectionIn, publicText } from '../inventory/resolve/connection-settings.js';
+import { ownValues, receivedValues } from '../inventory/resolve/received-values.js';
+import type { ResolvedHost } from '../inventory/resolve/resolve.js';
+import { groupedBy } from '../base/data/grouped-by.js';
+import { textOf } from '../inventory/model/read.js';
+import { plain, type Finding } from './finding.js';
+import type { Linted } from './linted.js';
+
+export function findSameAddresses({ resolution }: Linted): Finding[] {
+  // A replacement may take the address of a disabled host.
+  const enabled = resolution.resolved.hosts.filter(({ host }) => !isDisabled(host));
+  const candidates = groupedBy(enabled, ownAddress);
+  const findings: Finding[] = [];
+  for (const [address, hosts] of candidates) {
+    if (hosts.length < 2) continue;
+    for (const [, duplicates] of groupedBy(hosts, connectionKey))
+      if (duplicates.length > 1) findings.push(findingOf(address, duplicates));
+  }
+  return findings;
+}
+
+function findingOf(address: string, hosts: readonly ResolvedHost[]): Finding {
+  const [first, second, ...rest] = hosts.map(({ host }) => host);
+  if (first === undefined || second === undefined) throw new Error('expected at least two hosts');
+  const names = hosts.slice(0, 3).map(({ host }) => `\`${host.name}\``);
+  const hostList =
+    rest.length === 0
+      ? names.join(' and ')
+      : `${names.join(', ')}${rest.length > 1 ? ` and ${rest.length - 1} more` : ''}`;
+  const related = [first, ...rest]
+    .filter(({ definition }) => definition !== second.definition)
+    .map((host) => ({ span: host.definition.name, message: `\`${host.name}\` is defined here` }));
+  return plain(
+    diagnostic(
+      'lint/same-address',
+      second.definition.name,
+      `hosts ${hostList} have the same address \`${address}\``,
+      { related, help: 'remove one of the hosts, or correct the address' },
+    ),
+  );
+}
+
+/** The address set for this host itself, or else its name; undefined if it cannot be compared. */
+function ownAddress(resolvedHost: ResolvedHost): string | undefined {
+  const { name, definition } = resolvedHost.host;
+  const address = connectionIn(receivedValues(resolvedHost)).get('address');
+  if (address === undefined) return comparable(name);
+  const isOwn =
+    [...ownValues(resolvedHost).values()].some(
+      ({ start, source }) => start === address.start && source === address.source,
+    ) || definition.vars?.entries.some(({ value }) => value === address) === true;
+  return isOwn ? comparable(publicText(address)) : undefined;
+}
+
+function comparable(address: string | undefined): string | undefined {
+  if (address === undefined) return undefined;
+  const plainAddress = canonicalAddress(address.toLowerCase().replace(/\.$/, ''));
+  return /^(?:localhost|127\.|::1$|0\.0\.0\.0$)/.test(plainAddress) || plainAddress === ''
+    ? undefined
+    : plainAddress;
+}
+
+/** Converts an IPv6 address to its canonical form. Other addresses are returned unchanged. */
+function canonicalAddress(address: string): string {
+  const url = `http://[${address}]`;
+  return address.includes(':') && URL.canParse(url) ? new URL(url).hostname.slice(1, -1) : address;
+}
+
+/**
+ * Returns a key for how the host is reached: protocol, port and ssh arguments. Returns undefined
+ * for other connection types, whose addresses are not comparable.
+ */
+function connectionKey(host: ResolvedHost): string | undefined {
+  const connection = connectionIn(receivedValues(host));
+  const { plugin, chosenBy } = connection;
+  if (plugin === 'local' || plugin === 'other') return undefined;
+  const port = connection.get('port');
+  const number = port === undefined ? '22' : publicText(port);
+  if (number === undefined || (chosenBy !== undefined && publicText(chosenBy) === undefined))
+    return undefined;
+  const sshArguments = (['sshArgs', 'commonArgs', 'extraArgs'] as const).map((setting) =>
+    textOf(connection.get(setting)),
+  );
+  return [usesSsh(plugin) ? 'ssh' : plugin, number, ...sshArguments].join(' ');
+}

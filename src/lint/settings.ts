@@ -1,0 +1,144 @@
+/**
+ * Reads `ansible.lint`, which sets the level of each code or turns it off. It is read directly from
+ * the entry file's syntax tree, so that other commands do not pay for it. `ansible.cfg` sets levels
+ * for both kinds of inventory.
+ */
+import { codes, findCode, type Code, type Severity } from '../base/diagnostics/codes.js';
+import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
+import { isLintCode, isAnyLintCode } from '../base/diagnostics/lint-codes.js';
+import type { Help } from '../base/diagnostics/suggestion.js';
+import type { Workspace } from '../inventory/load/load.js';
+import { suggestName, unknownNameHelp } from '../formats/yaml/advice.js';
+import { findEntry, type Entry, type Node } from '../formats/yaml/node.js';
+import { fileStart } from '../ansible/ask/log-diagnostics.js';
+import type { System } from '../base/platform/system.js';
+import { type Span, startOf } from '../base/source/source.js';
+import { readAnsibleConfig } from '../formats/ansible-config/read-config.js';
+import { readSource } from '../inventory/load/read-source.js';
+
+export type LintLevel = Severity | 'off';
+
+export interface LintSettings {
+  /** Returns the configured level of a code, or undefined to use its default severity. */
+  readonly levelOf: (code: Code) => LintLevel | undefined;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The inventory's levels win over those in `configured`. */
+export function readSettings(
+  { documents: [entry] }: Workspace,
+  configured?: LintSettings,
+): LintSettings {
+  const levels = new Map<string, LintLevel>();
+  const diagnostics: Diagnostic[] = [];
+  for (const setting of entriesIn(entry?.root)) {
+    const level = levelFrom(setting.value);
+    const code = findCode(setting.key);
+    if (code === undefined || !isLintCode(code)) diagnostics.push(unknownCode(setting, code));
+    else if (level !== undefined) levels.set(code, level);
+  }
+  return {
+    levelOf: (code) => levels.get(code) ?? configured?.levelOf(code),
+    diagnostics: [...(configured?.diagnostics ?? []), ...diagnostics],
+  };
+}
+
+export const configSection = 'inventory_script_lint';
+
+/** Reads the levels in the `ansible.cfg` that Ansible would use. */
+export function readConfiguredLevels(system: System): LintSettings {
+  const { file } = readAnsibleConfig(system);
+  const levels = new Map<string, LintLevel>();
+  const diagnostics: Diagnostic[] = [];
+  for (const key of file?.listKeys(configSection) ?? []) {
+    const text = file?.lookUp(configSection, key)?.replace(/\s+#.*/s, '') ?? '';
+    const [code, level] = [findCode(key), parseLevel(text)];
+    const report = (message: string, help: Help | undefined): void => {
+      const span = locateKey(system, file?.path ?? '', key);
+      diagnostics.push(diagnostic('lint/unknown-code', span, message, { help }));
+    };
+    if (code === undefined || !isAnyLintCode(code))
+      report(`\`${key}\` is not a code of \`lint\``, suggestedCode(key, isAnyLintCode));
+    else if (level === undefined)
+      report(`\`${text}\` is not a level`, 'write `off`, `hint`, `warning` or `error`');
+    else levels.set(code, level);
+  }
+  return { levelOf: (code) => levels.get(code), diagnostics };
+}
+
+function locateKey(system: System, path: string, key: string): Span {
+  const source = readSource(system, path).value ?? fileStart(system, path).source;
+  const start = source.text.toLowerCase().indexOf(key, source.text.indexOf(`[${configSection}]`));
+  return start < 0 ? startOf(source) : { source, start, end: start + key.length };
+}
+
+/** The diagnostic with the severity set in the inventory; undefined if it is off. */
+export function withLintLevel(
+  original: Diagnostic,
+  settings: LintSettings,
+): Diagnostic | undefined {
+  const level = original.severity === 'error' ? undefined : settings.levelOf(original.code);
+  if (level === 'off') return undefined;
+  return level === undefined ? original : { ...original, severity: level };
+}
+
+/** The only error whose level can be lowered. No comment hides it, so that nobody misses the decision. */
+export function levelUnreadSource(error: Diagnostic, { levelOf }: LintSettings): Diagnostic | [] {
+  const severity = levelOf(error.code) ?? error.severity;
+  if (severity !== 'error') return severity === 'off' ? [] : { ...error, severity };
+  const advice = `to let the check pass without it, set \`${error.code} = hint\` below \`[${configSection}]\` in ansible.cfg`;
+  return { ...error, help: error.help === undefined ? advice : `${error.help}; ${advice}` };
+}
+
+function entriesIn(root: Node | undefined): readonly Entry[] {
+  const ansible = root?.kind === 'map' ? findEntry(root, 'ansible')?.value : undefined;
+  const settings = ansible?.kind === 'map' ? findEntry(ansible, 'lint')?.value : undefined;
+  return settings?.kind === 'map' ? settings.entries : [];
+}
+
+/** Accepts `false` too, because Ansible's YAML loader reads an unquoted `off` as a boolean. */
+function levelFrom(node: Node): LintLevel | undefined {
+  if (node.kind === 'bool') return node.value ? undefined : 'off';
+  return node.kind === 'string' ? parseLevel(node.value) : undefined;
+}
+
+function parseLevel(text: string): LintLevel | undefined {
+  return text === 'off' || text === 'hint' || text === 'warning' || text === 'error'
+    ? text
+    : undefined;
+}
+
+function unknownCode(entry: Entry, code: Code | undefined): Diagnostic {
+  const { key } = entry;
+  if (code !== undefined) {
+    const isError = codes[code].severity === 'error';
+    return diagnostic(
+      'lint/unknown-code',
+      entry,
+      `\`${key}\` is ${isError ? 'an error' : 'a warning from `validate`'}, not a lint rule`,
+      {
+        help: isError
+          ? 'remove it; the severity of errors cannot be changed'
+          : `silence it where it is reported: \`# inventory-script: ignore ${key}\``,
+      },
+    );
+  }
+  return diagnostic('lint/unknown-code', entry, `unknown code \`${key}\``, {
+    help: suggestedCode(key, isLintCode),
+  });
+}
+
+/**
+ * Suggests a similar code among those that pass `isCandidate`. `name` may omit a prefix such as
+ * `lint/`.
+ */
+export function suggestedCode(
+  name: string,
+  isCandidate: (code: Code) => boolean,
+): Help | undefined {
+  const candidates = (Object.keys(codes) as Code[]).filter(isCandidate);
+  const bare = candidates.find((code) => code.split('/')[1] === name);
+  return bare === undefined
+    ? (unknownNameHelp(name, candidates) ?? 'see `docs/codes.md` for all codes')
+    : suggestName(name, bare, { isCertain: true });
+}

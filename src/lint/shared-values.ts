@@ -1,0 +1,69 @@
+/**
+ * Finds large inventories whose hosts share most of their values. Their plays would start much
+ * sooner through the inventory plugin. Generates the output for the script and for the plugin to
+ * compare the sizes.
+ */
+import { emitListChunks, type ListChunk } from '../ansible/output/list.js';
+import { emitForPlugin } from '../ansible/output/plugin-output.js';
+import { diagnostic } from '../base/diagnostics/diagnostic.js';
+import { findEntry } from '../formats/yaml/node.js';
+import { startOf, type Span } from '../base/source/source.js';
+import { plain, type Finding } from './finding.js';
+import type { Linted } from './linted.js';
+import type { ResolvedInventory } from '../inventory/resolve/resolved-host.js';
+
+/** Ansible reads smaller outputs quickly enough. */
+const minOutputBytes = 5_000_000;
+/** How much output to generate between two pauses. */
+const bytesPerStep = 250_000;
+
+export function* findSharedValues(linted: Linted): Generator<Finding | undefined> {
+  const span = settingSpan(linted);
+  const waste = yield* describeWaste(linted.resolution.resolved, () => linted.usesPlugin());
+  if (span === undefined || waste === undefined) return;
+  yield plain(
+    diagnostic('lint/shared-values', span, waste, {
+      help: 'run `inventory-script init --plugin` where your plays run, so that Ansible reads each value once through the inventory plugin',
+    }),
+  );
+}
+
+/** Pauses now and then, and returns a sentence with both sizes if the plugin is worth setting up. */
+export function* describeWaste(
+  resolved: ResolvedInventory,
+  usesPlugin: () => boolean,
+): Generator<undefined, string | undefined> {
+  const { variables, groupVariables } = resolved.inventory.ansible;
+  if (variables === 'groups' || groupVariables !== undefined) return undefined;
+  const currentSize = yield* measure(emitListChunks(resolved, false));
+  if (currentSize < minOutputBytes || usesPlugin()) return undefined;
+  const sharedSize = yield* measure(emitForPlugin(resolved));
+  return sharedSize * 2 >= currentSize
+    ? undefined
+    : `the output for Ansible is ${megabytes(currentSize)}, mostly values that hosts share; it could be ${megabytes(sharedSize)}`;
+}
+
+/** Counts the bytes of an output. */
+function* measure(chunks: Iterable<ListChunk>): Generator<undefined, number> {
+  let size = 0;
+  let nextPause = bytesPerStep;
+  for (const { text } of chunks) {
+    size += Buffer.byteLength(text);
+    if (size < nextPause) continue;
+    nextPause = size + bytesPerStep;
+    yield undefined;
+  }
+  return size;
+}
+
+/** The section with the settings for Ansible, or else that of the hosts. */
+function settingSpan({ resolution }: Linted): Span | undefined {
+  const { inventory, workspace } = resolution.loaded;
+  const document = workspace.documents.find(({ source }) => source.path === inventory.path);
+  if (document?.root?.kind !== 'map') return document && startOf(document.source);
+  return findEntry(document.root, 'ansible') ?? findEntry(document.root, 'hosts');
+}
+
+function megabytes(bytes: number): string {
+  return `${Math.max(0.1, bytes / 1e6).toFixed(1)} MB`;
+}

@@ -1,0 +1,97 @@
+/**
+ * Applies the ignore comments of inventories and variables files. A finding about a whole file or folder is
+ * silenced by a comment anywhere in it. So is a syntax error, whose place may be inside a value.
+ */
+import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
+import { overlapTest } from '../base/source/ranges.js';
+import { type Span, type Source, isNowhere } from '../base/source/source.js';
+import {
+  readIgnoreComments,
+  withoutSilenced,
+  type IgnoreComment,
+} from '../formats/yaml/ignore-comments.js';
+import { checkIgnoreComments, withSilencingHelp } from './silencing.js';
+import type { LintedFile } from './written/scanned-file.js';
+import { pathAndParents } from '../base/source/path-and-parents.js';
+import { oncePerObject, memo } from '../base/data/memo.js';
+import type { Silencing } from '../inventory/resolve/add-warnings.js';
+import type { RuleFinding } from './finding.js';
+
+export interface Silencer {
+  /** Returns the findings that no comment silences. */
+  filter(findings: readonly RuleFinding[]): readonly RuleFinding[];
+  /** Adds to a warning how to silence it. */
+  readonly advise: (finding: RuleFinding) => RuleFinding;
+  /** Reports the comments that are invalid, or have silenced nothing so far. */
+  checkComments(mayBeUsedElsewhere: (code: Span) => boolean): readonly RuleFinding[];
+}
+
+/** The files of a typed inventory, their comments, and those that `validate` has used. */
+interface TypedComments extends Partial<Silencing> {
+  readonly sources: readonly Source[];
+}
+
+/** Findings and files may reach one file through different links. */
+export function createSilencer(
+  findTarget: (path: string) => string,
+  files: readonly LintedFile[],
+  typed: TypedComments,
+): Silencer {
+  const realPath = oncePerObject(({ path }: Source) => findTarget(path));
+  const sources = new Map(files.map(({ root: { source } }) => [realPath(source), source]));
+  const takingComments = new Set(
+    [...sources.keys(), ...typed.sources.map(realPath)].flatMap((path) =>
+      path.endsWith('.json') ? [] : pathAndParents(path),
+    ),
+  );
+  const inFiles = files.flatMap(listIgnoreComments);
+  const comments = [...(typed.comments ?? []), ...inFiles];
+  const named = new Map<string, Span[]>();
+  for (const ignored of inFiles.flatMap((comment) => comment.named))
+    for (const path of pathAndParents(realPath(ignored.source)))
+      memo(named, `${ignored.name} ${path}`, () => []).push(ignored);
+  const used = new Set<Span>(typed.used);
+  const isSilencedWhole = ({ code, span, severity }: Diagnostic): boolean => {
+    if (!isAboutFile(code, span) || isNowhere(span) || severity === 'error') return false;
+    const matches = named.get(`${code} ${realPath(span.source)}`) ?? [];
+    for (const match of matches) used.add(match);
+    return matches.length > 0;
+  };
+  const relocate = ({ span, ...finding }: Diagnostic): Diagnostic => ({
+    ...finding,
+    span: { ...span, source: sources.get(realPath(span.source)) ?? span.source },
+  });
+  const filter: Silencer['filter'] = (findings) =>
+    withoutSilenced(findings, ({ diagnostic }) => relocate(diagnostic), comments, used).filter(
+      ({ diagnostic }) => !isSilencedWhole(diagnostic),
+    );
+  const takesComment = (span: Span): boolean =>
+    !isNowhere(span) && takingComments.has(realPath(span.source));
+  return {
+    filter,
+    advise: (finding) => ({
+      ...finding,
+      diagnostic: withSilencingHelp(finding.diagnostic, takesComment(finding.diagnostic.span)),
+    }),
+    checkComments: (mayBeUsedElsewhere) =>
+      filter([
+        ...checkIgnoreComments(typed.comments ?? [], used, mayBeUsedElsewhere),
+        // `--fix` edits only typed inventories.
+        ...checkIgnoreComments(inFiles, used, mayBeUsedElsewhere).map(({ diagnostic }) => ({
+          diagnostic,
+        })),
+      ]),
+  };
+}
+
+function isAboutFile(code: Diagnostic['code'], span: Span): boolean {
+  return span.end === 0 || code === 'lint/broken-file';
+}
+
+function listIgnoreComments({ root: { source }, comments }: LintedFile): readonly IgnoreComment[] {
+  if (!source.text.includes('inventory-script:')) return [];
+  const overlaps = overlapTest(
+    comments.map(({ offset, text }) => ({ source, start: offset, end: offset + text.length })),
+  );
+  return readIgnoreComments(source, (start) => overlaps({ source, start, end: start + 1 }));
+}

@@ -1,0 +1,62 @@
+/** Finds the Jinja that cannot be parsed. It asks whether a play gets to a text only if that has an error. */
+import { isGoAt, withoutQuotedWords } from '../../analysis/templates/syntax-errors.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { classifyName } from '../../base/secrecy/secret-names.js';
+import { wordSpan } from '../../base/source/word-span.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import type { SyntaxCheck, TemplateForm } from '../../formats/jinja/template-files.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { isThirdParty } from '../plays/third-party.js';
+import { checkMerge } from './damaged-templates.js';
+import type { JinjaText } from './jinja-texts.js';
+import { listParsedJinja } from './parsed-jinja.js';
+
+export function findBrokenJinja(
+  files: LintedFiles,
+  { hosts }: { readonly hosts?: LintedHosts | undefined },
+): readonly Foldable[] {
+  const { project } = files.use;
+  const extensions =
+    project.files.all.config().get(settings.DEFAULT_JINJA2_EXTENSIONS)?.value ?? [];
+  const findings = new Map<string, Foldable>();
+  for (const parsed of listParsedJinja(files, hosts)) {
+    const { text, error } = parsed;
+    if (error === undefined) continue;
+    const { source, start } = text.span;
+    const key = `${project.files.system.realPath(source.path)}:${start}`;
+    if (findings.has(key) || (error.isUnknownStatement && extensions.length > 0)) continue;
+    if (!isThirdParty(project, source.path) && text.usage.isReached())
+      findings.set(key, { diagnostic: report(text, error), yieldsTo: checkMerge(parsed) });
+  }
+  return [...findings.values()];
+}
+
+type ParseError = NonNullable<SyntaxCheck['error']>;
+
+const nouns: Readonly<Record<TemplateForm, string>> = {
+  file: 'template',
+  value: 'value',
+  expression: 'expression',
+};
+
+function report(text: JinjaText, { message, offset }: ParseError): Diagnostic {
+  const { value, form, keys = [] } = text;
+  const lead = `Jinja cannot parse this ${nouns[form]}`;
+  const asText =
+    form === 'file'
+      ? 'put it between `{% raw %}` and `{% endraw %}`'
+      : 'mark the value as `!unsafe`';
+  const help =
+    form === 'expression' ? 'correct it' : `correct it; if this is plain text, ${asText}`;
+  // The cause and its column would show a part of a password.
+  if (keys.some((key) => classifyName(key)))
+    return diagnostic('lint/broken-jinja', text.span, lead, { help });
+  const start = Math.min(offset, value.trimEnd().length - 1);
+  const span = wordSpan(text, { start, end: start + 1 });
+  return isGoAt(value, start)
+    ? diagnostic('lint/broken-jinja', span, `${lead}: it looks like a Go template`, {
+        help: asText,
+      })
+    : diagnostic('lint/broken-jinja', span, `${lead}: ${withoutQuotedWords(message)}`, { help });
+}

@@ -1,0 +1,60 @@
+/** A text that Ansible may pass to Jinja, and how to get such texts from a YAML value or a file. */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { codeOfFile, noOptions } from '../../analysis/questions/names/read-text.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import type { Task } from '../../analysis/playbooks/tasks.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Spanned } from '../../base/source/source.js';
+import type { Node, Entry } from '../../formats/yaml/node.js';
+import type { Place } from '../../analysis/playbooks/locate-files.js';
+import type { TemplateForm, TemplateOptions } from '../../formats/jinja/template-files.js';
+
+/** Where a text is evaluated. */
+export interface Usage {
+  /** The places from which it looks for the templates that it names. */
+  readonly listPlaces: () => readonly Place[];
+  /** Whether a play gets to it. This is costly, so ask only about a text with an error. */
+  readonly isReached: () => boolean;
+  /** The task that has the text, or that renders its file. */
+  readonly task?: Task;
+}
+
+export interface JinjaText extends Spanned<string> {
+  readonly form: TemplateForm;
+  readonly options: TemplateOptions;
+  readonly usage: Usage;
+  /** The keys that lead to a value. They tell whether it is a password. */
+  readonly keys?: readonly string[];
+}
+
+/** The templates in the value of an entry. Keys, `!unsafe` strings and the values of a vault are none. */
+export function listValueTexts(
+  { key, value }: Pick<Entry, 'key' | 'value'>,
+  usage: Usage,
+): readonly JinjaText[] {
+  const texts: JinjaText[] = [];
+  const walked = new Set<Node>();
+  const walk = (node: Node, keys: readonly string[]): void => {
+    if (walked.has(node)) return;
+    walked.add(node);
+    if (node.kind === 'list') for (const item of node.items) walk(item, keys);
+    if (node.kind === 'map')
+      for (const entry of node.entries) walk(entry.value, [...keys, entry.key]);
+    if (node.kind === 'string' && holdsTemplate(node.value) && !isSensitive(node))
+      texts.push({ value: node.value, span: node, form: 'value', options: noOptions, usage, keys });
+  };
+  walk(value, [key]);
+  return texts;
+}
+
+/** The text of a template file, unless it cannot be read. */
+export function readTemplate(
+  { files }: Project,
+  path: string,
+  options: TemplateOptions,
+  usage: Usage,
+): readonly JinjaText[] {
+  const source = files.readIf(path, (text) => !isVaultText(text));
+  return source === undefined ? [] : [{ ...codeOfFile(source, options), options, usage }];
+}

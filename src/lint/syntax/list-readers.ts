@@ -1,0 +1,63 @@
+/** The expressions of a template that must give a list: what a `for` loops over, and what a filter for lists gets. */
+import { listBoundNames } from '../../analysis/questions/names/read-statements.js';
+import { shortName } from '../../formats/jinja/expressions.js';
+import {
+  walkExpressions,
+  walkStatements,
+  type JinjaNode,
+  type JinjaStatement,
+} from '../../formats/jinja/template-files.js';
+
+export interface ListRead {
+  readonly operand: JinjaNode;
+  /** `for`, or the name of the filter. */
+  readonly reader: string;
+}
+
+/** These filters take lists as arguments too. */
+const combiningFilters: ReadonlySet<string> = new Set(
+  'difference intersect product symmetric_difference union zip zip_longest'.split(' '),
+);
+
+/** Filters that are as useful for text, such as `length`, are left out. */
+const listFilters: ReadonlySet<string> = new Set([
+  ...combiningFilters,
+  ...`batch first flatten groupby items2dict join last list map max min random reject rejectattr select selectattr
+  shuffle sort subelements sum unique`.split(/\s+/),
+]);
+
+/** An operand that uses a name which the template itself sets is left out. */
+export function listListReads(statements: readonly JinjaStatement[]): readonly ListRead[] {
+  const reads: ListRead[] = [];
+  const locals = listBoundNames(statements);
+  walkStatements(statements, (outer) => {
+    if (outer.type === 'for') reads.push({ operand: outer.iterable, reader: 'for' });
+  });
+  walkExpressions(statements, (node) => {
+    if (node.type !== 'filter') return;
+    const reader = shortName(node.name);
+    if (listFilters.has(reader)) reads.push({ operand: node.value, reader });
+    if (combiningFilters.has(reader))
+      for (const operand of node.args.positional) reads.push({ operand, reader });
+  });
+  return reads
+    .flatMap(({ operand, reader }) =>
+      listSummands(operand).map((summand) => ({ operand: summand, reader })),
+    )
+    .filter(({ operand }) => !locals.has(findBase(operand) ?? ''));
+}
+
+/** Each side of `a + b` must be a list if the sum is. */
+export function listSummands(node: JinjaNode): readonly JinjaNode[] {
+  return node.type === 'binary' && node.operator === '+'
+    ? [node.left, node.right].flatMap(listSummands)
+    : [node];
+}
+
+/** The variable that an expression such as `shop.ports | default([])` starts with. */
+function findBase(node: JinjaNode): string | undefined {
+  if (node.type === 'attribute' || node.type === 'item') return findBase(node.object);
+  if (node.type === 'filter') return findBase(node.value);
+  if (node.type === 'conditional') return findBase(node.then);
+  return node.type === 'name' ? node.name : undefined;
+}

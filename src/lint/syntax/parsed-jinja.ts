@@ -1,0 +1,125 @@
+/**
+ * All Jinja of a project, parsed once for the rules that read it: the templates that a task, service or lookup reaches,
+ * conditions and arguments, and the variables that are loaded. A text that several plays use may be listed several times.
+ */
+import { dirname } from 'node:path';
+import { noOptions, parseCode } from '../../analysis/questions/names/read-text.js';
+import { locate } from '../../analysis/playbooks/locate-files.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { hasFixedText, toPattern } from '../../analysis/playbooks/name-pattern.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once, memo } from '../../base/data/memo.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import type { Span } from '../../base/source/source.js';
+import { wordSpan } from '../../base/source/word-span.js';
+import type { TextRange } from '../../formats/jinja/scan-jinja.js';
+import type { SyntaxCheck, TemplateOptions } from '../../formats/jinja/template-files.js';
+import { serviceFiles } from '../../inventory/model/service-files.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
+import { listTaskTexts } from './task-texts.js';
+import { listLoadedVariables, listVariableTexts } from './variable-texts.js';
+
+/** Equal texts share their `statements`. */
+export interface ParsedJinja extends SyntaxCheck {
+  readonly text: JinjaText;
+}
+
+const parsedByFiles = new WeakMap<LintedFiles, readonly ParsedJinja[]>();
+
+export function listParsedJinja(
+  files: LintedFiles,
+  hosts: LintedHosts | undefined,
+): readonly ParsedJinja[] {
+  return memo(parsedByFiles, files, () => parseAll(files.use.project, listTexts(files, hosts)));
+}
+
+/** The place in the file of a part of an expression. It is the whole text if YAML has folded or escaped that part. */
+export function spanOfPart({ text, headerLength }: ParsedJinja, { start, end }: TextRange): Span {
+  return wordSpan(text, { start: start + headerLength, end: end + headerLength });
+}
+
+function listTexts(files: LintedFiles, hosts: LintedHosts | undefined): JinjaText[] {
+  const { project } = files.use;
+  const ofTasks = listTaskTexts(project);
+  const variables = [...ofTasks.variables, ...listLoadedVariables(files, hosts)];
+  const byFile = once(() =>
+    groupedBy(texts, ({ span }) => project.files.system.realPath(span.source.path)),
+  );
+  const isEvaluated = ({ source, start }: Span): boolean =>
+    (byFile().get(project.files.system.realPath(source.path)) ?? []).some(
+      ({ span, usage }) => span.start <= start && start < span.end && usage.isReached(),
+    );
+  const texts: JinjaText[] = [
+    ...ofTasks.texts,
+    ...listVariableTexts(files, variables, isEvaluated),
+    ...(hosts ? listServiceTexts(project, hosts) : []),
+  ];
+  return texts;
+}
+
+/** Appends the templates that texts name to `texts`, and parses them too. */
+function parseAll(project: Project, texts: JinjaText[]): readonly ParsedJinja[] {
+  const parsed: ParsedJinja[] = [];
+  const checks = new Map<string, Map<string, SyntaxCheck>>();
+  const namers = new Map<string, Usage[]>();
+  const follow = (path: string, options: TemplateOptions, namer: Usage): void => {
+    memo(namers, [path, ...options].join('\n'), () => {
+      const usages: Usage[] = [];
+      pushAll(
+        texts,
+        readTemplate(project, path, options, { ...namer, isReached: testAny(usages) }),
+      );
+      return usages;
+    }).push(namer);
+  };
+  for (const text of texts) {
+    const { value, form, options, usage, span } = text;
+    const ofForm = memo(
+      checks,
+      [form, ...options].join('\n'),
+      () => new Map<string, SyntaxCheck>(),
+    );
+    const check = memo(ofForm, value, () => parseCode(text));
+    parsed.push({ ...check, text });
+    for (const inner of check.named.filter(({ name }) =>
+      hasFixedText(toPattern(name.replace(/\.j2$/, ''))),
+    ))
+      for (const place of usage.listPlaces())
+        for (const path of locate({ ...place, file: span.source.path }, 'templates', inner.name)
+          .paths)
+          follow(path, inner.options, usage);
+  }
+  return parsed;
+}
+
+/** Returns a test for whether any of the usages is reached. It ends even if templates include each other. */
+function testAny(usages: readonly Usage[]): () => boolean {
+  let answer: boolean | undefined;
+  return () => {
+    if (answer !== undefined) return answer;
+    answer = false;
+    return (answer = usages.some(({ isReached }) => isReached()));
+  };
+}
+
+/** The templates of the services that some host gets. */
+function listServiceTexts(project: Project, { resolved }: LintedHosts): readonly JinjaText[] {
+  const assigned = [...new Set(resolved.hosts.map(({ services }) => services))].flat();
+  const templates = [...new Set(assigned.map(({ service }) => service))].flatMap(({ components }) =>
+    serviceFiles(components).flatMap(({ config }) => config.template ?? []),
+  );
+  return templates.flatMap(({ file, inline, isLiteral, source }) => {
+    const listPlaces: Usage['listPlaces'] = () =>
+      [source.path, resolved.inventory.path].map((path) => ({
+        project,
+        folder: project.openFolder(dirname(path)),
+        file: path,
+      }));
+    const usage = { listPlaces, isReached: () => true };
+    if (file)
+      return readTemplate(project, pathFrom(file.span.source, file.value), noOptions, usage);
+    return inline && !isLiteral ? { ...inline, form: 'file', options: noOptions, usage } : [];
+  });
+}

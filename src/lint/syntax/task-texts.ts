@@ -1,0 +1,170 @@
+/** The Jinja of plays and tasks: their conditions, keywords and arguments, and the files that `template` renders. */
+import { basename } from 'node:path';
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { readDelimiters } from '../../analysis/questions/names/read-renderings.js';
+import { noOptions } from '../../analysis/questions/names/read-text.js';
+import { listRounds, otherHost, type Step } from '../../analysis/questions/plays/steps.js';
+import { indexPossibleSteps } from '../../analysis/questions/plays/written-scopes.js';
+import { itemsOf, textOf, mapsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import { listSpellings, locate } from '../../analysis/playbooks/locate-files.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { hasFixedText, toPattern, isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { keyOfFiles, listTasks, type PlacedTask } from '../../analysis/playbooks/scope-files.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { taskSections } from '../../analysis/playbooks/tasks.js';
+import { nodeOf } from '../../analysis/playbooks/value.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node, MapNode } from '../../formats/yaml/node.js';
+import { checkSyntax } from '../../formats/jinja/template-files.js';
+import { listValueTexts, readTemplate, type JinjaText, type Usage } from './jinja-texts.js';
+import type { Variable } from './variable-texts.js';
+
+export interface TaskTexts {
+  readonly texts: readonly JinjaText[];
+  /** The `vars` of tasks and blocks. Ansible evaluates a variable only if something reads it. */
+  readonly variables: readonly Variable[];
+}
+
+const conditionKeys: ReadonlySet<string> = new Set([
+  'when',
+  'changed_when',
+  'failed_when',
+  'until',
+]);
+
+/** These keys hold tasks or variables, or a name, whose errors Ansible ignores. */
+const skippedKeys: ReadonlySet<string> = new Set([
+  ...taskSections,
+  'block',
+  'rescue',
+  'always',
+  'roles',
+  'vars',
+  'name',
+  'listen',
+]);
+
+export function listTaskTexts(project: Project): TaskTexts {
+  const texts: JinjaText[] = [];
+  const variables: Variable[] = [];
+  const scopes = project.plays.flatMap((play) => contentsOf(project, play).scopes);
+  const fixedSources = new Set<string>();
+  for (const alike of groupedBy(scopes, keyOfFiles).values()) {
+    const [{ play, use }] = alike;
+    const place = { project, folder: play.folder, role: use?.role, file: play.node.source.path };
+    const always = { listPlaces: () => [place], isReached: () => true };
+    if (use === undefined) pushAll(texts, listInOwner(play.node, always));
+    for (const scope of alike)
+      if (scope.use?.how === 'roles' || scope.use?.how === 'dependency')
+        pushAll(texts, listInConditions(nodeAt(scope.use.node, 'when'), always));
+    const seen = new Set<Node>();
+    for (const task of listTasks(project, alike[0], () => true)) {
+      const listSteps = once(() =>
+        [...new Set(alike.map((scope) => scope.play))].flatMap(
+          (each) => indexPossibleSteps(project, each, task.place.file).get(task.node) ?? [],
+        ),
+      );
+      const usage = {
+        listPlaces: () => [task.place],
+        isReached: () => listSteps().length > 0,
+        task,
+      };
+      for (const owner of [...task.blocks, task.node].filter((node) => !seen.has(node))) {
+        seen.add(owner);
+        pushAll(texts, listInOwner(owner, usage));
+        for (const { entries } of mapsOf(nodeAt(owner, 'vars')))
+          for (const entry of entries) variables.push({ name: entry.key, entry, usage });
+      }
+      if (task.action === 'assert')
+        pushAll(texts, listInConditions(nodeAt(task.args, 'that'), usage));
+      fixedSources.add(basename(textOf(nodeAt(task.args, 'src')) ?? ''));
+      if (task.action === 'template') pushAll(texts, listRendered(task, listSteps, fixedSources));
+    }
+  }
+  return { texts, variables };
+}
+
+/** The texts in the keywords and arguments of a play, a block or a task. */
+export function listInOwner(owner: MapNode, usage: Usage): readonly JinjaText[] {
+  return owner.entries.flatMap(({ key, value }) => {
+    if (skippedKeys.has(key)) return [];
+    if (conditionKeys.has(key)) return listInConditions(value, usage);
+    // Ansible removes the backslashes in `msg="{{ a | default(\"b\") }}"` before Jinja sees them.
+    if (value.kind === 'string' && value.value.includes('=') && /\\["']/.test(value.value))
+      return [];
+    const shown = shortPluginName(key) === 'debug' ? findShown(value) : undefined;
+    if (shown !== undefined) return listInConditions(shown, usage);
+    return listValueTexts({ key, value }, usage).filter(({ keys = [] }) => keys[1] !== 'that');
+  });
+}
+
+/** The expression of `debug: var=…`. */
+function findShown(args: Node): Node | undefined {
+  if (args.kind !== 'string') return nodeAt(args, 'var');
+  const name = /(?:^| )var=([\w.]+)(?: |$)/.exec(args.value)?.[1];
+  return name === undefined ? undefined : { ...args, value: name };
+}
+
+export function listInConditions(conditions: Node | undefined, usage: Usage): readonly JinjaText[] {
+  return itemsOf(conditions).flatMap((span) => {
+    if (span.kind !== 'string' || span.value.trim() === '' || isSensitive(span)) return [];
+    // Before 2.19, Ansible renders a condition with `{{ }}` first, so it need not be an expression yet.
+    const isTemplate =
+      holdsTemplate(span.value) &&
+      checkSyntax(span.value, 'expression', noOptions).error !== undefined;
+    const form = isTemplate ? 'value' : 'expression';
+    return { value: span.value, span, form, options: noOptions, usage };
+  });
+}
+
+/**
+ * The files that a `template` task may render. If only a run knows its `src`, these are the files that fit
+ * it, except the `fixedSources`, which another task may copy, or render with other delimiters.
+ */
+function listRendered(
+  task: PlacedTask,
+  listSteps: () => readonly Step[],
+  fixedSources: ReadonlySet<string>,
+): readonly JinjaText[] {
+  const { place, args } = task;
+  const src = nodeAt(args, 'src');
+  const written = textOf(src);
+  if (src === undefined || written === undefined) return [];
+  const listNames = once(() =>
+    listSteps()
+      .flatMap((step) => listRounds(step, otherHost))
+      .map((round) => textOf(nodeOf(round.evaluate(src)))),
+  );
+  const options = readDelimiters(args.entries);
+  return listSpellings(written, task).flatMap((spelling) => {
+    const pattern = spelling.replaceAll('*', '{{ _ }}');
+    return locate(place, 'templates', pattern).paths.flatMap((path) => {
+      const mayBeChosen = (): boolean =>
+        (path.endsWith('.j2') || hasFixedText(toPattern(pattern))) &&
+        !fixedSources.has(basename(path));
+      const leadsHere = (name: string | undefined): boolean =>
+        name === undefined ? mayBeChosen() : locate(place, 'templates', name).paths[0] === path;
+      const isReached = (): boolean =>
+        !listSteps().some(hasDefaultDelimiters) &&
+        (isTemplated(written) ? listNames().some(leadsHere) : listSteps().length > 0);
+      return readTemplate(place.project, path, options, {
+        listPlaces: () => [place],
+        isReached,
+        task,
+      });
+    });
+  });
+}
+
+/** Whether `module_defaults` may give a task other delimiters. */
+function hasDefaultDelimiters({ play, scope, node }: Step): boolean {
+  const defaults = [play.node, ...scope.keywords, node].flatMap(
+    (owner) => nodeAt(owner, 'module_defaults') ?? [],
+  );
+  return stringsIn(defaults, true).some((key) => key.endsWith('_start_string'));
+}

@@ -1,0 +1,108 @@
+/** Finds the filters and tests that do not exist, also where `map` or `select` gets their name as text. */
+import { itemsOf } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { checkName, openVocabulary } from '../../analysis/vocabulary/check-name.js';
+import { isForOtherVersion } from '../../analysis/vocabulary/version-guards.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { TextRange } from '../../formats/jinja/scan-jinja.js';
+import {
+  checkSyntax,
+  walkExpressions,
+  type JinjaNode,
+  type JinjaStatement,
+} from '../../formats/jinja/template-files.js';
+import type { LintedFiles, ProjectInputs } from '../inputs.js';
+import { findInstalledVersion } from '../installed-version.js';
+import { listCheckedTasks } from '../plays/checked-tasks.js';
+import { reportWrongWord } from '../wrong-words.js';
+import type { Usage } from './jinja-texts.js';
+import { listParsedJinja, spanOfPart, type ParsedJinja } from './parsed-jinja.js';
+import { listInConditions, listInOwner } from './task-texts.js';
+
+interface NamedPlugin extends TextRange {
+  readonly kind: 'filter' | 'test';
+  readonly name: string;
+}
+
+export function findUnknownFilters(
+  files: LintedFiles,
+  { hosts }: Partial<ProjectInputs>,
+): readonly Foldable[] {
+  const { project } = files.use;
+  const vocabulary = openVocabulary(project, findInstalledVersion(project, hosts));
+  const listWrong = oncePerObject((statements: readonly JinjaStatement[]) =>
+    listPlugins(statements).flatMap((plugin) => {
+      const wrong = checkName(vocabulary, plugin.kind, plugin.name);
+      return wrong === undefined ? [] : { plugin, wrong };
+    }),
+  );
+  const findings = new Map<string, Foldable>();
+  for (const parsed of [...listParsedJinja(files, hosts), ...parseUnusedTasks(project)]) {
+    const { text, statements } = parsed;
+    for (const { plugin, wrong } of mayNamePlugin(text.value) ? listWrong(statements) : []) {
+      // A file that no task certainly renders may only be copied.
+      if (text.form === 'file' && !text.usage.isReached()) continue;
+      const span = spanOfPart(parsed, plugin);
+      const place = text.form === 'file' ? text.usage.task?.node : span;
+      if (place !== undefined && isForOtherVersion(project, wrong, place)) continue;
+      const key = `${project.files.system.realPath(span.source.path)}:${span.start} ${wrong.word}`;
+      memo(findings, key, () => ({ diagnostic: reportWrongWord(wrong, span) }));
+    }
+  }
+  return [...findings.values()];
+}
+
+function mayNamePlugin(text: string): boolean {
+  return /\||\bis\b|\bfilter\b/.test(text);
+}
+
+const nowhere: Usage = { listPlaces: () => [], isReached: () => false };
+
+/** The Jinja in the tasks of the roles and files that no known play uses. */
+function parseUnusedTasks(project: Project): readonly ParsedJinja[] {
+  const tasks = listCheckedTasks(project).flatMap((list) => (list.isUsed ? [] : list.tasks));
+  const owners = new Set(tasks.flatMap(({ blocks, node }) => [...blocks, node]));
+  const assertions = tasks.flatMap(({ action, args }) =>
+    action === 'assert' ? itemsOf(nodeAt(args, 'that')) : [],
+  );
+  return [
+    ...[...owners].flatMap((owner) => listInOwner(owner, nowhere)),
+    ...assertions.flatMap((assertion) => listInConditions(assertion, nowhere)),
+  ]
+    .filter(({ value }) => mayNamePlugin(value))
+    .map((text) => ({ ...checkSyntax(text.value, text.form, text.options), text }));
+}
+
+/** The filters that take the name of a filter or test, and the position of that argument. */
+const namingFilters: ReadonlyMap<string, readonly [NamedPlugin['kind'], number]> = new Map([
+  ['map', ['filter', 0]],
+  ['select', ['test', 0]],
+  ['reject', ['test', 0]],
+  ['selectattr', ['test', 1]],
+  ['rejectattr', ['test', 1]],
+]);
+
+function listPlugins(statements: readonly JinjaStatement[]): readonly NamedPlugin[] {
+  const plugins: NamedPlugin[] = [];
+  walkExpressions(statements, (node) => {
+    if (node.type !== 'filter' && node.type !== 'test') return;
+    plugins.push({ kind: node.type, name: node.name, ...node.nameSpan });
+    const inArgument =
+      node.type === 'filter' ? findNamed(node.name, node.args.positional) : undefined;
+    if (inArgument !== undefined) plugins.push(inArgument);
+  });
+  return plugins;
+}
+
+function findNamed(filter: string, args: readonly JinjaNode[]): NamedPlugin | undefined {
+  const [kind, position = 0] = namingFilters.get(shortPluginName(filter)) ?? [];
+  const argument = args[position];
+  if (kind === undefined || argument?.type !== 'constant') return undefined;
+  const { value, start, end } = argument;
+  return typeof value === 'string' && /^[\w.]+$/.test(value)
+    ? { kind, name: value, start: start + 1, end: end - 1 }
+    : undefined;
+}

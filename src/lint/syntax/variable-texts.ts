@@ -1,0 +1,80 @@
+/** The Jinja in variables. It counts if the variable is loaded, and if something that runs reads it. */
+import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+import { isCertain, findWrittenUses } from '../../analysis/questions/uses.js';
+import { listRoles } from '../../analysis/playbooks/all-files.js';
+import { mapsOf } from '../../analysis/playbooks/fields.js';
+import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
+import type { Place } from '../../analysis/playbooks/locate-files.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Source, Span } from '../../base/source/source.js';
+import type { Entry } from '../../formats/yaml/node.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { listTemplated } from '../templates/templated-values.js';
+import { listValueTexts, type Usage, type JinjaText } from './jinja-texts.js';
+
+export interface Variable {
+  /** Its name in Ansible. */
+  readonly name: string;
+  readonly entry: Entry;
+  /** Here, `isReached` says whether the variable is loaded. */
+  readonly usage: Usage;
+}
+
+/** The variables of the inventory, of plays and roles, and of the files that they load. */
+export function listLoadedVariables(
+  files: LintedFiles,
+  hosts: LintedHosts | undefined,
+): readonly Variable[] {
+  const { project } = files.use;
+  const { below, above } = listPossibleVars(project);
+  const included = new Set(listNamedFiles(project).flatMap(({ paths }) => paths));
+  const maps = new Set([
+    ...[...below, ...above, ...(hosts ? [] : files.listLayers())].map(({ vars }) => vars),
+    ...[...included].flatMap((path) => mapsOf(project.files.parseIf(path).root)),
+  ]);
+  const placesOf = oncePerObject(({ path }: Source) => listReadingPlaces(project, path));
+  const toVariable = (name: string, entry: Entry, isReached: () => boolean): Variable => ({
+    name,
+    entry,
+    usage: { listPlaces: () => placesOf(entry.source), isReached },
+  });
+  return [
+    ...[...maps].flatMap(({ entries }) =>
+      entries.map((entry) => toVariable(entry.key, entry, () => true)),
+    ),
+    ...(hosts ? listTemplated(hosts).values : []).map(({ name, entry, listHosts }) =>
+      toVariable(name, entry, () => listHosts().length > 0),
+    ),
+  ];
+}
+
+/** A lookup in the variables of a role searches that role. In other variables, it searches beside the playbooks. */
+function listReadingPlaces(project: Project, file: string): readonly Place[] {
+  const role = listRoles(project).installed.find(({ path }) => isWithin(path, file));
+  const folders = new Set(project.plays.map(({ folder }) => folder));
+  return [...folders].map((folder) => ({ project, folder, role, file }));
+}
+
+/** `isEvaluated` says whether a play gets to a place in the project, which may be in another variable. */
+export function listVariableTexts(
+  { use, sources }: LintedFiles,
+  variables: readonly Variable[],
+  isEvaluated: (span: Span) => boolean,
+): readonly JinjaText[] {
+  const answers = new Map<string, boolean>();
+  const isRead = (name: string): boolean =>
+    memo(answers, name, () => {
+      // Variables may read each other in a circle.
+      answers.set(name, false);
+      // Ansible itself reads its settings.
+      if (name.startsWith('ansible_')) return true;
+      return findWrittenUses(use.project, name, sources).some(
+        (read) => isCertain(read) && isEvaluated(read.span),
+      );
+    });
+  return variables.flatMap(({ name, entry, usage }) =>
+    listValueTexts(entry, { ...usage, isReached: () => usage.isReached() && isRead(name) }),
+  );
+}

@@ -1,0 +1,136 @@
+/**
+ * Finds values of the inventory that need a variable which nothing sets for a host. It may come from `-e`,
+ * so a warning needs a sign of a mistake: another environment sets it, or a similar variable is never read.
+ * A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is reported
+ * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
+ */
+import { isGiven } from '../../analysis/questions/given-names.js';
+import { listReadsOfValue } from '../../analysis/questions/names/reads.js';
+import { listDefinitions, sortSetters } from '../../analysis/questions/names/setters.js';
+import {
+  findSettingSource,
+  hiddenValueTester,
+  isPassed,
+} from '../../analysis/questions/names/unseen-setters.js';
+import { openPlays } from '../../analysis/questions/plays/open-plays.js';
+import { findFirstRead } from '../../analysis/playbooks/reads.js';
+import { listNeeded, type NeededVariable } from '../../analysis/templates/needed-variables.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { someNames } from '../../base/text/some-names.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
+import type { HostLayers } from '../play-views.js';
+import { scopeViewer } from '../plays/scope-views.js';
+import { asHint } from '../seriousness.js';
+import { openMistakeSigns, type Sign } from './mistake-signs.js';
+import { listTemplated, type TemplatedValue } from './templated-values.js';
+
+interface Need extends NeededVariable {
+  readonly value: TemplatedValue;
+}
+
+/** A need with the hosts that lack its variable. */
+interface Lack extends Need {
+  readonly hosts: readonly HostLayers[];
+  /** True if other hosts with the value have it. */
+  readonly worksElsewhere: boolean;
+}
+
+export function findUndefinedVariables(
+  files: LintedFiles,
+  linted: LintedHosts,
+): readonly Foldable[] {
+  const { use, folders, sources } = files;
+  const { project } = use;
+  const { values, findWinner, isSetForAll } = listTemplated(linted);
+  const needs = values.flatMap((value) =>
+    listNeeded(value.entry.value).flatMap((need) => (need.isOptional ? [] : { ...need, value })),
+  );
+  const mayBeHidden = hiddenValueTester(use, openPlays(project, linted.inventory, linted.resolved));
+  const findSign = openMistakeSigns(files, linted, mayBeHidden);
+  const homes = once(() =>
+    [...folders, ...sources].map(({ path }) => project.files.system.realPath(path)),
+  );
+  const listViews = once(() => [...scopeViewer(project, linted)()]);
+  const isRead = ({ value, hosts }: Lack): boolean => {
+    const lacking = new Set(hosts);
+    return listViews().some(
+      ({ scope, certain }) =>
+        certain.some((host) => lacking.has(host)) && findFirstRead(project, scope, value.name),
+    );
+  };
+  const toLack = (need: Need): readonly Lack[] => {
+    const all = need.value.listHosts();
+    const hosts = all.filter((host) => findWinner(host, need.name) === undefined);
+    return hosts.length === 0
+      ? []
+      : [{ ...need, hosts, worksElsewhere: hosts.length < all.length }];
+  };
+  const check = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
+    const setters = sortSetters(listDefinitions({ project, sources }, name), use, homes());
+    const isInSource = linted.gaps.some((gap) => gap.mayChangeKnownHosts && gap.mayName(name));
+    if (isInSource || setters.ofRun.length > 0 || isPassed(project, name)) return [];
+    const findSource = ({ hosts }: Lack): string | undefined =>
+      findSettingSource(linted.gaps, hosts, setters.ofInventory)?.label;
+    for (const lack of lacks) {
+      const sign = findSign(lack, setters.ofOtherEnvironments);
+      if (sign === undefined) continue;
+      const isHidden = lack.hosts.some(mayBeHidden);
+      return { diagnostic: weigh(report(lack, lacks, sign), findSource(lack), isHidden) };
+    }
+    // A default for all hosts may well need a variable that only those have which read it.
+    const certain = lacks
+      .filter((lack) => findSource(lack) === undefined)
+      .map((lack) => ({ ...lack, hosts: lack.hosts.filter((host) => !mayBeHidden(host)) }))
+      .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isRead(lack)));
+    return certain[0] ? toHint(name, report(certain[0], certain, undefined)) : [];
+  };
+  const open = needs.filter(
+    (need) => !isGiven(need.name) && !isSetForAll(need.name) && isUnguarded(need),
+  );
+  return [...groupedBy(open.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
+    check(name, lacks),
+  );
+}
+
+function isUnguarded({ name, value }: Need): boolean {
+  return listReadsOfValue(value.entry.value).some(
+    (read) => read.name === name && read.guard.kind === 'none',
+  );
+}
+
+const maxRelated = 3;
+
+function report(lack: Lack, all: readonly Lack[], sign: Sign | undefined): Diagnostic {
+  const { name, value, hosts, locate } = lack;
+  const names = [...new Set(hosts.map((host) => host.name))];
+  const others = all.filter((other) => other.value.name !== value.name).slice(0, maxRelated);
+  const message = `\`${value.name}\` needs \`${name}\`, which nothing sets for ${someNames(names)}`;
+  return diagnostic('lint/undefined-variable', locate(), message, {
+    help: sign?.help ?? 'set it, or pass it with `-e`',
+    related: [
+      ...(sign ? [sign.place] : []),
+      ...others.map((other) => ({
+        span: other.locate(),
+        message: `\`${other.value.name}\` needs it too`,
+      })),
+    ],
+  });
+}
+
+/** `unread` names a source of the inventory that may set the variable. */
+function weigh(finding: Diagnostic, unread: string | undefined, isHidden: boolean): Diagnostic {
+  const doubt = unread ?? (isHidden ? 'a file that was not read' : undefined);
+  const doubted = doubt
+    ? { ...finding, message: `${finding.message}, unless ${doubt} does` }
+    : finding;
+  return unread === undefined ? doubted : asHint(doubted);
+}
+
+function toHint(name: string, finding: Diagnostic): Foldable {
+  const describe = (names: readonly string[]): string =>
+    `values in this file need ${someNames(names)}, which nothing sets for some of their hosts`;
+  return { diagnostic: asHint(finding), fold: { key: finding.span.source.path, name, describe } };
+}

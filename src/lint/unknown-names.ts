@@ -1,0 +1,144 @@
+/**
+ * Finds unknown names in expressions. These are variables that no layer sets, and strings that can
+ * never match in a comparison. Checks comparisons with a host's tags, services, groups or name, and
+ * with variables whose type lists the allowed values.
+ */
+import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
+import { builtInVariables } from '../inventory/expr/built-in-variables.js';
+import { comparedNames, type ComparedName } from '../inventory/expr/compared-names.js';
+import { scanJinja } from '../formats/jinja/scan-jinja.js';
+import { definitionPrefix } from '../inventory/model/definition-variable.js';
+import {
+  constructedGroup,
+  serviceGroup,
+  tagGroup,
+  variableName,
+} from '../inventory/model/safe-name.js';
+import { asWord, nearestName, unknownNameHelp } from '../formats/yaml/advice.js';
+import { groupedBy } from '../base/data/grouped-by.js';
+import { memo } from '../base/data/memo.js';
+import { wordSpan } from '../base/source/word-span.js';
+import type { Spanned } from '../base/source/source.js';
+import { declaredTypeAt, listedStrings } from '../inventory/types/type-at.js';
+import { plain, type Finding } from './finding.js';
+import { hasHosts, inventoryOf, type Linted } from './linted.js';
+import { variableLayers } from '../inventory/model/variable-layers.js';
+
+export function findUnknownNames(linted: Linted): Finding[] {
+  const { ansible } = inventoryOf(linted);
+  const { loaded, diagnostics, silencing } = linted.resolution;
+  if (!loaded.workspace.complete) return [];
+  const expressions = [
+    ...[...ansible.compose, ...ansible.groups].map(({ expression }) => expression),
+    ...ansible.keyedGroups.map(({ key }) => key),
+  ];
+  // `validate` already reports a variable that makes an expression fail.
+  const reported = groupedBy(silencing?.unfiltered ?? diagnostics, ({ span }) =>
+    linted.locationKey(span),
+  );
+  return expressions
+    .flatMap((expression) => unknownNamesIn(expression, linted))
+    .map((finding) => ({
+      ...plain(finding),
+      explainedBy: reported.get(linted.locationKey(finding.span)) ?? [],
+    }));
+}
+
+/** A diagnostic for each unknown name in an expression. */
+export function unknownNamesIn(expression: Spanned<string>, linted: Linted): Diagnostic[] {
+  const strings = comparedNames(expression).flatMap((compared) => {
+    const { kind, name, span } = compared;
+    const names = namesFor(compared, linted);
+    if (names === undefined || names.has(name)) return [];
+    // Keyed groups are named after values, so they are accepted but never suggested.
+    if (kind === 'group' && linted.resolution.resolved.groups.has(name)) return [];
+    const help = unknownNameHelp(name, names, asWord);
+    return diagnostic('lint/unknown-name', span, `unknown ${kind} \`${name}\` in comparison`, {
+      help,
+    });
+  });
+  return [...strings, ...(hasHosts(linted) ? unknownVariablesIn(expression, linted) : [])];
+}
+
+/**
+ * Reports unknown variables. If the expression handles missing variables, as with `default`, only
+ * names that look like typos are reported.
+ */
+function unknownVariablesIn(expression: Spanned<string>, linted: Linted): Diagnostic[] {
+  const variables = namesOf(linted).variable;
+  const tokens = scanJinja(expression.value, 'expression');
+  const isGuarded = tokens.some(
+    ({ kind, text }) => kind !== 'variable' && /^(?:d|default|(?:un)?defined)$/.test(text),
+  );
+  return tokens.flatMap((token) => {
+    const { kind, text: name } = token;
+    if (
+      kind !== 'variable' ||
+      variables.has(name) ||
+      /^(?:ansible_|vars$)/.test(name) ||
+      name.startsWith(definitionPrefix)
+    )
+      return [];
+    const help = nearestName(name, variables, asWord);
+    if (isGuarded && help === undefined) return [];
+    return diagnostic(
+      'lint/unknown-name',
+      wordSpan(expression, token),
+      `unknown variable \`${name}\` in expression`,
+      {
+        help: help ?? 'set the variable, or declare it in `variables`',
+      },
+    );
+  });
+}
+
+/** Returns the valid names for a comparison, or undefined if any string is valid. */
+function namesFor({ kind, keys }: ComparedName, linted: Linted): ReadonlySet<string> | undefined {
+  if (kind !== 'value') return namesOf(linted)[kind];
+  const strings = listedStrings(
+    declaredTypeAt(linted.resolution.loaded.declarations?.variables.variables ?? [], keys),
+  );
+  return strings && new Set(strings);
+}
+
+type NamesByKind = Readonly<
+  Record<'tag' | 'service' | 'host' | 'group' | 'variable', ReadonlySet<string>>
+>;
+const namesByInventory = new WeakMap<Linted, NamesByKind>();
+
+function namesOf(linted: Linted): NamesByKind {
+  return memo(namesByInventory, linted, collectNames);
+}
+
+function collectNames({ resolution: { loaded } }: Linted): NamesByKind {
+  const { tags, services, hosts, vars, ansible } = loaded.inventory;
+  const layers = new Set([
+    ...vars,
+    ...[...tags.values()].map((tag) => tag.vars),
+    ...variableLayers(loaded.workspace.files),
+    ...hosts.map((host) => host.definition.vars),
+  ]);
+  const variables = [
+    ...[...layers].flatMap((layer) => layer?.entries ?? []).map(({ key }) => key),
+    ...(loaded.declarations?.variables.variables ?? []).map(({ keys: [name] }) => name),
+    ...ansible.compose.map(({ name }) => name),
+  ];
+  return {
+    tag: new Set(tags.keys()),
+    service: new Set(services.keys()),
+    host: new Set(hosts.map(({ name }) => name)),
+    group: new Set([
+      ...[...tags.keys()].map((tag) => tagGroup(tag, ansible)),
+      ...[...services.keys()].flatMap((service) => [
+        serviceGroup(service),
+        serviceGroup(service, 'absent'),
+      ]),
+      ...ansible.groups.map(({ name }) => constructedGroup(name)),
+      'ungrouped',
+    ]),
+    variable: new Set([
+      ...variables.map((name) => variableName(name, ansible)),
+      ...builtInVariables.keys(),
+    ]),
+  };
+}

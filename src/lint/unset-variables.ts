@@ -1,0 +1,59 @@
+/** Finds declared variables that no layer, variables file, transport or expression ever sets. */
+import { once } from '../base/data/memo.js';
+import { diagnostic } from '../base/diagnostics/diagnostic.js';
+import { transportNames } from '../inventory/model/transport-names.js';
+import { variableLayers } from '../inventory/model/variable-layers.js';
+import type { Resolution } from '../inventory/pipeline.js';
+import { findEntry, type Node } from '../formats/yaml/node.js';
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import type { DeclaredVariable } from '../inventory/types/declared-variables.js';
+import { removable, type Finding } from './finding.js';
+import type { ProjectInputs } from './inputs.js';
+import { hasHosts, type Linted } from './linted.js';
+
+export function findUnsetVariables(linted: Linted, { files }: Partial<ProjectInputs>): Finding[] {
+  const declared = linted.resolution.loaded.declarations?.variables.variables ?? [];
+  if (declared.length === 0 || !hasHosts(linted)) return [];
+  const setters = [linted.resolution, ...linted.neighbours.resolutions].map(setterOf);
+  const inFiles = once(() => files?.listLayers() ?? []);
+  setters.push(({ keys }) =>
+    inFiles().some(({ vars, isUnread }) => isUnread === true || sets(vars, keys)),
+  );
+  return declared
+    .filter(
+      (variable) =>
+        !linted.mayBeUsedElsewhere(variable.span) && !setters.some((isSet) => isSet(variable)),
+    )
+    .map(({ name, span }) =>
+      removable(
+        diagnostic('lint/unset-variable', span, `\`${name}\` is declared but never set`, {
+          help: 'remove the declaration, or set the variable',
+        }),
+        `Remove the declaration of \`${name}\``,
+      ),
+    );
+}
+
+function setterOf({ loaded }: Resolution): (variable: DeclaredVariable) => boolean {
+  const { workspace, inventory } = loaded;
+  const layers = variableLayers(workspace.files);
+  const composedNames = new Set(inventory.ansible.compose.map(({ name }) => name));
+  const written = workspace.files.flatMap((file) => [...file.hosts, ...file.amendments]);
+  for (const { transport } of [...written, ...inventory.hosts.map((host) => host.definition)])
+    if (transport !== undefined)
+      for (const name of transportNames(transport).keys()) composedNames.add(name);
+  return ({ keys }) => composedNames.has(keys[0]) || layers.some((layer) => sets(layer, keys));
+}
+
+/** Whether a layer sets a path, or might set it because a parent is a template or is unknown. */
+function sets(layer: Node, keys: readonly string[]): boolean {
+  let node: Node = layer;
+  for (const key of keys) {
+    if (node.kind !== 'map')
+      return node.kind === 'unknown' || (node.kind === 'string' && holdsTemplate(node.value));
+    const entry = findEntry(node, key);
+    if (entry === undefined) return false;
+    node = entry.value;
+  }
+  return node.kind !== 'unset';
+}

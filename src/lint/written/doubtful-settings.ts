@@ -1,0 +1,43 @@
+/** Finds unencrypted secrets in the files in Ansible's own formats, and versions that YAML reads as numbers. */
+import { someNames, agreeing } from '../../base/text/some-names.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { textAt } from '../../base/source/source.js';
+import { checkEntries } from '../doubtful-values.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import type { LintedFiles } from '../inputs.js';
+import { asWarning } from '../seriousness.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+
+const vaultStart = /^\s*=\s*["']*(?:!vault\b|\$ANSIBLE_VAULT;)/;
+
+export function findDoubtfulSettings({ scanned, listLayers }: LintedFiles): readonly Foldable[] {
+  const iniPaths = new Set(
+    scanned.flatMap(({ content, root }) => (content === 'ini' ? root.source.path : [])),
+  );
+  const visited = new Set<Node>();
+  const findings = listLayers().flatMap(({ vars }) => checkEntries(vars, visited));
+  // The hosts of a range share what is written.
+  const places = groupedBy(
+    findings,
+    ({ span, message }) => `${span.source.path} ${span.start} ${message}`,
+  );
+  return [...places.values()].flatMap(([finding]): Foldable | [] => {
+    const { path } = finding.span.source;
+    // `ini-values.ts` knows how to quote a version in INI.
+    if (finding.code !== 'lint/plain-secret')
+      return iniPaths.has(path) ? [] : { diagnostic: asWarning(finding) };
+    // `ini-values.ts` also reports a value that was meant to be encrypted.
+    if (iniPaths.has(path) && vaultStart.test(finding.span.source.text.slice(finding.span.end)))
+      return [];
+    const help = iniPaths.has(path)
+      ? `INI cannot hold an encrypted value: move it to a YAML file in \`group_vars\` or \`host_vars\`, then ${finding.help ?? ''}`
+      : finding.help;
+    const name = textAt(finding.span);
+    const describe = (names: readonly string[]): string =>
+      `${someNames(names)} ${agreeing(names, 'looks like a secret but is', 'look like secrets but are')} not encrypted`;
+    return {
+      diagnostic: { ...finding, ...(help && { help }) },
+      ...(name !== '' && { fold: { key: path, name, describe } }),
+    };
+  });
+}

@@ -1,0 +1,144 @@
+/**
+ * Finds hosts that an INI or YAML inventory lists twice in one group. Ansible silently makes one host of them.
+ * A copy may add variables to a host of a range, of another section or of another file: there, only two values
+ * for one variable are a warning.
+ */
+import { hostsOf, patternOf } from '../../ansible/ask/outline/outline.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import type { Item } from '../../formats/inventory-text/item.js';
+import { hasRange } from '../../inventory/model/host-range.js';
+import type { LintedFiles } from '../inputs.js';
+import { asHint } from '../seriousness.js';
+import { listSections, type Section } from './inventory-lines.js';
+import type { LintedFile } from './scanned-file.js';
+
+/** Two lines of a group that have hosts in common. */
+interface Repeat {
+  readonly group: string;
+  readonly earlier: Item;
+  readonly line: Item;
+  readonly hosts: readonly string[];
+  readonly isAdjacent: boolean;
+}
+
+export function findDuplicateHosts({ scanned }: LintedFiles): readonly Foldable[] {
+  return listFindings(scanned).map(({ group, earlier, line, hosts, finding }) => {
+    const isSameKey =
+      line.form !== 'ini' && line.parent === earlier.parent && line.key === earlier.key;
+    const explainedBy = isSameKey ? [diagnostic('lint/duplicate-key', earlier, '')] : [];
+    const fold = {
+      key: `${group} ${line.source.path}`,
+      name: line.key ?? '',
+      hosts,
+      describe: (_names: readonly string[], all: readonly string[]) => describeCopies(all, group),
+    };
+    return { diagnostic: finding, explainedBy, ...(finding.severity === 'hint' && { fold }) };
+  });
+}
+
+/** The warnings about a later copy of the host that is written, or has a variable, at this place. */
+export function listWarningsOfCopies(
+  scanned: readonly LintedFile[],
+  place: Span,
+): readonly Diagnostic[] {
+  return indexWarnings(scanned).get(identify(place)) ?? [];
+}
+
+const indexWarnings = oncePerObject((scanned: readonly LintedFile[]) => {
+  const index = new Map<string, Diagnostic[]>();
+  for (const { earlier, finding } of listFindings(scanned))
+    for (const item of finding.severity === 'warning' ? [earlier, ...earlier.children] : [])
+      memo(index, identify(item), () => []).push(finding);
+  return index;
+});
+
+function identify({ source, start }: Span): string {
+  return `${start} ${source.path}`;
+}
+
+const listFindings = oncePerObject((scanned: readonly LintedFile[]) =>
+  [...groupedBy(listSections(scanned, 'hosts'), ({ group }) => group).values()].flatMap(checkGroup),
+);
+
+function checkGroup(sections: readonly Section[]): readonly (Repeat & { finding: Diagnostic })[] {
+  const members = new Map<string, Item>();
+  const repeats: Repeat[] = [];
+  for (const { group, lines } of sections)
+    for (const [index, line] of lines.entries()) {
+      const copies = groupedBy(hostsOf(line), (host) => members.get(host));
+      for (const [earlier, hosts] of copies)
+        // A second port is left to `ignored-ports.ts`.
+        if (['', portOf(earlier)].includes(portOf(line)))
+          repeats.push({ group, earlier, line, hosts, isAdjacent: lines[index - 1] === earlier });
+      for (const host of hostsOf(line)) members.set(host, line);
+    }
+  return repeats.map((repeat) => ({ ...repeat, finding: report(repeat, members) }));
+}
+
+function portOf(line: Item): string {
+  return (line.key ?? '').slice(patternOf(line).length);
+}
+
+/** The message does not quote the values, which may be secrets. */
+function report(repeat: Repeat, members: ReadonlyMap<string, Item>): Diagnostic {
+  const { group, earlier, line, hosts, isAdjacent } = repeat;
+  const describe = (result: string, help: string): Diagnostic =>
+    diagnostic('lint/duplicate-host', line, describeCopies(hosts, group) + result, {
+      related: [{ span: spanOf(earlier), message: 'the earlier copy' }],
+      help,
+    });
+  const isRange = [earlier, line].some((item) => hasRange(patternOf(item)));
+  // A host of a range, or of another part of the inventory, is named again to add variables.
+  const mayAdd = isRange || line.parent !== earlier.parent;
+  const different = listDifferences(earlier, line, mayAdd);
+  if (different.length > 0)
+    return describe(
+      `, and the copies differ in ${someNames(different)}`,
+      'if these are two machines, give each its own name; otherwise merge the two',
+    );
+  const next = isAdjacent && !isRange ? countUp(patternOf(line)) : undefined;
+  return next === undefined || members.has(next)
+    ? asHint(describe('', 'remove one copy, unless it adds variables'))
+    : describe(`, and \`${next}\` is missing`, `write \`${next}\`, or remove the line`);
+}
+
+function describeCopies(hosts: readonly string[], group: string): string {
+  return `${someNames(hosts)} ${agreeing(hosts, 'is', 'are')} written twice in group \`${group}\``;
+}
+
+function listDifferences(earlier: Item, line: Item, mayAdd: boolean): readonly string[] {
+  const [before, after] = [readVariables(earlier), readVariables(line)];
+  const names = mayAdd
+    ? [...after.keys()].filter((name) => before.has(name))
+    : [...before.keys(), ...after.keys()];
+  return names.filter((name) => before.get(name) !== after.get(name));
+}
+
+/** Quotes and spaces make no difference. An alias stands for its variables. */
+const readVariables = oncePerObject(({ children, alias }: Item): ReadonlyMap<string, string> => {
+  if (alias !== undefined) return new Map([[`*${alias}`, '']]);
+  return new Map(
+    children.map(({ key = '', source, valueStart, valueEnd }) => [
+      key,
+      source.text.slice(valueStart, valueEnd).replace(/[\s"']/g, ''),
+    ]),
+  );
+});
+
+/** Counts in the first label that has a number, and in the last one of an address. */
+function countUp(host: string): string | undefined {
+  const labels = host.split('.');
+  const index = /^[\d.]+$/.test(host)
+    ? labels.length - 1
+    : labels.findIndex((label) => /\d/.test(label));
+  const parts = labels[index]?.split(/(\d+)/) ?? [];
+  const digits = parts.at(-2);
+  if (digits === undefined) return undefined;
+  const next = String(BigInt(digits) + 1n).padStart(digits.length, '0');
+  return labels.with(index, parts.with(-2, next).join('')).join('.');
+}

@@ -1,0 +1,132 @@
+/** Finds keys that one YAML map, or one host line of an INI file, has twice: in inventories, variables files, plays and tasks. */
+import type { Project } from '../../analysis/playbooks/model.js';
+import { listDistinctScopes, listTaskFiles } from '../../analysis/playbooks/scope-files.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { spanOf, textAt } from '../../base/source/source.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import { subtreeOf, type Item } from '../../formats/inventory-text/item.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { scanYaml } from '../../formats/inventory-text/scan-yaml.js';
+import { parseTaskSources } from '../conditions/written-conditions.js';
+import { isThirdParty } from '../plays/third-party.js';
+import { mayRepeatKey } from './repeated-keys.js';
+import type { LintedFiles } from '../inputs.js';
+import { asHint } from '../seriousness.js';
+import { listWarningsOfCopies } from './duplicate-hosts.js';
+import type { LintedFile } from './scanned-file.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
+
+export function findDuplicateKeys({ scanned, use }: LintedFiles): readonly Foldable[] {
+  return [...scanned, ...scanSuspectTasks(use.project)].flatMap(checkFile).map((finding) => ({
+    diagnostic: finding,
+    explainedBy: finding.severity === 'hint' ? listWarningsOfCopies(scanned, finding.span) : [],
+  }));
+}
+
+/** The playbooks and files of tasks that may have a duplicate. Those of an installed role count if a play uses it. */
+function scanSuspectTasks(project: Project): readonly LintedFile[] {
+  const { system, all } = project.files;
+  const used = once(
+    () =>
+      new Set(
+        listDistinctScopes(project)
+          .flatMap((scope) => listTaskFiles(project, scope))
+          .map((path) => system.realPath(path)),
+      ),
+  );
+  return parseTaskSources(project, mayRepeatKey).flatMap(({ kind, source }) => {
+    const { path } = source;
+    if (kind !== 'list' || all.isUnlocked(path)) return [];
+    if (isThirdParty(project, path) && !used().has(path)) return [];
+    const file = scanYaml(source);
+    return file === undefined ? [] : { ...file, content: 'tasks' as const };
+  });
+}
+
+function checkFile({ root, content }: LintedFile): readonly Diagnostic[] {
+  const maps =
+    content === 'ini' ? root.children.flatMap(({ children }) => children) : subtreeOf(root);
+  return maps.flatMap(({ children }) =>
+    [...groupedBy(children, identifyKey).values()].flatMap((items) =>
+      items
+        .slice(0, -1)
+        .map((item) => reportDuplicate(item, items.at(-1) ?? item, content === 'tasks')),
+    ),
+  );
+}
+
+/** `1` and `"1"` are different keys. Ansible accepts several merge keys. */
+function identifyKey(item: Item): string | undefined {
+  const { key } = item;
+  if (key === undefined || key === '<<') return undefined;
+  return /^(?:[-+.\d~]|(?:true|false|yes|no|on|off|null)$)/i.test(key) ? textAt(item) : key;
+}
+
+const collectTexts = oncePerObject(
+  (item: Item) => new Set(listLeaves(item).map(({ text }) => text)),
+);
+
+/** The keywords that take one value or a list of them. */
+const listKeyword = /^(?:when|changed_when|failed_when|tags|notify|listen)$/;
+
+/** The values of a key in a play or task, without what only differs in spelling, such as `yes` and `true`. */
+const collectMeanings = oncePerObject((item: Item): ReadonlySet<string> => {
+  const isList = listKeyword.test(item.key ?? '') && item.children.length > 0;
+  return new Set(
+    (isList ? item.children : [item]).map(({ source, valueStart, valueEnd }) =>
+      source.text
+        .slice(valueStart, valueEnd)
+        .trim()
+        .replace(/^(["'])([a-z/{][^\\]*)\1$/i, '$2')
+        .replace(/^(?:yes|true|on)$/i, 'true')
+        .replace(/^(?:no|false|off)$/i, 'false'),
+    ),
+  );
+});
+
+function adviseInTasks({ key = '', parent }: Item): string {
+  if (listKeyword.test(key)) return 'put both values into one list, or keep the one that is right';
+  const mayLackDash = key === 'name' && parent?.key === undefined && parent?.form === 'block';
+  return mayLackDash
+    ? 'keep the one that is right, or add the `-` that starts the second entry'
+    : 'keep the one that is right';
+}
+
+function reportDuplicate(first: Item, last: Item, isInTasks: boolean): Diagnostic {
+  const kept = collectTexts(last);
+  const isRepeated =
+    isInTasks && [...collectMeanings(first)].every((value) => collectMeanings(last).has(value));
+  const lost = isRepeated ? [] : listLeaves(first).filter(({ text }) => !kept.has(text));
+  const names = lost.flatMap(({ name }) => name ?? []);
+  const report = (result: string, help: string): Diagnostic =>
+    diagnostic('lint/duplicate-key', first, `\`${first.key ?? ''}\` is written twice${result}`, {
+      related: [{ span: spanOf(last), message: 'Ansible keeps only this one' }],
+      help,
+    });
+  if (subtreeOf(first).some(({ anchor }) => anchor !== undefined))
+    return asHint(report(', and only aliases use the first value', 'rename the first key'));
+  if (lost.length === 0) return asHint(report(', but nothing is lost', 'remove the first one'));
+  return names.length === 0
+    ? report(
+        ', so the first value is lost',
+        isInTasks ? adviseInTasks(first) : 'keep the one that is right',
+      )
+    : report(`, so ${someNames(names)} ${agreeing(names, 'is', 'are')} lost`, 'merge the two');
+}
+
+interface Leaf {
+  /** The path and the value. */
+  readonly text: string;
+  /** The last key of the path. */
+  readonly name: string | undefined;
+}
+
+function listLeaves(item: Item, path: readonly string[] = []): readonly Leaf[] {
+  const { children, source, valueStart, valueEnd } = item;
+  if (children.length > 0 && children.every(({ key }) => key !== undefined))
+    return children.flatMap((child) => listLeaves(child, [...path, child.key ?? '']));
+  const value = source.text.slice(valueStart, valueEnd).trim();
+  if (value === '' && path.length === 0) return [];
+  return [{ text: JSON.stringify([path, value]), name: path.at(-1) }];
+}

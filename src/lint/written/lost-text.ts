@@ -1,0 +1,203 @@
+/**
+ * Finds the values of an INI inventory that lose a part of their text. Ansible splits a host's line as a shell
+ * does, which drops backslashes, quotes and all that follows a `#`. Below `[group:vars]`, it reads a quoted
+ * value as a string of Python, in which `\t` is a tab.
+ * An escape that a shell would need, such as `\$`, is taken as meant. So is a comment after a host.
+ */
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
+import { classifyName } from '../../base/secrecy/secret-names.js';
+import { shellWords } from '../../base/text/shell-words.js';
+import type { Item } from '../../formats/inventory-text/item.js';
+import type { LintedFiles } from '../inputs.js';
+import { mayHoldSecret } from './assigned-secrets.js';
+import { listSections } from './inventory-lines.js';
+
+/** What one value loses. */
+interface Loss {
+  /** Continues a sentence that starts with the name of the variable. */
+  readonly problem: string;
+  readonly remedy: string;
+  /** The value as it has to be written. */
+  readonly corrected: string;
+}
+
+export function findLostText({ scanned }: LintedFiles): readonly Foldable[] {
+  const ini = scanned.filter(({ content }) => content === 'ini');
+  const listLines = (role: 'hosts' | 'vars'): readonly Item[] =>
+    listSections(ini, role).flatMap(({ lines }) => lines);
+  return [
+    ...listLines('hosts').flatMap(checkHostLine),
+    ...listLines('vars').flatMap((item) => report(item, findEscapeInString(item))),
+  ];
+}
+
+function checkHostLine(line: Item): readonly Foldable[] {
+  const last = line.children.at(-1);
+  const cut = findCutText(line);
+  if (last === undefined) return cut === undefined ? [] : reportCutName(line, cut);
+  return line.children.flatMap((item) => {
+    const value = writtenValue(item);
+    return item === last && cut !== undefined && isPartOfValue(item, cut)
+      ? report(item, describeCut(value, cut), cut.lineEnd)
+      : report(item, findLostBackslash(value) ?? findLostQuotes(value) ?? findOddSpace(value));
+  });
+}
+
+function writtenValue({ source, valueStart, valueEnd }: Item): string {
+  return source.text.slice(valueStart, valueEnd).trim();
+}
+
+/** What follows a `#` that has no space before it. */
+interface CutText {
+  /** From the `#` to the next space. */
+  readonly tail: string;
+  /** What the line has after that, up to an ordinary comment. */
+  readonly rest: 'nothing' | 'variables' | 'prose';
+  readonly lineEnd: number;
+}
+
+function findCutText({ source, valueEnd }: Item): CutText | undefined {
+  if (source.text[valueEnd] !== '#') return undefined;
+  const lineBreak = /[\r\n]|$/g;
+  lineBreak.lastIndex = valueEnd;
+  const lineEnd = lineBreak.exec(source.text)?.index ?? valueEnd;
+  const [tail = '', next = '#'] = source.text.slice(valueEnd, lineEnd).trim().split(/\s+/, 2);
+  const rest = /^\w+=/.test(next) ? 'variables' : 'prose';
+  return { tail, rest: next.startsWith('#') ? 'nothing' : rest, lineEnd };
+}
+
+/** False for a comment that only lacks its space, and for a variable that is commented out. */
+function isPartOfValue(item: Item, { tail, rest }: CutText): boolean {
+  const { key = '' } = item;
+  if (/(?<!\\)["']$/.test(writtenValue(item))) return false;
+  if (classifyName(key) !== undefined) return rest !== 'prose' || tail !== '#';
+  if (rest === 'prose' || /^#+[a-z]\w*=/.test(tail)) return false;
+  // An address or a port has no `#`, so only the variables after it can be missed.
+  return !/^ansible_(?:ssh_)?(?:host|port)$/.test(key) || (rest === 'variables' && tail !== '#');
+}
+
+function describeCut(value: string, { tail, rest }: CutText): Loss {
+  const whole = value + tail;
+  return {
+    problem: `ends at \`#\`, which starts a comment${rest === 'variables' ? ', and the variables after it are lost' : ''}`,
+    remedy: 'put the value in quotes',
+    corrected: quoteForShell(readKeepingBackslashes(whole) ?? whole),
+  };
+}
+
+function reportCutName(line: Item, { tail, rest }: CutText): readonly Foldable[] {
+  const isName = rest === 'variables' ? /^#[\w.-]+$/ : /^#\d[\w-]*$/;
+  const { key = '' } = line;
+  if (rest === 'prose' || !isName.test(tail) || key.includes('=')) return [];
+  const message = `the host is named \`${key}\`, because \`#\` starts a comment${rest === 'variables' ? ', and its variables are lost' : ''}`;
+  const help = `write \`${quoteForShell(key + tail)}\`, or choose a name without \`#\``;
+  const forGate = {
+    cause: 'In an INI inventory, `#` starts a comment, so it cuts the name of a host short.',
+  };
+  return [{ diagnostic: diagnostic('lint/lost-text', line, message, { help, forGate }) }];
+}
+
+const quotedOrEscaped = /'[^']*'|"[^"\\]*(?:\\.[^"\\]*)*"|\\(?:\{\{|.)/gsu;
+const needlessEscape = /^\\(?:[\p{L}\p{N}_.%-]|\{\{)/u;
+/** The start of a path of Windows, such as `C:\` or `\\server\share`. */
+const windowsPath = /^(?:[A-Za-z]:\\(?!\\)|\\\\[\w.-]+\\(?!\\))/;
+/** A path whose last backslash escapes the space before the next variable. */
+const swallowedVariable = /(?<=\\) (?=\w+=)/;
+
+function findLostBackslash(value: string): Loss | undefined {
+  if (!value.includes('\\')) return undefined;
+  const remedy = 'put the value in single quotes';
+  const inDoubleQuotes = /^"(\\\\[^"]*)"$/.exec(value)?.[1] ?? '';
+  if (windowsPath.test(inDoubleQuotes)) {
+    const problem = 'loses its first backslash, because two in double quotes stand for one';
+    return { problem, remedy, corrected: quoteForShell(inDoubleQuotes) };
+  }
+  const isPath = windowsPath.test(value);
+  if (!isPath && !value.match(quotedOrEscaped)?.some((piece) => needlessEscape.test(piece)))
+    return undefined;
+  const [path = '', swallowed] = isPath ? value.split(swallowedVariable, 2) : [value];
+  // In a path, only the backslash before a space or a parenthesis is meant as an escape.
+  const meant = isPath ? path.replace(/\\(?=[ ()])|["']/g, '') : readKeepingBackslashes(value);
+  return {
+    problem: `loses each backslash that is not in quotes${swallowed === undefined ? '' : ', and takes in the next variable'}`,
+    remedy,
+    corrected: quoteForShell(meant ?? value),
+  };
+}
+
+/** Undefined if a quote is not closed. */
+function readKeepingBackslashes(word: string): string | undefined {
+  const doubled = word.replace(quotedOrEscaped, (piece) =>
+    needlessEscape.test(piece) ? `\\${piece}` : piece,
+  );
+  return shellWords(doubled)?.[0];
+}
+
+/** Finds a list, map or template whose strings become bare words, as in `['a','b']`. */
+function findLostQuotes(value: string): Loss | undefined {
+  if (!/^[[{]/.test(value) || !/[[{(,:=~]["']/.test(value) || !/[\]}]$/.test(value))
+    return undefined;
+  if (/["']/.test(shellWords(value)?.[0] ?? '"')) return undefined;
+  return {
+    problem: `loses the quotes inside it${value.startsWith('{{') ? '' : ', which changes its type'}`,
+    remedy: 'put the whole value in quotes of the other kind',
+    corrected: quoteForShell(value),
+  };
+}
+
+/** Finds a no-break space or the like before the next variable. Only spaces and tabs end a value. */
+function findOddSpace(value: string): Loss | undefined {
+  const [space] = /[^\S \t](?=\w+=)/.exec(value.replace(quotedOrEscaped, '')) ?? [];
+  if (space === undefined) return undefined;
+  return {
+    problem: 'takes in the next variable, because the space between them is an unusual one',
+    remedy: 'replace it with an ordinary space',
+    corrected: value.replaceAll(space, ' '),
+  };
+}
+
+/** A text may well have `\n` or `\t` on purpose, but not a path of Windows, an account or a password. */
+function findEscapeInString(item: Item): Loss | undefined {
+  const { key = '' } = item;
+  const [, , text = ''] = /^(["'])([^"']*)\1$/.exec(writtenValue(item)) ?? [];
+  const escapes = text.match(/\\./g);
+  if (escapes === null) return undefined;
+  const isLiteral =
+    windowsPath.test(text) ||
+    classifyName(key) === 'secret' ||
+    (/user|account|login|owner|admin|group/i.test(key) && /^[\w. -]+\\[\w. $-]+$/.test(text));
+  const changed = isLiteral ? /[abfnrtvxuUN0-7]/ : /[abfv]/;
+  const isShare = windowsPath.test(text) && text.startsWith('\\');
+  if (!isShare && !escapes.some((escape) => changed.test(escape))) return undefined;
+  return {
+    problem: 'is read as a string of Python, in which a backslash starts an escape',
+    remedy: 'remove the quotes',
+    corrected: text,
+  };
+}
+
+function quoteForShell(text: string): string {
+  return text.includes("'") ? `"${text.replace(/["\\]/g, '\\$&')}"` : `'${text}'`;
+}
+
+/** A longer value is not repeated in the help. */
+const maxQuoted = 120;
+
+/** `end` is where the value may end. A secret is hidden up to there. */
+function report(item: Item, loss: Loss | undefined, end = item.valueEnd): readonly Foldable[] {
+  if (loss === undefined) return [];
+  const { key = '', source, valueStart: start } = item;
+  const { problem, remedy, corrected } = loss;
+  const isSecret = mayHoldSecret(key, corrected);
+  const message = `the value of \`${key}\` ${problem}`;
+  const help = isSecret || corrected.length > maxQuoted ? remedy : `write \`${key}=${corrected}\``;
+  const forGate = { cause: `A value in an INI inventory ${problem}.` };
+  const finding = diagnostic('lint/lost-text', item, message, { help, forGate });
+  return [
+    {
+      diagnostic: isSecret ? { ...finding, secrets: [[{ source, start, end }]] } : finding,
+      fold: { key: `${source.path} ${message} ${help}`, name: key, describe: () => message },
+    },
+  ];
+}

@@ -1,0 +1,127 @@
+/** An INI or YAML file as it is written, for the rules about what Ansible drops or misreads. */
+import { startOf, type Source } from '../../base/source/source.js';
+import { createItem, type ScannedFile } from '../../formats/inventory-text/item.js';
+import { scanIni } from '../../formats/inventory-text/scan-ini.js';
+import { scanYaml } from '../../formats/inventory-text/scan-yaml.js';
+import { Outline } from '../../ansible/ask/outline/outline.js';
+import { allVarsFiles } from '../../ansible/ask/source-files.js';
+import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
+import type { Files } from '../../ansible/files/files.js';
+import { listOrdinaryFiles, type OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { listTaskSources } from '../conditions/written-conditions.js';
+import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { listRoleVarsFiles } from '../../analysis/playbooks/all-files.js';
+import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+import { findVarsParent } from '../../ansible/files/path-kind.js';
+
+export interface LintedFile extends ScannedFile {
+  /** An inventory in one of two formats, a variables file, or a file with plays or tasks. */
+  readonly content: 'ini' | 'yaml' | 'vars' | 'tasks';
+}
+
+/** The files of an ordinary inventory. */
+export function scanInventories(inventory: OpenInventory): readonly LintedFile[] {
+  return listOrdinaryFiles(inventory).flatMap((source) => {
+    const content = classify(source);
+    return (content && scanFile(source, content)) ?? [];
+  });
+}
+
+/** Where the inventories among `scanned` name each group and host. */
+export function outlineInventories(
+  scanned: readonly LintedFile[],
+  groups: ReadonlySet<string>,
+): Outline {
+  const files = scanned.flatMap(({ root, content }) =>
+    content === 'ini' || content === 'yaml' ? { root, content } : [],
+  );
+  return new Outline(files, groups, false);
+}
+
+/** All that Ansible would read from the folders for some group or host. A sample counts if it is in `used`. */
+export function scanVarsFiles(
+  files: Files,
+  folders: readonly VarsFolder[],
+  used: ReadonlySet<string>,
+): readonly LintedFile[] {
+  const paths = allVarsFiles(folders).filter((path) => used.has(path) || !isNotForAnsible(path));
+  return [...groupedBy(paths, (path) => files.system.realPath(path))].flatMap(([target, links]) => {
+    const read = files.read(links.includes(target) ? target : links[0]);
+    return (read.ok ? scanVarsFile(files, read.value) : undefined) ?? [];
+  });
+}
+
+/** Playbooks, files of tasks, the variables files of plays and roles, and `others`, for their ignore comments. */
+export function scanTaskFiles(
+  project: Project,
+  others: readonly Source[] = [],
+): readonly LintedFile[] {
+  const { below, above } = listPossibleVars(project);
+  const ofVars = [...below, ...above]
+    .map(({ vars }) => vars.source)
+    .filter(({ path }) => findVarsParent(project, path) === undefined);
+  const ofRoles = listRoleVarsFiles(project).flatMap(
+    (path) => project.files.readIf(path, () => true) ?? [],
+  );
+  const byPath = groupedBy(
+    [...listTaskSources(project), ...ofVars, ...ofRoles, ...others],
+    ({ path }) => project.files.system.realPath(path),
+  );
+  return [...byPath.values()].map(([source]) =>
+    source.text.includes('inventory-script:')
+      ? (scanFile(source, 'tasks') ?? withCommentLines(source))
+      : withoutItems(source, 'tasks'),
+  );
+}
+
+/** In a file that cannot be parsed, only the comments that have a line of their own are certain. */
+function withCommentLines(source: Source): LintedFile {
+  const comments = Array.from(
+    source.text.matchAll(/^( *)(#.*)/gm),
+    ({ 1: indent = '', 2: text = '', index }) => ({
+      text,
+      offset: index + indent.length,
+      column: indent.length,
+      gap: undefined,
+      hasBlankAbove: false,
+    }),
+  );
+  // Other codes cannot be reported in such a file, so their comments would count as unused.
+  const accepting = comments.filter(({ text }) =>
+    /broken-(?:playbook|file)|not-checked/.test(text),
+  );
+  return { ...withoutItems(source, 'tasks'), comments: accepting };
+}
+
+function withoutItems(source: Source, content: LintedFile['content']): LintedFile {
+  return { content, root: createItem(startOf(source), {}), targets: [], comments: [] };
+}
+
+/**
+ * The rules look for repeated keys, a priority and ignore comments. Most files have none of these, and
+ * get no items: scanning would parse them a second time. Our own parser complains of a repeated key.
+ */
+function scanVarsFile(files: Files, source: Source): LintedFile | undefined {
+  if (files.isUnlocked(source.path)) return undefined;
+  const hasNothing =
+    !/inventory-script:|ansible_group_priority/.test(source.text) &&
+    files.texts.parseTyped(source).diagnostics.length === 0;
+  return hasNothing ? withoutItems(source, 'vars') : scanFile(source, 'vars');
+}
+
+/** Like Ansible, this takes a file for INI unless it is a YAML map. Undefined for a script or TOML. */
+function classify({ path, text }: Source): 'ini' | 'yaml' | undefined {
+  if (/^#!|^\x7fELF/.test(text) || path.endsWith('.toml')) return undefined;
+  const first = /^(?!---)[ \t]*([^\s#;].*)/m.exec(text)?.[1] ?? '';
+  return /^\{|^[^\s=]+:(?:\s|$)/.test(first) ? 'yaml' : 'ini';
+}
+
+/** Undefined for an encrypted file and for invalid YAML. */
+function scanFile(source: Source, content: LintedFile['content']): LintedFile | undefined {
+  if (isVaultText(source.text)) return undefined;
+  const scanned = content === 'ini' ? scanIni(source) : scanYaml(source);
+  return scanned && { ...scanned, content };
+}

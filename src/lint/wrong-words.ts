@@ -1,0 +1,40 @@
+/** The finding for a word that ansible-core does not have. */
+import { adviseOnWord, stateWrongWord } from '../analysis/vocabulary/describe-word.js';
+import type { WrongWord } from '../analysis/vocabulary/model.js';
+import type { Code } from '../base/diagnostics/codes.js';
+import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
+import type { Span } from '../base/source/source.js';
+import { asWord, suggestName } from '../formats/yaml/advice.js';
+
+const outcomes: Readonly<Record<WrongWord['kind'], readonly [Code, effect: string]>> = {
+  module: ['lint/unknown-module', 'a run that loads this task fails'],
+  argument: ['lint/unknown-argument', 'the task fails'],
+  choice: ['lint/unknown-choice', 'the task fails'],
+  filter: ['lint/unknown-filter', 'the expression fails'],
+  test: ['lint/unknown-filter', 'the expression fails'],
+};
+
+export function reportWrongWord(wrong: WrongWord, span: Span): Diagnostic {
+  const { word, intended } = wrong;
+  const [code, effect] = outcomes[wrong.kind];
+  const isLate = wrong.kind === 'argument' && /^(?:copy|template)$/.test(wrong.module);
+  const message = `${stateWrongWord(wrong, { showsValue: true })}, so ${effect}${isLate ? ' whenever it has to write the file' : ''}`;
+  const text = adviseOnWord(wrong);
+  const help = intended ? { ...suggestName(word, intended, { style: asWord }), text } : text;
+  const cause = explainKnownWord(wrong);
+  return diagnostic(code, span, message, {
+    help,
+    forGate: cause === undefined ? undefined : { cause },
+  });
+}
+
+/** The catalogue says that the word does not exist. That is untrue if Ansible has it in another version, or as another kind. */
+function explainKnownWord(wrong: WrongWord): string | undefined {
+  const { kind, history } = wrong;
+  if ('isOfOtherKind' in wrong && wrong.isOfOtherKind)
+    return kind === 'filter' ? 'A test is used as a filter.' : 'A filter is used as a test.';
+  if (history === 'removed') return `The installed ansible-core no longer has this ${kind}.`;
+  return history === 'later'
+    ? `The installed ansible-core does not yet have this ${kind}.`
+    : undefined;
+}

@@ -1,0 +1,90 @@
+/**
+ * Explains which hosts are in an Ansible group, and why: through a tag, a service or an expression.
+ */
+import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
+import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { counted } from '../../base/text/counted.js';
+import { namesText } from '../../base/text/fold-ranges.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { formatLocation, positionAt } from '../../base/source/position.js';
+import type { Span } from '../../base/source/source.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { describeAssigner, describeListing, membershipsOf } from './membership.js';
+
+/** Why a host is in a group, and where that is written. */
+interface GroupReason {
+  readonly text: string;
+  readonly span: Span;
+}
+
+/**
+ * Lists the hosts of a group and its children, grouped by the reason for their membership. The
+ * group must exist. JSON: `{group, members: [{hosts, reason, place}]}`.
+ */
+export function explainGroup(
+  resolved: ResolvedInventory,
+  read: ReadInventory,
+  group: string,
+  asJson: boolean,
+): string {
+  const names = new Set(read.membersOf(group));
+  const { typed, whole } = resolved.merged ?? {};
+  const typedMembers = new Set(typed && readBack(typed).membersOf(group));
+  const merged = new Map(whole?.hosts.map((host) => [host.host.name, host]));
+  const findReason = (host: ResolvedHost): GroupReason => {
+    const other = typedMembers.has(host.host.name) ? undefined : merged.get(host.host.name);
+    if (whole === undefined || other === undefined) return reasonOf(host, resolved, group);
+    // Only the other sources have places here, so a link between typed groups has none.
+    const { text, span } = reasonOf(other, whole, group);
+    return { text, span: span.source.text === '' ? other.host.definition.name : span };
+  };
+  const reasons = resolved.hosts
+    .filter(({ host }) => names.has(host.name))
+    .map((host) => ({ name: host.host.name, ...findReason(host) }));
+  const members = [
+    ...groupedBy(reasons, ({ text, span }) => `${text} ${formatLocation(span)}`).values(),
+  ].map((sameReason) => ({ ...sameReason[0], hosts: sameReason.map(({ name }) => name) }));
+  if (asJson) {
+    const data = members.map(({ hosts, text, span: { source, start } }) => ({
+      hosts,
+      reason: text,
+      place: { file: source.path, ...positionAt(source, start) },
+    }));
+    return `${JSON.stringify({ group, members: data }, undefined, 2)}\n`;
+  }
+  const lines = members.map(
+    ({ hosts, text, span }) => `  ${namesText(hosts, Infinity)}  ${formatLocation(span)}  ${text}`,
+  );
+  return [`${group}: ${counted(names.size, 'host')}`, ...lines]
+    .map((line) => `${escapeControls(line)}\n`)
+    .join('');
+}
+
+function reasonOf(
+  host: ResolvedHost,
+  { inventory, ordinaryGroups }: ResolvedInventory,
+  group: string,
+): GroupReason {
+  const membership =
+    membershipsOf('tags', host, inventory).find(
+      ({ name }) => tagGroup(name, inventory.ansible) === group,
+    ) ??
+    (inventory.ansible.serviceGroups ? membershipsOf('services', host, inventory) : []).find(
+      ({ name, state }) => serviceGroup(name, state === 'absent' ? state : 'present') === group,
+    );
+  if (membership !== undefined) {
+    const { name, state, through, assigner, span } = membership;
+    if (ordinaryGroups !== undefined) return { text: describeListing(through), span };
+    const subject = state === undefined ? `tag ${name}` : `service ${name} (${state})`;
+    return { text: `${subject} from ${describeAssigner(through, assigner)}`, span };
+  }
+  const expression = host
+    .constructedGroups()
+    .find((constructed) => constructed.group === group)?.by;
+  if (expression !== undefined)
+    return { text: `ansible.${expression.section}: ${expression.text}`, span: expression.span };
+  const span = host.host.definition.name;
+  if (group === 'all') return { text: 'every host is in this group', span };
+  return { text: group === 'ungrouped' ? 'in no other group' : 'in a child group', span };
+}

@@ -1,0 +1,174 @@
+/** The JSON of `explain`, as `docs/json.md` describes it. */
+import type { GapJson } from '../../analysis/playbooks/gap-messages.js';
+
+/** JSON text that is embedded unchanged in other JSON, so that numbers keep every digit. */
+export interface RawJson {
+  readonly raw: string;
+}
+
+/** A script or plugin gives a value no line. */
+export interface PlaceJson {
+  readonly file: string | null;
+  readonly line: number | null;
+  readonly column: number | null;
+}
+
+export interface OriginJson {
+  readonly place: PlaceJson;
+  readonly layer: {
+    readonly kind: string;
+    readonly name: string | undefined;
+    readonly order?: number | bigint | undefined;
+  };
+  readonly upstreams?: readonly UpstreamJson[];
+  readonly records?: readonly RecordJson[];
+}
+
+export interface UpstreamJson {
+  readonly export: string;
+  readonly depth: number;
+  readonly place: PlaceJson;
+  readonly declared: boolean;
+  readonly state: {
+    readonly place: string;
+    readonly serial: number | null;
+    readonly time: string | null;
+    readonly user: string | null;
+    readonly status: string;
+  } | null;
+}
+
+export interface RecordJson {
+  readonly source: string;
+  readonly field: string;
+  readonly from: string;
+  readonly id: string | number;
+  readonly place: PlaceJson;
+}
+
+export interface LoserJson extends OriginJson {
+  readonly value?: RawJson;
+  readonly reason: string;
+  readonly rule?: string;
+  readonly why?: string;
+}
+
+/** A field of a transport that the host does not get. */
+export interface DroppedJson extends OriginJson {
+  readonly value: RawJson;
+  readonly remover: OriginJson;
+}
+
+export interface LeafJson {
+  readonly path: RawJson;
+  readonly value?: RawJson;
+  readonly winners: readonly OriginJson[];
+  readonly possible_winners?: readonly OriginJson[];
+  readonly carrier?: string;
+  readonly remover?: OriginJson;
+  readonly losers?: readonly LoserJson[];
+  readonly evaluations?: readonly (EvaluationJson & { readonly play: PlayJson | null })[];
+}
+
+/** It has `host` for one host, and `hosts` for a set. */
+export interface LeavesJson {
+  readonly host?: string;
+  readonly hosts?: readonly string[];
+  readonly leaves: readonly LeafJson[];
+  readonly dropped?: readonly DroppedJson[];
+}
+
+export interface EvaluationJson {
+  readonly status: 'known' | 'unknown' | 'secret' | 'omitted';
+  readonly value?: RawJson;
+  readonly obstacles?: readonly { readonly kind: string; readonly message: string }[];
+  readonly notes: readonly string[];
+  readonly reads?: readonly TemplateReadJson[];
+}
+
+export interface TemplateReadJson {
+  readonly path: string;
+  readonly host?: string;
+  readonly kind: string;
+  readonly value?: RawJson;
+  readonly winners?: readonly OriginJson[];
+  readonly evaluation?: EvaluationJson;
+}
+
+export interface PlayJson {
+  readonly name: string | null;
+  readonly place: PlaceJson;
+}
+
+export interface ViewerJson extends PlayJson {
+  readonly service?: string | undefined;
+  readonly role?: string;
+  readonly playbook?: string;
+  readonly certain: boolean;
+}
+
+export interface PossibleJson {
+  readonly kind: string;
+  readonly place: PlaceJson;
+  readonly value?: RawJson;
+  readonly why: string;
+}
+
+/** What some plays see alike. */
+export interface SeenJson extends Pick<LeavesJson, 'leaves'> {
+  readonly seen_by: readonly ViewerJson[];
+  readonly possible_values: readonly PossibleJson[];
+  readonly reads: readonly {
+    readonly place: PlaceJson;
+    readonly through: string | undefined;
+    readonly assumed?: true;
+    readonly may_mean_other_host?: true;
+    readonly evaluation: EvaluationJson | undefined;
+  }[];
+  readonly more_reads: boolean;
+}
+
+/** A variable that the connection plugin takes in place of the explained one. */
+export interface AliasJson extends OriginJson {
+  readonly variable: string;
+  readonly connection: string;
+  readonly value: RawJson;
+  readonly play: PlayJson | null;
+}
+
+/** What plays add to the document of one host. */
+export interface PlaysJson {
+  readonly preferred_aliases?: readonly AliasJson[];
+  readonly plays?: readonly SeenJson[];
+  readonly other_plays?: number;
+  readonly set_elsewhere?: readonly PlaceJson[];
+  readonly replaced_by_plays?: readonly string[];
+  readonly added_by_playbook_folders?: readonly string[];
+  readonly no_playbooks?: true;
+  readonly unread?: readonly GapJson[];
+}
+
+/** What the whole project adds to the document of all hosts. */
+export interface ProjectJson extends Pick<PlaysJson, 'no_playbooks' | 'unread'> {
+  readonly definitions?: readonly (OriginJson & {
+    readonly value?: RawJson;
+    readonly in_sets: boolean;
+    readonly certain: boolean;
+  })[];
+  readonly reads?: readonly {
+    readonly place: PlaceJson;
+    readonly how: string;
+    readonly certain: boolean;
+  }[];
+}
+
+/** `explain HOST [PATH]`, or `explain PATH --all`. */
+export type ExplainJson =
+  | (LeavesJson & PlaysJson)
+  | (ProjectJson & { readonly path: string; readonly sets: readonly LeavesJson[] });
+
+/** Something that follows an explanation, in both its forms. */
+export interface Addition {
+  readonly text: string;
+  readonly data: PlaysJson;
+}

@@ -1,0 +1,117 @@
+/** For `explain PATH --all`: where a whole project sets a variable, and where it reads it. */
+import { findDefinitions, type Definition } from '../../analysis/questions/definitions.js';
+import { findUses, isCertain, type Use } from '../../analysis/questions/uses.js';
+import { layersOf } from '../../ansible/layers/host-layers.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { isTemplated } from '../../analysis/playbooks/name-pattern.js';
+import { distinctGaps, type Gap } from '../../analysis/playbooks/project-files.js';
+import { isRedacted } from '../../base/secrecy/secrecy.js';
+import { positionAt } from '../../base/source/position.js';
+import type { Source, Span } from '../../base/source/source.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { variableName } from '../../inventory/model/safe-name.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+
+export interface ProjectExplanation {
+  /** The name of the variable in Ansible. */
+  readonly name: string;
+  /** Those that are in no layer of a host, by rising precedence. Their values are those at the path. */
+  readonly definitions: readonly Definition[];
+  /** The definitions that are in the layers of some host. */
+  readonly ofHosts: readonly { readonly layer: Layer; readonly span: Span }[];
+  /** Whether one of `definitions` certainly sets the path. */
+  readonly isSet: boolean;
+  readonly uses: readonly Use[];
+  readonly gaps: readonly Gap[];
+  readonly hasPlays: boolean;
+}
+
+const byPrecedence: readonly Definition['kind'][] = [
+  'role_defaults',
+  'inventory',
+  'group_vars',
+  'host_vars',
+  'add_host',
+  'play_vars',
+  'import_vars',
+  'vars_prompt',
+  'vars_files',
+  'role_vars',
+  'task vars',
+  'loop_var',
+  'include_vars',
+  'set_fact',
+  'register',
+  'role_entry_vars',
+  'role_params',
+  'file',
+];
+
+/** `documents` are the files of the inventory that `resolved` comes from. */
+export function explainProject(
+  project: Project,
+  documents: readonly Source[],
+  resolved: ResolvedInventory,
+  [key = '', ...keys]: readonly string[],
+): ProjectExplanation {
+  const name = variableName(key, resolved.inventory.ansible);
+  const [set, read] = [
+    findDefinitions(project, name, documents),
+    findUses(project, name, documents),
+  ];
+  // A line of an INI file has other offsets in the layers.
+  const placeOf = ({ source, start }: Span, byLine: boolean): string =>
+    `${project.files.system.realPath(source.path)}:${byLine ? `line ${positionAt(source, start).line}` : start}`;
+  const ofHosts = listLayerValues(resolved, [key, name]);
+  const places = new Set(
+    ofHosts.flatMap(({ span }) => [placeOf(span, true), placeOf(span, false)]),
+  );
+  const isRead = read.uses.some(isCertain);
+  const definitions = set.definitions
+    .filter(({ kind, span }) => !places.has(placeOf(span, kind === 'inventory')))
+    // Any YAML file may have such a key, and may hold passwords that are meant for `-e`.
+    .filter(({ kind }) => kind !== 'file' || isRead)
+    .map((own) => (own.kind === 'file' ? { ...own, value: undefined } : own))
+    .flatMap((own) => atPath(own, keys) ?? [])
+    .sort((a, b) => byPrecedence.indexOf(a.kind) - byPrecedence.indexOf(b.kind));
+  return {
+    name,
+    definitions,
+    ofHosts,
+    isSet: definitions.some(({ isComputed }) => isComputed !== true),
+    uses: read.uses,
+    hasPlays: project.plays.length > 0,
+    gaps: distinctGaps([...set.gaps, ...read.gaps]),
+  };
+}
+
+function listLayerValues(
+  { hosts, inventory }: ResolvedInventory,
+  spellings: readonly string[],
+): ProjectExplanation['ofHosts'] {
+  const values = new Map<string, { layer: Layer; span: Span }>();
+  for (const host of hosts)
+    for (const layer of layersOf(host, inventory))
+      for (const key of new Set(spellings)) {
+        const span = findEntry(layer.vars, key)?.value;
+        if (span !== undefined) values.set(`${span.source.path}:${span.start}`, { layer, span });
+      }
+  return [...values.values()];
+}
+
+/** Undefined if the value lacks the path. One that is a template or not known only may have it. */
+function atPath(definition: Definition, keys: readonly string[]): Definition | undefined {
+  let part: Node | undefined = definition.value;
+  for (const key of keys) {
+    if (
+      part === undefined ||
+      isRedacted(part) ||
+      (part.kind === 'string' && isTemplated(part.value))
+    )
+      return { ...definition, span: part ?? definition.span, value: part, isComputed: true };
+    part = part.kind === 'map' ? findEntry(part, key)?.value : undefined;
+    if (part === undefined) return undefined;
+  }
+  return { ...definition, span: part ?? definition.span, value: part };
+}

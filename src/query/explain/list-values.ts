@@ -1,0 +1,102 @@
+/** Orders the values that a short answer shows for one host: that of the inventory, and those of the tasks that read it. */
+import { groupByValue } from '../../analysis/questions/answers/agree.js';
+import { keyOfWinners } from '../../analysis/questions/answers/join-answers.js';
+import type { Answer, Place, Read } from '../../analysis/questions/answers/model.js';
+import type { Leaf } from '../../ansible/layers/fold.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { counted } from '../../base/text/counted.js';
+import { type BriefResult, type ExplainContext, valueText } from './explain-text.js';
+import type { PlaysReport } from './plays-report.js';
+import { toBrief } from './result-text.js';
+
+/** A value, with the places that see it. */
+export interface ListedValue {
+  readonly leaves: readonly Leaf[];
+  /** Set if it is a single value with templates. */
+  readonly result: BriefResult | undefined;
+  /** Undefined for the answer of the inventory, or of the named playbooks outside their roles. */
+  readonly inPlays: Answer | undefined;
+  readonly places: readonly Place[];
+  readonly reads: readonly Read[];
+}
+
+/** Equal values from different places. The first stands for all. */
+export type EqualValues = readonly [ListedValue, ...ListedValue[]];
+
+/** The answer without plays comes first, then what most plays are certain to see. */
+export function listValues(
+  leaves: readonly Leaf[],
+  keys: readonly string[],
+  { additions }: ExplainContext,
+  report: PlaysReport | undefined,
+): readonly EqualValues[] {
+  const single = findSingle(leaves, keys);
+  const weigh = ({ leaves: own, places }: ListedValue): number =>
+    (hasValue(own) ? 2e6 : 0) +
+    (places.some(({ isAlwaysRun }) => isAlwaysRun) ? 1e6 : 0) +
+    places.length;
+  const inPlays = (report?.results ?? [])
+    .flatMap((answer) => splitByResult(answer, keys))
+    .sort((a, b) => weigh(b) - weigh(a));
+  const results = (single && additions?.get(single)?.results) ?? [undefined];
+  // A template that needs the variables of a play has its result only there.
+  const isCompleted = (result: BriefResult | undefined): boolean =>
+    result?.isKnown === false &&
+    inPlays.some((one) => one.result?.isKnown && keyOfWinners(one.leaves) === keyOfWinners(leaves));
+  const own = (leaves.length === 0 ? [] : results)
+    .filter((result) => !isCompleted(result))
+    .map((result): ListedValue => {
+      const places = result?.place ? [result.place] : [];
+      return { leaves, result, inPlays: undefined, places, reads: [] };
+    });
+  const compared = [...own, ...inPlays].map((listed) => {
+    const written = hasValue(listed.leaves) ? (listed.inPlays ?? report?.head)?.written : undefined;
+    // Why a result is not known makes no other value.
+    const value = listed.result?.isKnown === true ? listed.result.value : written;
+    return { listed, written, result: listed.result && { value, obstacles: [], notes: [] } };
+  });
+  return groupByValue(compared).map(([first, ...others]) => [
+    first.listed,
+    ...others.map(({ listed }) => listed),
+  ]);
+}
+
+/** A role or a task may replace what a template reads. */
+function splitByResult(inPlays: Answer, keys: readonly string[]): readonly ListedValue[] {
+  const { leaves, places, reads } = inPlays;
+  const evaluated = (findSingle(leaves, keys) ? reads : []).flatMap((read) =>
+    read.result ? { read, result: toBrief(read.result) } : [],
+  );
+  const byText = [...groupedBy(evaluated, ({ result }) => result.text).values()];
+  if (byText.length < 2) return [{ leaves, result: evaluated[0]?.result, inPlays, places, reads }];
+  return byText.map((own) => ({
+    leaves,
+    result: own[0].result,
+    inPlays,
+    places: own.map(({ read }) => read.place),
+    reads: own.map(({ read }) => read),
+  }));
+}
+
+export function hasValue(leaves: readonly Leaf[]): boolean {
+  return leaves.some(({ outcome }) => outcome !== 'nothing');
+}
+
+/** The leaf of a value that is no map, or has no keys that can be shown. */
+export function findSingle(leaves: readonly Leaf[], keys: readonly string[]): Leaf | undefined {
+  const [first, second] = leaves;
+  return first && second === undefined && first.keys.length <= keys.length ? first : undefined;
+}
+
+/** The result of its templates, if that is known. */
+export function describeValue(
+  { leaves, result }: Pick<ListedValue, 'leaves'> & Partial<ListedValue>,
+  keys: readonly string[],
+): string {
+  const single = findSingle(leaves, keys);
+  if (!hasValue(leaves)) return 'no value';
+  if (single?.outcome === 'value') return result?.isKnown ? result.text : valueText(single, true);
+  // The keys of a secret map are not known.
+  if (leaves[0]?.outcome === 'value' && leaves[0].keys.length === keys.length) return 'a map';
+  return `a map of ${counted(leaves.filter(({ outcome }) => outcome === 'value').length, 'value')}`;
+}

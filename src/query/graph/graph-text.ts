@@ -1,0 +1,253 @@
+/**
+ * The groups and hosts of an inventory as a tree, exactly as `ansible-inventory --graph` prints it. Variables are printed as
+ * with its `--vars`, but secret values are `<redacted>`.
+ * Loads late: only `graph` needs it.
+ */
+import type { ReadGroup, ReadInventory } from '../../ansible/output/read-back.js';
+import { pythonText, pythonTextOfData } from '../../ansible/output/python-text.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
+import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
+import { secretSourceData } from '../../inventory/model/secret-source-data.js';
+import { redactTemplates } from '../../inventory/model/sensitive-templates.js';
+import { servicesData } from '../../inventory/resolve/service-data.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { transportVariables } from '../../inventory/resolve/transport.js';
+import { memo } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import type { Focus } from './picture-focus.js';
+import { isTooLarge, maxDepth } from './tree-bound.js';
+import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
+
+/** The kinds of elements in the tree, for colouring. */
+export type TreePart = 'frame' | 'group' | 'host' | 'variable';
+
+export interface TreeOptions {
+  /** The group to begin with. */
+  readonly group: string;
+  /** The hosts with their variables, if these are shown. */
+  readonly variables: ResolvedInventory | undefined;
+  /** The part that is shown; undefined for all. */
+  readonly only: Branches | undefined;
+  readonly paint: (part: TreePart, text: string) => string;
+  /** Whether to escape terminal control characters, which Ansible prints unchanged. */
+  readonly isForTerminal: boolean;
+}
+
+/** A part of the tree. */
+export interface Branches {
+  readonly groups: ReadonlySet<string>;
+  /** Groups whose hosts are all shown. */
+  readonly wholeGroups: ReadonlySet<string>;
+  /** Hosts that are shown in every group. */
+  readonly hosts: ReadonlySet<string>;
+}
+
+/**
+ * Renders the tree, with a final line break. If the tree would be too large, each group's contents
+ * are printed only once. Repeated or deeply nested groups then get a cross-reference instead.
+ */
+export function graphText(
+  inventory: ReadInventory,
+  { group: start, variables, only, paint, isForTerminal }: TreeOptions,
+): string {
+  const lines: string[] = [];
+  const variablesOf = variables === undefined ? undefined : variableLines(inventory, variables);
+  const visibleGroup = visibleParts(inventory, only);
+  const isBounded = isTooLarge(start, {
+    children: (name) => visibleGroup(name)?.children ?? [],
+    linesInside: (name) => visibleGroup(name)?.hosts.length ?? 0,
+  });
+  const drawn = new Set<string>();
+  const deferred = new Set<string>();
+  const line = (depth: number, part: TreePart, text: string): void => {
+    const painted = paint(part, isForTerminal ? escapeControls(text) : text);
+    lines.push(depth === 0 ? painted : `${paint('frame', `${'  |'.repeat(depth)}--`)}${painted}`);
+  };
+  const write = (name: string, depth: number): void => {
+    const group = visibleGroup(name);
+    if (group === undefined) return;
+    const reference = isBounded ? referenceTo(group, depth, drawn) : undefined;
+    line(depth, 'group', `@${name}:${reference ?? ''}`);
+    if (reference === drawnBelow) deferred.add(name);
+    if (reference !== undefined) return;
+    drawn.add(name);
+    for (const child of group.children) write(child, depth + 1);
+    for (const host of group.hosts) {
+      line(depth + 1, 'host', host);
+      for (const text of variablesOf?.host(host) ?? []) line(depth + 2, 'variable', text);
+    }
+    for (const text of variablesOf?.group(name) ?? []) line(depth + 1, 'variable', text);
+  };
+  write(start, 0);
+  // Iterating over a set includes items that are added during the iteration.
+  for (const name of deferred) if (!drawn.has(name)) write(name, 0);
+  return `${lines.join('\n')}\n`;
+}
+
+const drawnAbove = ' (drawn above)';
+const drawnBelow = ' (drawn below)';
+
+/**
+ * Returns the cross-reference to print instead of a group's contents, or undefined if the contents
+ * should be printed here.
+ */
+function referenceTo(
+  { name, children, hosts }: VisibleGroup,
+  depth: number,
+  drawn: ReadonlySet<string>,
+): typeof drawnAbove | typeof drawnBelow | undefined {
+  if (children.length + hosts.length === 0) return undefined;
+  if (drawn.has(name)) return drawnAbove;
+  return depth > maxDepth ? drawnBelow : undefined;
+}
+
+/** A group with its visible children and hosts. */
+type VisibleGroup = Pick<ReadGroup, 'name' | 'children' | 'hosts'>;
+
+/** Returns the visible part of a group; undefined for a hidden one. */
+function visibleParts(
+  { groups }: ReadInventory,
+  only: Branches | undefined,
+): (name: string) => VisibleGroup | undefined {
+  const isVisible = (name: string): boolean =>
+    groups.has(name) && (only === undefined || only.groups.has(name));
+  const cache = new Map<string, VisibleGroup>();
+  return (name) => {
+    const group = isVisible(name) ? groups.get(name) : undefined;
+    if (group === undefined) return undefined;
+    return memo(cache, name, () => {
+      const isWhole = only === undefined || only.wholeGroups.has(name);
+      const hosts = isWhole ? group.hosts : group.hosts.filter((host) => only.hosts.has(host));
+      return {
+        name,
+        children: group.children.filter(isVisible),
+        hosts: name === 'all' ? [] : hosts,
+      };
+    });
+  };
+}
+
+/**
+ * Returns the focused groups and hosts with their ancestors and descendants. A focused upstream
+ * selects nothing.
+ */
+export function branchesOf(
+  focus: readonly Focus[],
+  { ansible }: Inventory,
+  read: ReadInventory,
+): Branches {
+  const hosts = new Set(focus.filter(({ kind }) => kind === 'host').map(({ name }) => name));
+  const focusedGroups = focus.flatMap(({ kind, name }) => {
+    if (kind === 'group') return [name];
+    if (kind === 'tag') return [tagGroup(name, ansible)];
+    return kind === 'service' ? [serviceGroup(name), serviceGroup(name, 'absent')] : [];
+  });
+  const wholeGroups = new Set(focusedGroups.filter((name) => read.groups.has(name)));
+  for (const name of wholeGroups)
+    for (const child of read.groups.get(name)?.children ?? []) wholeGroups.add(child);
+  const groups = new Set(wholeGroups);
+  for (const group of read.groups.values())
+    if (group.hosts.some((host) => hosts.has(host))) groups.add(group.name);
+  const parents = new Map<string, string[]>();
+  for (const { name, children } of read.groups.values()) {
+    for (const child of children) {
+      memo(parents, child, () => []).push(name);
+    }
+  }
+  for (const name of groups) for (const parent of parents.get(name) ?? []) groups.add(parent);
+  return { groups, wholeGroups, hosts };
+}
+
+interface VariableLines {
+  readonly group: (name: string) => readonly string[];
+  readonly host: (name: string) => readonly string[];
+}
+
+/** `{name = value}` for each variable, by name. Hosts include the variables of their groups. */
+function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): VariableLines {
+  const hosts = new Map(resolved.hosts.map((host) => [host.host.name, host]));
+  const carried = resolved.inventory.ansible.groupVariables && findGroupVariables(resolved);
+  const variablesByGroup = new Map(
+    [...inventory.groups.values()].map(({ name, vars }) => [
+      name,
+      [
+        ...Object.entries(vars ?? {}).map(
+          ([key, value]) => [key, pythonTextOfData(redactTemplates(value))] as const,
+        ),
+        ...[...(carried?.get(name) ?? [])].map(([key, value]) => [key, pythonText(value)] as const),
+      ],
+    ]),
+  );
+  const inherited = new Map<string, Map<string, string>>();
+  for (const [group, variables] of variablesByGroup) {
+    if (variables.length === 0) continue;
+    for (const host of inventory.membersOf(group)) {
+      const inheritedValues = inherited.get(host) ?? new Map<string, string>();
+      inherited.set(host, inheritedValues);
+      for (const [key, text] of variables) inheritedValues.set(key, text);
+    }
+  }
+  const linesOf = (variables: Iterable<readonly [string, string]>): readonly string[] =>
+    [...variables]
+      .filter(([key]) => !internal.has(key))
+      .sort(([a], [b]) => byCodePoint(a, b))
+      .map(([key, text]) => `{${key} = ${text}}`);
+  const linesByHost = new Map<string, readonly string[]>();
+  return {
+    group: (name) => linesOf(variablesByGroup.get(name) ?? []),
+    host: (name) => {
+      let lines = linesByHost.get(name);
+      const host = hosts.get(name);
+      if (lines === undefined)
+        linesByHost.set(
+          name,
+          (lines =
+            host === undefined
+              ? []
+              : linesOf(
+                  new Map([...(inherited.get(name) ?? []), ...ownVariables(host, resolved)]),
+                )),
+        );
+      return lines;
+    },
+  };
+}
+
+/** Variables that `ansible-inventory` never shows, even if the inventory sets them. */
+const internal: ReadonlySet<string> = new Set(
+  (
+    'ansible_async_path ansible_collection_name ansible_config_file ansible_dependent_role_names ansible_diff_mode ansible_facts ansible_forks ' +
+    'ansible_inventory_sources ansible_limit ansible_play_batch ansible_play_hosts ansible_play_hosts_all ansible_play_role_names ' +
+    'ansible_playbook_python ansible_role_name ansible_role_names ansible_run_tags ansible_skip_tags ansible_verbosity ansible_version group_names ' +
+    'groups hostvars inventory_dir inventory_file inventory_hostname inventory_hostname_short omit play_hosts playbook_dir role_name role_names role_path role_uuid'
+  ).split(' '),
+);
+
+/** The variables that `--list` sets on the host itself. */
+function ownVariables(
+  host: ResolvedHost,
+  { inventory, names, ordinaryGroups, merged: sources }: ResolvedInventory,
+): (readonly [string, string])[] {
+  const merged = host
+    .variables()
+    .map(({ rank, value }) => [names[rank] ?? '', pythonText(value)] as const);
+  const isOnlyInOtherSources =
+    sources && !host.files?.listLayers().some(({ kind }) => kind === 'tool');
+  if (ordinaryGroups !== undefined || isOnlyInOtherSources === true) return merged;
+  return [
+    ...merged,
+    ...transportVariables(host.host).map(({ name, value }) => [name, pythonText(value)] as const),
+    ...(inventory.secretSources.size === 0
+      ? []
+      : [
+          [
+            'inventory_secret_sources',
+            pythonTextOfData(secretSourceData(inventory.secretSources.values())),
+          ] as const,
+        ]),
+    ['inventory_services', pythonTextOfData(servicesData(host.services, inventory))],
+    ['inventory_tags', pythonTextOfData(host.tags.map((tag) => tag.name))],
+    ...host.composed.map(({ name, value }) => [name, pythonText(value)] as const),
+  ];
+}

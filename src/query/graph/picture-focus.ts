@@ -1,0 +1,109 @@
+/**
+ * Reduces a diagram to the focused nodes, the nodes reachable from them (such as a host's tags and
+ * their services), and the nodes that lead to them (such as the tags that assign a service, and
+ * their hosts).
+ */
+import type { ReadInventory } from '../../ansible/output/read-back.js';
+import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { suggestion } from '../../base/text/suggest.js';
+import type { Picture } from './picture.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
+
+/** A target of `--focus`. The group of a tag or service resolves to that tag or service. */
+export interface Focus {
+  readonly kind: 'host' | 'tag' | 'service' | 'upstream' | 'group';
+  readonly name: string;
+}
+
+const kinds = ['host', 'tag', 'service', 'upstream', 'group'] as const;
+
+/**
+ * Finds everything with the given name, or returns an error. `KIND:NAME` restricts the search to
+ * one kind.
+ */
+export function findFocus(
+  argument: string,
+  { inventory }: ResolvedInventory,
+  read: ReadInventory,
+): Result<readonly Focus[], { readonly message: string; readonly help: string | undefined }> {
+  const [, requestedKind, rest] = /^(host|tag|service|upstream|group):(.*)$/s.exec(argument) ?? [];
+  const name = rest ?? argument;
+  const owners = new Map<string, Focus>();
+  for (const tag of inventory.tags.keys())
+    owners.set(tagGroup(tag, inventory.ansible), { kind: 'tag', name: tag });
+  if (inventory.ansible.serviceGroups)
+    for (const service of inventory.services.keys())
+      for (const state of ['present', 'absent'] as const)
+        owners.set(serviceGroup(service, state), { kind: 'service', name: service });
+  const namesByKind: Readonly<Record<Focus['kind'], Iterable<string>>> = {
+    host: inventory.hosts.map((host) => host.name),
+    tag: inventory.tags.keys(),
+    service: inventory.services.keys(),
+    upstream: inventory.upstreams.map((upstream) => upstream.name),
+    group: read.groups.keys(),
+  };
+  const requestedKinds = kinds.filter(
+    (kind) => requestedKind === undefined || kind === requestedKind,
+  );
+  const names = requestedKinds.map((kind) => [kind, new Set(namesByKind[kind])] as const);
+  const matches = names
+    .filter(([, kindNames]) => kindNames.has(name))
+    .map(([kind]): Focus =>
+      kind === 'group' ? (owners.get(name) ?? { kind, name }) : { kind, name },
+    );
+  const distinct = matches.filter(
+    (match, index) =>
+      matches.findIndex(
+        (candidate) => candidate.kind === match.kind && candidate.name === match.name,
+      ) === index,
+  );
+  if (distinct.length > 0) return ok(distinct);
+  const noun = requestedKind ?? 'host, tag, service, upstream or group';
+  return fail({
+    message: `unknown ${noun} \`${name}\``,
+    help:
+      helpForPattern(name) ??
+      suggestion(name, new Set(names.flatMap(([, kindNames]) => [...kindNames]))),
+  });
+}
+
+/**
+ * Returns the IDs of the focused nodes. The diagram must draw focused hosts and groups
+ * individually.
+ */
+export function nodesOf(focus: readonly Focus[], { nodes }: Picture): ReadonlySet<string> {
+  const ids = focus.map(({ kind, name }) =>
+    kind === 'host'
+      ? nodes.find((node) => node.kind === 'hosts' && node.hosts === 1 && node.names[0] === name)
+          ?.id
+      : `${kind}:${name}`,
+  );
+  return new Set(ids.filter((id) => id !== undefined));
+}
+
+/** Keeps only the nodes that are reachable from `centre` or that lead to it. */
+export function around({ nodes, arrows, remarks }: Picture, centre: ReadonlySet<string>): Picture {
+  const reached = new Set<string>();
+  for (const [from, to] of [
+    ['from', 'to'],
+    ['to', 'from'],
+  ] as const) {
+    const neighbours = new Map<string, string[]>();
+    for (const arrow of arrows) {
+      const ends = neighbours.get(arrow[from]);
+      if (ends === undefined) neighbours.set(arrow[from], [arrow[to]]);
+      else ends.push(arrow[to]);
+    }
+    const visited = new Set(centre);
+    for (const id of visited)
+      for (const neighbour of neighbours.get(id) ?? []) visited.add(neighbour);
+    for (const id of visited) reached.add(id);
+  }
+  return {
+    nodes: nodes.filter((node) => reached.has(node.id)),
+    arrows: arrows.filter(({ from, to }) => reached.has(from) && reached.has(to)),
+    remarks,
+  };
+}

@@ -1,0 +1,229 @@
+/**
+ * Simplifies a diagram by merging nodes. A merged node names some of its members and counts the
+ * rest. These steps run in order until the diagram is small enough:
+ *
+ * 1. Merge nodes with exactly the same neighbours.
+ * 2. Merge tags of the same order that only set variables.
+ * 3. Merge the smaller sets of hosts.
+ * 4. Merge nodes whose neighbours have the same role.
+ * 5. Show hosts only as counts on their tags.
+ * 6. Keep only the largest nodes of each kind.
+ */
+import { memo } from '../../base/data/memo.js';
+import type { Picture, PictureArrow, PictureKind, PictureNode } from './picture.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+
+/** Diagrams with more nodes are simplified. */
+export const maxNodes = 60;
+const maxArrows = 180;
+
+/** Reduces a diagram to about `maxNodes` nodes. `pinned` nodes are never merged. */
+export function foldPicture(original: Picture, pinned: ReadonlySet<string>): Picture {
+  let picture = original;
+  for (const step of [
+    mergeAlike,
+    mergePlainTags,
+    mergeSmallSets,
+    mergeParts,
+    dropHosts,
+    mergeAlike,
+    mergeRest,
+  ]) {
+    if (picture.nodes.length <= maxNodes && picture.arrows.length <= maxArrows) break;
+    picture = step(picture, pinned);
+  }
+  const remarks = [
+    ...(original.nodes.some(isHosts) && !picture.nodes.some(isHosts)
+      ? ['hosts are shown as counts']
+      : []),
+    ...(picture.nodes.length < original.nodes.length
+      ? ['similar nodes are merged: --focus NAME shows more']
+      : []),
+  ];
+  return { ...picture, remarks };
+}
+
+function isHosts({ kind }: PictureNode): boolean {
+  return kind === 'hosts';
+}
+
+/** The number of host sets that are drawn individually. The rest are merged into one node. */
+const maxSets = 20;
+const minShare = 0.3;
+/** With fewer nodes than this, the diagram of a large inventory would be uninformative. */
+const minFoldedNodes = 12;
+
+/**
+ * The maximum number of rounds for the steps that repeat until nothing changes (`mergeAlike` and
+ * `mergeParts`). At the limit, they return the result so far.
+ */
+const maxRounds = 100;
+
+type FoldStep = (picture: Picture, pinned: ReadonlySet<string>) => Picture;
+
+/** Repeatedly merges nodes of one kind that have the same edges to the same nodes. */
+const mergeAlike: FoldStep = (picture, pinned) => {
+  for (let round = 0; ; round++) {
+    const before = picture;
+    picture = merged(
+      before,
+      pinned,
+      signatures(before, (id) => id),
+    );
+    if (picture.nodes.length === before.nodes.length || round === maxRounds) return picture;
+  }
+};
+
+/** Merges tags that only set variables. Those of the same order are probably sites, racks or environments. */
+const mergePlainTags: FoldStep = (picture, pinned) => {
+  const connected = new Set(
+    picture.arrows.flatMap(({ from, to, kind }) => (kind === 'has' ? [] : [from, to])),
+  );
+  const keys = picture.nodes.map(
+    (node) =>
+      [
+        node.id,
+        node.kind === 'tag' && !connected.has(node.id) ? `plain ${node.order ?? ''}` : node.id,
+      ] as const,
+  );
+  return mergeAlike(merged(picture, pinned, new Map(keys)), pinned);
+};
+
+/**
+ * Merges nodes by role: finds the coarsest partition in which all nodes of a class have neighbours
+ * in the same classes.
+ */
+const mergeParts: FoldStep = (picture, pinned) => {
+  let parts: ReadonlyMap<string, string> = new Map(
+    picture.nodes.map((node) => [node.id, pinned.has(node.id) ? node.id : node.kind]),
+  );
+  for (let round = 0, count = 0; ; round++) {
+    const refined = numbered(signatures(picture, (id) => parts.get(id) ?? ''));
+    const size = new Set(refined.values()).size;
+    if (size === count || round === maxRounds)
+      return size < minFoldedNodes ? picture : merged(picture, pinned, refined);
+    [parts, count] = [refined, size];
+  }
+};
+
+const dropHosts: FoldStep = ({ nodes, arrows, remarks }, pinned) => {
+  const dropped = new Set(
+    nodes.filter((node) => node.kind === 'hosts' && !pinned.has(node.id)).map((node) => node.id),
+  );
+  return {
+    nodes: nodes.filter((node) => !dropped.has(node.id)),
+    arrows: arrows.filter(({ from, to }) => !dropped.has(from) && !dropped.has(to)),
+    remarks,
+  };
+};
+
+/** Merges all but the largest host sets. Drops all sets if the largest cover too few hosts. */
+const mergeSmallSets: FoldStep = (picture, pinned) => {
+  const sets = ranked(picture, 'hosts');
+  const sum = (nodes: readonly PictureNode[]): number =>
+    nodes.reduce((total, node) => total + node.hosts, 0);
+  if (sum(sets.slice(0, maxSets)) < minShare * sum(sets)) return dropHosts(picture, pinned);
+  return merged(
+    picture,
+    pinned,
+    new Map(sets.map((node, rank) => [node.id, rank < maxSets ? node.id : 'rest'])),
+  );
+};
+
+/**
+ * Keeps as many of each kind's largest nodes as fit, and merges the rest into one node per kind.
+ */
+const mergeRest: FoldStep = (picture, pinned) => {
+  const kinds = [...new Set(picture.nodes.map((node) => node.kind))];
+  const room = Math.floor(maxNodes / kinds.length) - 1;
+  const keys = kinds.flatMap((kind) =>
+    ranked(picture, kind).map((node, rank) => [node.id, rank < room ? node.id : 'rest'] as const),
+  );
+  return mergeAlike(merged(picture, pinned, new Map(keys)), pinned);
+};
+
+/** The nodes of a kind, sorted by number of hosts, then by number of edges, in descending order. */
+function ranked({ nodes, arrows }: Picture, kind: PictureKind): readonly PictureNode[] {
+  const weights = new Map<string, number>();
+  for (const { from, to } of arrows)
+    for (const id of [from, to]) weights.set(id, (weights.get(id) ?? 0) + 1);
+  const weightOf = ({ id }: PictureNode): number => weights.get(id) ?? 0;
+  return nodes
+    .filter((node) => node.kind === kind)
+    .sort((a, b) => b.hosts - a.hosts || weightOf(b) - weightOf(a));
+}
+
+/** Computes a signature for each node from its kind, its class and its neighbours' classes. */
+function signatures(
+  { nodes, arrows }: Picture,
+  partOf: (id: string) => string,
+): ReadonlyMap<string, string> {
+  const edgesByNode = new Map<string, Set<string>>(nodes.map((node) => [node.id, new Set()]));
+  for (const { from, to, kind } of arrows) {
+    edgesByNode.get(from)?.add(`> ${kind} ${partOf(to)}`);
+    edgesByNode.get(to)?.add(`< ${kind} ${partOf(from)}`);
+  }
+  const ownSignature = (node: PictureNode): string => {
+    if (partOf(node.id) !== node.id) return partOf(node.id);
+    return node.kind === 'tag' && node.names.length > 1 ? `order ${node.order ?? ''}` : '';
+  };
+  return new Map(
+    nodes.map((node) => [
+      node.id,
+      [node.kind, ownSignature(node), ...[...(edgesByNode.get(node.id) ?? [])].sort()].join('\n'),
+    ]),
+  );
+}
+
+/** Replaces long keys by short ones, so that they do not grow with each round. */
+function numbered(keys: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const numbers = new Map<string, string>();
+  return new Map(
+    [...keys].map(([id, key]) => {
+      const number = memo(numbers, key, () => String(numbers.size));
+      return [id, number];
+    }),
+  );
+}
+
+/** Merges nodes with equal keys, at the position of the first. */
+function merged(
+  { nodes, arrows, remarks }: Picture,
+  pinned: ReadonlySet<string>,
+  keys: ReadonlyMap<string, string>,
+): Picture {
+  const groups = groupedBy(nodes, ({ id, kind }) =>
+    pinned.has(id) ? `pinned ${id}` : `${kind} ${keys.get(id) ?? id}`,
+  );
+  const ids = new Map<string, string>();
+  const mergedNodes = [...groups.values()].map((group) => {
+    const node = mergeNodes(group);
+    for (const { id } of group) ids.set(id, node.id);
+    return node;
+  });
+  const drawn = new Map<string, PictureArrow>();
+  for (const { from, to, kind } of arrows) {
+    const arrow = { from: ids.get(from) ?? from, to: ids.get(to) ?? to, kind };
+    if (arrow.from !== arrow.to) drawn.set(`${arrow.from}\n${arrow.to}\n${kind}`, arrow);
+  }
+  return { nodes: mergedNodes, arrows: [...drawn.values()], remarks };
+}
+
+/** Kinds whose nodes never share hosts, so that their counts can be added. */
+const disjoint: ReadonlySet<PictureKind> = new Set(['hosts']);
+
+function mergeNodes(group: readonly PictureNode[]): PictureNode {
+  const [first, ...rest] = group;
+  if (first === undefined) throw new Error('no nodes to merge');
+  if (rest.length === 0) return first;
+  const hosts = group.map((node) => node.hosts);
+  return {
+    ...first,
+    names: group.flatMap((node) => node.names),
+    hosts: disjoint.has(first.kind)
+      ? hosts.reduce((sum, host) => sum + host, 0)
+      : hosts.reduce((largest, count) => Math.max(largest, count), 0),
+    order: group.every((node) => node.order === first.order) ? first.order : undefined,
+    notes: [],
+  };
+}

@@ -1,0 +1,121 @@
+/**
+ * The data model for diagrams of an inventory: nodes and edges, in drawing order. Hosts with the same tags are one node.
+ * `picture-fold.ts` and `picture-focus.ts` reduce diagrams; `picture-mermaid.ts` and `picture-dot.ts` write them.
+ */
+import { plural } from '../../base/text/counted.js';
+
+export type PictureKind = 'hosts' | 'group' | 'tag' | 'service' | 'upstream' | 'inventory';
+
+export interface PictureNode {
+  /** Unique ID; not shown. */
+  readonly id: string;
+  readonly kind: PictureKind;
+  /** The names of the things that the node represents; several for a merged node. */
+  readonly names: readonly string[];
+  /** The number of hosts that it represents, or that have the tag, service or group. */
+  readonly hosts: number;
+  /** The order of a tag or service; undefined for other kinds, or if merged nodes have different orders. */
+  readonly order: number | undefined;
+  /** Additional details in a few words. */
+  readonly notes: readonly string[];
+  /** Whether the diagram is focused on this node. */
+  readonly isCentre?: true;
+}
+
+/**
+ * - `has`: a host lists a tag or is in a group.
+ * - `includes`: a tag includes another, or a group is a child of another.
+ * - `gives`: a tag assigns a service.
+ * - `removes`: a tag assigns a service with `state: absent`.
+ * - `uses`: the node uses a value from an upstream.
+ */
+export type ArrowKind = 'has' | 'includes' | 'gives' | 'removes' | 'uses';
+
+export interface PictureArrow {
+  readonly from: string;
+  readonly to: string;
+  readonly kind: ArrowKind;
+}
+
+export interface Picture {
+  readonly nodes: readonly PictureNode[];
+  /** Without duplicates. */
+  readonly arrows: readonly PictureArrow[];
+  /** Notes about the whole diagram. */
+  readonly remarks: readonly string[];
+}
+
+/** The names of the kinds, singular and plural. */
+const kindNames: Readonly<Record<PictureKind, readonly [string, string]>> = {
+  hosts: ['host', 'hosts'],
+  group: ['group', 'groups'],
+  tag: ['tag', 'tags'],
+  service: ['service', 'services'],
+  upstream: ['upstream', 'upstreams'],
+  inventory: ['inventory', 'inventories'],
+};
+
+/**
+ * Sanitizes a name for a diagram. Replaces line breaks, control characters, characters that hide or
+ * reorder text, and characters that XML does not allow.
+ */
+export function pictureText(text: string): string {
+  return text
+    .replace(/[\p{Cc}\u2028\u2029]+/gu, ' ')
+    .replace(
+      /[\p{Cs}\u061c\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff\ufffe\uffff\u{e0000}-\u{e0fff}]/gu,
+      '\ufffd',
+    );
+}
+
+/** A number with its noun. */
+export function counted(count: number, [singular, several]: readonly [string, string]): string {
+  return `${withCommas(count)} ${plural(count, singular, several)}`;
+}
+
+function withCommas(count: number): string {
+  return String(count).replace(/\B(?=(?:\d{3})+$)/g, ',');
+}
+
+/** The text of a node: a title, details, and names if it represents several things. */
+export interface NodeText {
+  readonly title: string;
+  readonly about: string;
+  readonly names: string;
+}
+
+export function nodeText(node: PictureNode): NodeText {
+  const { kind, names, hosts, order, notes } = node;
+  const [title = ''] = names;
+  const isSingle = kind === 'hosts' ? hosts === 1 : names.length === 1;
+  const about = [
+    ...(isSingle ? [kindNames[kind][0]] : []),
+    ...(order === undefined ? [] : [`order ${order}`]),
+    ...hostsPhrase(node, isSingle),
+    ...notes,
+  ].join(' · ');
+  if (isSingle) return { title, about, names: '' };
+  return {
+    title: counted(kind === 'hosts' ? hosts : names.length, kindNames[kind]),
+    about,
+    names: someNames(names),
+  };
+}
+
+/** Describes how many hosts have a tag or service, or are in a group. */
+function hostsPhrase({ kind, hosts }: PictureNode, isSingle: boolean): readonly string[] {
+  if (kind !== 'tag' && kind !== 'group' && kind !== 'service') return [];
+  if (hosts === 0) return ['no host'];
+  return [
+    isSingle ? counted(hosts, kindNames.hosts) : `up to ${counted(hosts, kindNames.hosts)} each`,
+  ];
+}
+
+const maxNames = 4;
+
+/** Lists the first few names and counts the rest. */
+function someNames(names: readonly string[]): string {
+  const firstNames = names.length <= maxNames + 1 ? names : names.slice(0, maxNames);
+  const rest = names.length - firstNames.length;
+  return `${firstNames.join(', ')}${rest === 0 ? '' : ` and\u00a0${withCommas(rest)}\u00a0more`}`;
+}

@@ -1,0 +1,22 @@
+/** The default output of `hosts`: one name on each line. */
+import { formatLocation } from '../../base/source/position.js';
+import { alignColumns } from '../../base/text/columns.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { findReason, locateDisabling } from '../../inventory/model/disabled-hosts.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
+
+export function hostNamesText(hosts: readonly ResolvedHost[]): string {
+  return hosts.map(({ host }) => `${escapeControls(host.name)}\n`).join('');
+}
+
+/** For `--disabled`, each name is followed by the reason and its place. */
+export function disabledHostsText(hosts: readonly ResolvedHost[]): string {
+  const rows = hosts.map(({ host }) => [
+    host.name,
+    findReason(host) ?? '(no reason)',
+    formatLocation(locateDisabling(host).span),
+  ]);
+  return alignColumns(rows, undefined)
+    .map((line) => `${line}\n`)
+    .join('');
+}

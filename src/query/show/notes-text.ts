@@ -1,0 +1,31 @@
+/** The notes on the results of templates, for the standard error of `get` and `hosts`. */
+import { type ResultNote, distinctNotes, isOldCoreNote } from '../../analysis/templates/notes.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { escapeControls } from '../../base/text/terminal.js';
+
+const maxNotes = 20;
+
+/** `isOfInventory` says that a template was evaluated without a play. The notes do not repeat the `warnings`. */
+export function notesText(
+  notes: readonly ResultNote[],
+  isOfInventory: boolean,
+  warnings: readonly Diagnostic[],
+): string {
+  const isRepeated = (note: ResultNote): boolean =>
+    warnings.some(
+      ({ message, span }) =>
+        message === note.text || (note.kind === 'unread-file' && note.subject === span.source.name),
+    );
+  const distinct = distinctNotes([...notes.filter(isOldCoreNote), ...notes]).filter(
+    (note) => !isRepeated(note),
+  );
+  return [
+    ...(isOfInventory
+      ? ["evaluated with the inventory's values; add --playbook for those of a play"]
+      : []),
+    ...distinct.slice(0, maxNotes).map(({ text }) => text),
+    ...(distinct.length > maxNotes ? [`and ${distinct.length - maxNotes} more notes`] : []),
+  ]
+    .map((note) => `inventory-script: ${escapeControls(note)}\n`)
+    .join('');
+}

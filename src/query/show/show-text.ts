@@ -1,0 +1,86 @@
+/** `show --format text`: a summary of the resolved inventory, with one block for each host. */
+import { describePriority } from '../../inventory/model/describe-priority.js';
+import { nodeToJson } from '../../inventory/model/json.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { findReason, isDisabled } from '../../inventory/model/disabled-hosts.js';
+import { transportFields } from '../../inventory/resolve/transport.js';
+import { isSensitive, redacted } from '../../base/secrecy/secrecy.js';
+import type { StateRead } from '../../inventory/state/state.js';
+import { unknownText, type Node } from '../../formats/yaml/node.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { pathText } from '../../base/text/path-text.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import type { UpstreamStates } from '../../inventory/upstream/resolve-reference.js';
+import { displayVariables } from './display-variables.js';
+
+/**
+ * Prints the state of each upstream, followed by the hosts sorted by name. Each host shows its
+ * tags, transport, variables (one line per leaf) and services in order.
+ */
+export function showText(
+  { inventory, hosts }: ResolvedInventory,
+  states: UpstreamStates | undefined,
+): string {
+  const blocks = [...hosts].sort((a, b) => byCodePoint(a.host.name, b.host.name)).map(hostBlock);
+  if (inventory.upstreams.length > 0)
+    blocks.unshift(
+      `upstreams:\n${inventory.upstreams.map(({ name }) => `${escapeControls(`  ${name}: ${freshnessText(states?.get(name))}`)}\n`).join('')}`,
+    );
+  return blocks.join('\n');
+}
+
+/** Describes where a state is stored, when it was written and by which version. */
+function freshnessText(read: StateRead | undefined): string {
+  switch (read?.kind) {
+    case undefined:
+      return 'needs no state';
+    case 'absent':
+      return `never applied (${read.location})`;
+    case 'broken':
+      return `cannot be read (${read.location})`;
+    case 'present': {
+      const { serial, time, tool } = read.state;
+      return `serial ${serial}${time === undefined ? '' : `, applied ${time}`} by ${tool} (${read.location})`;
+    }
+  }
+}
+
+function hostBlock(host: ResolvedHost): string {
+  const variables = displayVariables(host);
+  const transport = transportFields(host.host)?.map(
+    ({ name, value }) => `${name} ${valueText(value)}`,
+  );
+  const lines = [
+    host.host.name,
+    ...(isDisabled(host.host) ? [`  disabled: ${findReason(host.host) ?? 'true'}`] : []),
+    `  tags: ${host.tags.length === 0 ? '(none)' : host.tags.map((tag) => `${tag.name} (${tag.order}${describePriority(tag)})`).join(', ')}`,
+    ...(transport === undefined ? [] : [`  transport: ${transport.join(', ')}`]),
+    ...(variables.length === 0
+      ? []
+      : ['  vars:', ...variables.flatMap(({ name, value }) => leafLines([name], value))]),
+    ...(host.services.length === 0
+      ? []
+      : [
+          '  services:',
+          ...host.services.map(
+            ({ service, tagService }) =>
+              `    ${service.order ?? 0} ${service.name} (${tagService.state})`,
+          ),
+        ]),
+  ];
+  return `${lines.map(escapeControls).join('\n')}\n`;
+}
+
+function leafLines(keys: readonly string[], value: Node): string[] {
+  if (value.kind === 'map' && value.entries.length > 0 && !isSensitive(value))
+    return value.entries.flatMap((entry) => leafLines([...keys, entry.key], entry.value));
+  return [`    ${pathText(keys)} = ${valueText(value)}`];
+}
+
+function valueText(node: Node): string {
+  if (node.kind === 'unknown') return unknownText(node);
+  if (isSensitive(node)) return redacted;
+  return node.kind === 'string' && /^[\w./:-]+$/.test(node.value)
+    ? node.value
+    : nodeToJson(node, { unit: '', redact: true, inWords: true, markTemplates: false }, '');
+}

@@ -1,0 +1,47 @@
+/** The traps of a selection in words. */
+import type { Named } from '../../analysis/questions/catalog/model.js';
+import type { Trap } from '../../analysis/questions/catalog/traps.js';
+import { lineOf } from '../../analysis/playbooks/model.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { didYouMean, nearest } from '../../base/text/suggest.js';
+
+type Labeller = (task: Named) => string;
+
+/** Further notes of one kind are counted. */
+const maxOfKind = 8;
+
+export function describeTraps(
+  traps: readonly Trap[],
+  host: string,
+  labelOf: Labeller,
+): readonly string[] {
+  return [...groupedBy(traps, ({ kind }) => kind).values()].flatMap((own) => {
+    const texts = [...new Set(own.map((trap) => describe(trap, host, labelOf)))];
+    return texts.length > maxOfKind
+      ? [...texts.slice(0, maxOfKind), `and ${texts.length - maxOfKind} more like the last`]
+      : texts;
+  });
+}
+
+function describe(trap: Trap, host: string, labelOf: Labeller): string {
+  switch (trap.kind) {
+    case 'unmatched tag': {
+      const meant = nearest(trap.tag, trap.tags);
+      return `the tag \`${trap.tag}\` matches no task that was read for ${host}${meant ? `; ${didYouMean(meant)}` : ''}`;
+    }
+    case 'empty include':
+      return `the include at ${lineOf(trap.span)} is selected, but none of its tasks is: they do not inherit its tags, only those of \`apply\``;
+    case 'skipped include':
+      return `--tags names tasks behind the include at ${lineOf(trap.span)}, but does not select the include, so they do not run`;
+    case 'skipped setter':
+      return `${labelOf(trap.reader)} reads \`${trap.name}\`, but ${trap.flag} skips the task that ${trap.how} it (${lineOf(trap.span)})`;
+    case 'skipped gathering':
+      return `${labelOf(trap.reader)} reads \`${trap.name}\`, but ${trap.flag} skips the gathering of facts (${lineOf(trap.span)})`;
+    case 'never':
+      return `${labelOf(trap.reader)} has the tag \`never\`, but the inherited tag \`${trap.tag}\` selects it`;
+    case 'outside limit':
+      return `${labelOf(trap.reader)} reads \`${trap.name}\` of ${trap.host}, which is outside --limit, so this run gives that host no facts`;
+    case 'suppressed handlers':
+      return 'with --skip-tags always, ansible-core 2.22 runs handlers only at `meta: flush_handlers`';
+  }
+}

@@ -1,0 +1,71 @@
+/** Past its limit on the work, `diff` names the hosts that it has left out. */
+import { expect } from 'chai';
+import { diffFolders } from '../support/diff-edits.js';
+
+const inventory = (port: number) =>
+  `hosts:\n  - {name: db1, vars: {port: ${port}}}\n  - {name: "web[1:210]"}\n`;
+const files = {
+  'inventory.yaml': inventory(1),
+  'site.yml': `- hosts: web*
+  tasks:
+    - command: "open {{ inventory_hostname }} {{ item }} {{ hostvars.db1.port }}"
+      loop: "{{ range(500) | list }}"
+`,
+};
+
+describe('diff past its limit on the work', function () {
+  this.timeout(600_000);
+
+  it('names the hosts that it has not compared', async () => {
+    const { stdout, exitCode } = await diffFolders(files, { 'inventory.yaml': inventory(2) }, []);
+    expect(exitCode).to.equal(1);
+    expect(stdout).to.include('It reaches 210 more hosts');
+    expect(stdout).to.match(/too many tasks to compare.* on web\[1\d\d:210\]/);
+  });
+
+  it('counts what a few calls read, and says in the line of the gate how many hosts it has not seen', async () => {
+    const users = (first: number) =>
+      `users: [${Array.from({ length: 10_000 }, (_, index) => first + index).join()}]`;
+    const project = {
+      'inventory.yaml': inventory(1),
+      'users.yml': users(0),
+      'site.yml':
+        '- {hosts: all, vars_files: [users.yml], tasks: [command: "{{ inventory_hostname }} {{ users[ansible_user_uid] }}"]}',
+    };
+    const { stdout } = await diffFolders(project, { 'users.yml': users(1) }, [
+      '--tasks',
+      '--fail-on',
+      'failure',
+    ]);
+    expect(stdout).to.match(
+      /^The gate passes: no new failure was found, but \d+ hosts were not compared in full\./,
+    );
+  });
+
+  it('stops within one host, shows what it has found, and calls no later edit harmless', async () => {
+    const values = (first: number) =>
+      `users: [${Array.from({ length: 10_000 }, (_, index) => first + index).join()}]\nlate: ${first}\nearly: ${first}\n`;
+    const tasks = Array.from(
+      { length: 400 },
+      (_, index) => `    - command: "add ${index} {{ users[ansible_user_uid] }}"\n`,
+    );
+    const project = {
+      'inventory.yaml': 'hosts: [{name: db1}]\n',
+      'users.yml': values(0),
+      'site.yml': `- hosts: all
+  vars_files: [users.yml]
+  tasks:
+    - command: first {{ early }}
+${tasks.join('')}    - command: last {{ late }}
+`,
+    };
+    const { stdout, exitCode } = await diffFolders(project, { 'users.yml': values(1) }, [
+      '--tasks',
+    ]);
+    expect(stdout)
+      .to.include('first 1')
+      .and.match(/too many tasks to compare.* on db1/);
+    expect(stdout).to.not.match(/last 1|change no task|changed, but/);
+    expect(exitCode).to.equal(1);
+  });
+});
