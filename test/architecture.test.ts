@@ -1,41 +1,47 @@
 /**
- * Enforces the order of the wings and folders in `src/README.md`, forbids import cycles, and restricts which files may
+ * Enforces the order of the wings in `src/README.md` and of the folders in their pages, forbids import cycles, and restricts which files may
  * import each external module. Imports are read as text.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
+import { groupedBy } from '../src/base/data/grouped-by.js';
 import { importCycles, importsOf, sourcesIn, spreadCalls } from './support/source-text.js';
 
 const root = fileURLToPath(new URL('../src/', import.meta.url));
 const map = readFileSync(join(root, 'README.md'), 'utf8');
 const packages = fileURLToPath(new URL('../packages/', import.meta.url));
 
-/**
- * The wings and their folders in the order of the map, where each heading names a wing and each row
- * of its table a folder. A module may import only those that come before it.
- */
-const modules: readonly string[] = map.split(/^### /m).slice(1).flatMap(readWing);
+const wings = Array.from(
+  /^## Wings$[^#]*/m.exec(map)?.[0].matchAll(/^\| \[?`([^`]+)`/gm) ?? [],
+  ([, name = '']) => name,
+);
+const pagesOfWings = wings.flatMap((wing) => {
+  const path = join(root, wing, 'README.md');
+  return existsSync(path) ? { wing, text: readFileSync(path, 'utf8') } : [];
+});
 
-function readWing(section: string): readonly string[] {
-  const [wing = ''] = section.split(/^## /m);
-  const folder = /^`([\w-]+\/)`/.exec(wing)?.[1] ?? '';
-  return Array.from(wing.matchAll(/^\| `([^`]+)` \|/gm), ([, name = '']) => folder + name);
-}
+/** The wings, or the folders that their pages list, in order. A module may import only those that come before it. */
+const modules: readonly string[] = wings.flatMap((wing) => {
+  const text = pagesOfWings.find((page) => page.wing === wing)?.text ?? '';
+  const [, table = ''] = /only those in the rows above it\.\n\n((?:\|.*\n)+)/.exec(text) ?? [];
+  const folders = Array.from(table.matchAll(/^\| `([^`]+)` \|/gm), ([, name = '']) => wing + name);
+  return folders.length > 0 ? folders : wing;
+});
 
 /** The folders and files that may import each external module. */
 const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   yaml: ['formats/yaml'],
   'js-yaml': ['formats/yaml'],
-  '@inventory-script/report-page/shape': ['tools/report'],
-  '@inventory-script/jinja': ['inventory/expr'],
+  '@inventory-script/report-page/shape': ['query/report'],
+  '@inventory-script/jinja': ['formats/jinja'],
   '@inventory-script/jinja/open-templates': [
-    'inventory/expr',
+    'formats/jinja',
     'inventory/upstream/template-danger.ts',
   ],
-  '@inventory-script/jinja/files': ['inventory/expr'],
-  '@inventory-script/jinja/values': ['inventory/expr'],
+  '@inventory-script/jinja/files': ['formats/jinja'],
+  '@inventory-script/jinja/values': ['inventory/expr/convert.ts'],
   ajv: ['inventory/schema'],
   yargs: ['cli/arguments/yargs-parse.ts'],
   'ansible-vault': ['formats/vault/cipher.ts'],
@@ -57,7 +63,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   chokidar: ['cli/watch/watch-files.ts'],
   papaparse: ['inventory/host-sources/read-csv.ts'],
   'https-proxy-agent': ['base/platform/proxy-request.ts'],
-  ignore: ['ansible/playbooks/ignore-files.ts'],
+  ignore: ['analysis/playbooks/ignore-files.ts'],
   'string-width': ['base/text/grapheme-width.ts'],
   picomatch: ['inventory/load/paths.ts'],
   'fastest-levenshtein': ['base/text/suggest.ts'],
@@ -70,14 +76,14 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'base/platform/scan-files.ts',
     'cli/terminal/output.ts',
     'cli/terminal/progress.ts',
-    'tools/cache',
+    'ansible/cache',
   ],
   'node:crypto': [
     'inventory/state/s3/objects.ts',
     'inventory/host-sources/source-digest.ts',
-    'ansible/analysis/host-files/digests.ts',
-    'tools/cache',
-    'tools/diff/ledger/account-for-edits.ts',
+    'analysis/questions/host-files/digests.ts',
+    'ansible/cache',
+    'diff/ledger/account-for-edits.ts',
     'base/platform/system.ts',
     'base/platform/machine.ts',
   ],
@@ -90,7 +96,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   ],
   'node:http': ['base/platform/http-request.ts'],
   'node:https': ['base/platform/http-request.ts', 'base/platform/proxy-request.ts'],
-  'node:zlib': ['tools/cache', 'base/platform/http-request.ts'],
+  'node:zlib': ['ansible/cache', 'base/platform/http-request.ts'],
   'node:net': ['base/platform/network-route.ts', 'base/text/address.ts'],
   'node:sea': ['base/platform/version.ts'],
   'node:module': ['base/platform/lazy-package.ts', 'cli/parts.ts'],
@@ -101,7 +107,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'cli/terminal/painter.ts',
   ],
   'node:v8': ['cli/optimize-late.ts', 'lsp/project/lint-thread.ts'],
-  'node:os': ['tools/cache', 'base/platform/machine.ts'],
+  'node:os': ['ansible/cache', 'base/platform/machine.ts'],
   'node:child_process': [
     'base/platform/system.ts',
     'base/platform/machine-secrets.ts',
@@ -147,8 +153,20 @@ describe('in the sources,', () => {
     expect(wrong).to.deep.equal([]);
   });
 
+  it('`--list`, `--host` and the plugin reach only the first four wings, however late', () => {
+    const reached = new Set(['cli/ansible/hot.ts', 'cli/ansible/stored.ts']);
+    const importsByFile = groupedBy(imports, ({ from }) => from);
+    for (const file of reached)
+      for (const { to } of importsByFile.get(file) ?? [])
+        if (to.startsWith('.') && !to.includes('package.json'))
+          reached.add(join(dirname(file), to).replace(/\.js$/, '.ts'));
+    expect(reached).to.include('ansible/fetch/terraform-records.ts');
+    const reachedWings = new Set([...reached].map((file) => file.replace(/\/.*/, '/')));
+    expect([...reachedWings]).to.have.members([...wings.slice(0, 4), 'cli/']);
+  });
+
   it('a file of diff imports only from its own room and from earlier ones', () => {
-    const home = 'tools/diff/';
+    const home = 'diff/';
     const [table = ''] = readFileSync(join(root, home, 'README.md'), 'utf8').split(/^## /m);
     const rooms = Array.from(table.matchAll(/^\| `(.+?)` \|/gm), ([, names = '']) =>
       names.split('`, `'),
@@ -174,23 +192,23 @@ describe('in the sources,', () => {
       .filter((target) => !target.startsWith(room));
 
   it('the printers of diff know the review, and not the comparison', () => {
-    const ofDiff = listTargets('tools/diff/output/').filter((to) => to.startsWith('tools/diff/'));
+    const ofDiff = listTargets('diff/output/').filter((to) => to.startsWith('diff/'));
     expect([...new Set(ofDiff)]).to.have.members(
       ['review.js', 'change-line.js', 'host-sets.js', 'host-words.js'].map(
-        (name) => `tools/diff/${name}`,
+        (name) => `diff/${name}`,
       ),
     );
   });
 
   it('the ledger of diff shares no reading of tasks with the comparison', () => {
     const allowed =
-      /^(?:base|formats|ansible\/files)\/|^ansible\/(?:playbooks\/(?:model|nodes|project-files|scopes)|analysis\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^tools\/diff\/(?:boolean-options|both|comparison|evidence|model|plays\/changed-files)\.js$|^tools\/render\/show-content\.js$/;
-    const targets = listTargets('tools/diff/ledger/');
-    expect(targets).to.include('tools/diff/evidence.js');
+      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:boolean-options|both|comparison|evidence|model|plays\/changed-files)\.js$|^query\/render\/show-content\.js$/;
+    const targets = listTargets('diff/ledger/');
+    expect(targets).to.include('diff/evidence.js');
     expect(targets.filter((to) => !allowed.test(to))).to.deep.equal([]);
     const borrowing = files.filter(
       (file) =>
-        file.startsWith('tools/diff/ledger/') &&
+        file.startsWith('diff/ledger/') &&
         /\b(?:findModule|callOf)\b/.test(readFileSync(join(root, file), 'utf8')),
     );
     expect(borrowing).to.deep.equal([]);
@@ -206,16 +224,16 @@ describe('in the sources,', () => {
   it('only the analysis imports the interpreter of plays', () => {
     const importers = imports
       .filter(({ from, to }) =>
-        resolve(root, dirname(from), to).startsWith(join(root, 'ansible/plays/')),
+        resolve(root, dirname(from), to).startsWith(join(root, 'analysis/plays/')),
       )
       .map(({ from }) => dirname(from))
-      .filter((folder) => !folder.startsWith('ansible/plays'));
+      .filter((folder) => !folder.startsWith('analysis/plays'));
     expect(new Set(importers)).to.deep.equal(
       new Set([
-        'ansible/analysis/plays',
-        'ansible/analysis/host-files',
-        'ansible/analysis/catalog',
-        'ansible/analysis/catalog/faults',
+        'analysis/questions/plays',
+        'analysis/questions/host-files',
+        'analysis/questions/catalog',
+        'analysis/questions/catalog/faults',
       ]),
     );
   });
@@ -223,7 +241,7 @@ describe('in the sources,', () => {
   it('the commands, the editor and their printers get no step or run of the interpreter', () => {
     const forbidden = listAliases(['Step', 'TaskStep', 'PlayRun', 'PlannedPlay']);
     const wrong = files
-      .filter((file) => /^(?:cli|lsp|tools\/query)\//.test(file))
+      .filter((file) => /^(?:cli|lsp|query)\//.test(file))
       .flatMap((file) =>
         namedImportsOf(file)
           .filter(({ name, to }) => forbidden.has(`${to} ${name}`) || isInternalOfPlays(to, name))
@@ -234,21 +252,26 @@ describe('in the sources,', () => {
     expect(
       files.filter(
         (file) =>
-          !file.startsWith('inventory/') &&
+          !/^(?:formats|inventory)\//.test(file) &&
           /^(?:import|export) (?:type )?\*.*'\./m.test(code(file)),
       ),
     ).to.deep.equal([]);
-    expect([...forbidden]).to.include('ansible/analysis/plays/steps.ts PlayRun');
+    expect([...forbidden]).to.include('analysis/questions/plays/steps.ts PlayRun');
   });
 
   it('the types of an answer import nothing from the interpreter or its questions', () => {
-    const sources = namedImportsOf('ansible/analysis/answers/model.ts').map(({ to }) => to);
+    const sources = namedImportsOf('analysis/questions/answers/model.ts').map(({ to }) => to);
     expect(sources).to.include('ansible/layers/fold.ts');
-    expect(sources.filter((to) => /^ansible\/(?:plays|analysis)\//.test(to))).to.deep.equal([]);
+    expect(sources.filter((to) => /^analysis\/(?:plays|questions)\//.test(to))).to.deep.equal([]);
   });
 
   it('there are no import cycles, not even between types', () => {
-    for (const folder of [root, join(packages, 'jinja/src'), join(packages, 'report-page/src')]) {
+    for (const folder of [
+      root,
+      join(root, '../scripts/trials'),
+      join(packages, 'jinja/src'),
+      join(packages, 'report-page/src'),
+    ]) {
       expect(importCycles(folder)).to.deep.equal([]);
     }
   });
@@ -305,7 +328,7 @@ describe('in the sources,', () => {
   it('only the entry point and the system access `process`', () => {
     const touches =
       /\bprocess\.(?:argv|env|exit|exitCode|cwd|std\w+|platform|arch|version|versions|pid|hrtime|getuid|kill|on)\b/;
-    const allowed = /^(?:base\/platform\/|lsp\/protocol\/channel\.ts|cli\/|tools\/cache\/)/;
+    const allowed = /^(?:base\/platform\/|lsp\/protocol\/channel\.ts|cli\/|ansible\/cache\/)/;
     expect(files.filter((file) => !allowed.test(file) && touches.test(code(file)))).to.deep.equal(
       [],
     );
@@ -340,9 +363,10 @@ describe('in the sources,', () => {
   });
 
   it('the map names folders and files that exist', () => {
-    const named = [...map.matchAll(/`([a-z][\w./-]*(?:\/|\.ts|\.json))`/g)]
+    const pages = pagesOfWings.filter(({ wing }) => wing !== 'diff/').map(({ text }) => text);
+    const named = [...[map, ...pages].join('').matchAll(/`([a-z][\w./-]*(?:\/|\.ts|\.json))`/g)]
       .map((match) => match[1] ?? '')
-      .filter((name) => !/^(?:test|packages|scripts)\//.test(name));
+      .filter((name) => !/^(?:src|test|packages|scripts)\//.test(name));
     const existing = [...files, 'inventory/schema/inventory.schema.json'];
     expect(
       named.filter((name) => !existing.some((file) => `/${file}`.includes(`/${name}`))),
@@ -368,7 +392,7 @@ function namedImportsOf(file: string): readonly { name: string; local: string; t
 function listAliases(names: readonly string[]): ReadonlySet<string> {
   const aliases = new Set(
     ['trace', 'run-playbooks'].flatMap((file) =>
-      names.map((name) => `ansible/plays/${file}.ts ${name}`),
+      names.map((name) => `analysis/plays/${file}.ts ${name}`),
     ),
   );
   const importers = files.flatMap((file) => namedImportsOf(file).map((one) => ({ ...one, file })));
@@ -388,7 +412,7 @@ function listAliases(names: readonly string[]): ReadonlySet<string> {
 function isInternalOfPlays(path: string, name: string): boolean {
   const openers =
     /^(?:PlaybookOptions|Plays|viewAsNamed|open(?:Plays|NamedPlays|ProjectOf|ExplainedProject))$/;
-  return path.startsWith('ansible/analysis/plays/') && !openers.test(name);
+  return path.startsWith('analysis/questions/plays/') && !openers.test(name);
 }
 
 function code(file: string): string {
