@@ -43,6 +43,8 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   '@inventory-script/jinja/files': ['formats/jinja'],
   '@inventory-script/jinja/values': ['inventory/expr/convert.ts'],
   ajv: ['inventory/schema'],
+  '@exodus/bytes/encoding.js': ['base/source/code-pages.ts'],
+  '@exodus/bytes/encoding-lite.js': ['base/source/decode.ts'],
   yargs: ['cli/arguments/yargs-parse.ts'],
   'ansible-vault': ['formats/vault/cipher.ts'],
   '@aws-sdk/client-s3': ['inventory/state/s3/sdk-exports.ts'],
@@ -338,6 +340,7 @@ describe('in the sources,', () => {
     const usersOf = (pattern: RegExp): string[] => files.filter((file) => pattern.test(code(file)));
     expect(usersOf(/new TextDecoder/)).to.have.members([
       'base/source/decode.ts',
+      'base/source/code-pages.ts',
       'cli/terminal/output.ts',
     ]);
     expect(usersOf(/\.run\(\s*'git'/)).to.deep.equal(['base/git/run-git.ts']);

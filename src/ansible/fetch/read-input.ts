@@ -1,20 +1,19 @@
 /** Reads the `file` of a source, or runs its `command`. No message shows standard output. */
 import { dirname } from 'node:path';
-import { fail, ok, type Result } from '../../base/data/result.js';
+import { fail, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { decodeSource, type SourceText } from '../../inventory/host-sources/decode-source.js';
 import { readSourceFile } from '../../inventory/host-sources/read-file-answer.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
 import { itemsOf, nonEmptyTextAt, textAt, textOf } from '../../inventory/model/read.js';
 import type { ExceededLimit, RunLimits } from '../../base/platform/limit-process.js';
 import { maxFileBytes, type System } from '../../base/platform/system.js';
-import { decodeText } from '../../base/source/decode.js';
-import type { Source } from '../../base/source/source.js';
 import { shorten } from '../../base/text/shorten.js';
 
 export async function readInput(
   system: System,
   hostSource: HostSource,
-): Promise<Result<Source, Diagnostic>> {
+): Promise<Result<SourceText, Diagnostic>> {
   const file = nonEmptyTextAt(hostSource.options, 'file');
   if (file !== undefined) return readSourceFile(system, hostSource, file);
   const [program = '', ...args] = itemsOf(hostSource.options, 'command').map(
@@ -40,9 +39,9 @@ export async function readInput(
     const end = run.exitCode === 128 ? 'was stopped' : `ended with exit code ${run.exitCode}`;
     return failed(reason === '' ? end : `${end}: ${reason}`);
   }
-  const decoded = decodeText(run.output ?? Buffer.from(run.stdout));
-  if (!decoded.ok) return failed(`printed output that is ${decoded.error.reason}`);
-  return ok({ path: '', name: `the output of ${program}`, text: decoded.value.text });
+  const output = { path: '', name: `the output of ${program}` };
+  const text = decodeSource(hostSource, run.output ?? Buffer.from(run.stdout), output);
+  return text.ok ? text : failed(`printed output that is ${text.error.reason}`, text.error.help);
 }
 
 export function listLimits({ timeoutMilliseconds }: HostSource): RunLimits {

@@ -13,7 +13,7 @@ import {
   type TextFault,
 } from '../../inventory/host-sources/answer.js';
 import { nullNode, textNode } from '../../inventory/host-sources/field-values.js';
-import { reportUnreadable } from '../../inventory/host-sources/read-file-answer.js';
+import { reportUnreadable } from '../../inventory/host-sources/answer.js';
 import {
   chooseRecords,
   listEntries,

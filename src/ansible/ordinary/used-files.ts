@@ -19,6 +19,7 @@ import { withPythonTypes } from './python-types.js';
 import { type Node, type Entry, findEntry, withKeyType } from '../../formats/yaml/node.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files } from '../files/files.js';
+import { decodeLeniently, decodeText } from '../../base/source/decode.js';
 
 export interface UsedFiles {
   /** By path. */
@@ -52,8 +53,12 @@ export async function readUsedFiles(
     varsFiles.set(planned.path, withoutText(await readFile(planned), positions));
   const inventoryFiles: Source[] = [];
   for (const [path, plugin] of inventories) {
-    // Ansible tolerates other encodings in the comments of an INI file.
-    const source = readSource(system, path).value;
+    const source = readSource(
+      system,
+      path,
+      undefined,
+      plugin === 'ini' ? decodeIni : decodeText,
+    ).value;
     if (source === undefined) continue;
     inventoryFiles.push(source);
     const isEncrypted = isVaultText(source.text);
@@ -66,6 +71,10 @@ export async function readUsedFiles(
   }
   return { varsFiles, positions, inventoryFiles };
 }
+
+/** Ansible tolerates other encodings in the comments of an INI file. */
+const decodeIni: typeof decodeText = (bytes) =>
+  ok({ text: decodeLeniently(bytes), hasMark: false });
 
 /** The variables files of the hosts whose final values Ansible has given. */
 export function planUsedFiles(

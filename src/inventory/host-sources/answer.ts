@@ -1,6 +1,11 @@
 /** What a source returns, before `where` and `fields` are applied. */
 import { diagnostic, type Diagnostic, type Related } from '../../base/diagnostics/diagnostic.js';
-import { describeRecord, type HostRecord, type RecordId } from '../model/host-source.js';
+import {
+  describeRecord,
+  type HostRecord,
+  type HostSource,
+  type RecordId,
+} from '../model/host-source.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 
@@ -14,6 +19,8 @@ export interface Answer {
   readonly columns?: Columns;
   /** Set if a table has the markers of a merge conflict, which are then among its records. */
   readonly conflict?: TextFault | undefined;
+  /** Finds the first of the cells read so far that could not be decoded. The other cells of a table stop nothing. */
+  readonly findUndecoded?: () => TextFault | undefined;
   /** True if an empty string stands for a value that is not set. */
   readonly isBlankNull?: boolean;
   /** The version of a Terraform state. */
@@ -64,6 +71,15 @@ export interface TextFault {
   readonly span: Span;
   readonly message: string;
   readonly help?: string | undefined;
+}
+
+export function reportUnreadable(
+  { name }: HostSource,
+  { span, message, help }: TextFault,
+): Diagnostic {
+  return diagnostic('source/unreadable', span, `cannot read the source \`${name}\`: ${message}`, {
+    help,
+  });
 }
 
 /** Why a record cannot become a host. */

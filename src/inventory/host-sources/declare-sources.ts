@@ -11,6 +11,7 @@ import type { FileDefinitions } from '../model/inventory.js';
 import { checkLocal } from '../model/local-path.js';
 import { childMap, entriesOf, nonEmptyTextAt, textAt, textOf } from '../model/read.js';
 import { validateShape } from '../schema/validate.js';
+import { isEncoding } from '../../base/source/code-pages.js';
 import { spanOf, type Span, type Spanned } from '../../base/source/source.js';
 import { findEntry, type Entry, type MapNode } from '../../formats/yaml/node.js';
 import { nanosecondsOf } from '../../base/text/duration.js';
@@ -92,6 +93,7 @@ function declareSource(entry: Entry, types: TypeScope): Outcome<HostSource | und
     ...[where, records].flatMap(checkExpression),
     ...fields.flatMap((field) => field.diagnostics),
     ...checkUrl(textAt(options, 'url')),
+    ...checkEncoding(textAt(options, 'encoding')),
     ...timeout.diagnostics,
     ...maxAge.diagnostics,
     ...guards.diagnostics,
@@ -120,6 +122,15 @@ function fitsSchema(entry: Entry): boolean {
   const section: MapNode = { kind: 'map', entries: [entry], ...span };
   const entries = [{ key: 'host_sources', value: section, ...span }];
   return validateShape({ kind: 'map', entries, ...span }, 'included_file').length === 0;
+}
+
+function checkEncoding(encoding: Spanned<string> | undefined): Diagnostic[] {
+  if (encoding === undefined || isEncoding(encoding.value)) return [];
+  return [
+    diagnostic('source/declaration', encoding.span, `unknown encoding \`${encoding.value}\``, {
+      help: 'use a name of the WHATWG Encoding Standard, such as `windows-1252`, `iso-8859-2`, `macintosh`, `shift_jis` or `gbk`',
+    }),
+  ];
 }
 
 function checkOneOf(entry: Entry, options: MapNode, pair: readonly [string, string]): Diagnostic[] {

@@ -15,7 +15,13 @@ import {
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere, type Span, type Spanned } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { reportInvalidRecord, type Answer, type RecordError, type RawRecord } from './answer.js';
+import {
+  reportInvalidRecord,
+  reportUnreadable,
+  type Answer,
+  type RecordError,
+  type RawRecord,
+} from './answer.js';
 import { checkPaths } from './check-paths.js';
 import { describeDamagedField, warnOfNumericNames } from './damaged-addresses.js';
 import { describeMismatch, describeValue } from './describe-mismatch.js';
@@ -77,7 +83,17 @@ export function listReadKeys({ fields, where }: HostSource): string[] {
 export function pickFields(
   hostSource: HostSource,
   answer: Answer,
-  { where, fields: declaredFields }: Pick<HostSource, 'where' | 'fields'> = hostSource,
+  declared: Pick<HostSource, 'where' | 'fields'> = hostSource,
+): Outcome<HostRecord[]> {
+  const picked = pickRecords(hostSource, answer, declared);
+  const undecoded = answer.findUndecoded?.();
+  return undecoded ? { value: [], diagnostics: [reportUnreadable(hostSource, undecoded)] } : picked;
+}
+
+function pickRecords(
+  hostSource: HostSource,
+  answer: Answer,
+  { where, fields: declaredFields }: Pick<HostSource, 'where' | 'fields'>,
 ): Outcome<HostRecord[]> {
   const condition = where && { span: where.span, reader: compileReader(where) };
   const fields = declaredFields.map((field): FieldReading => ({

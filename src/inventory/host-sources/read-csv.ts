@@ -10,6 +10,7 @@ import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Answer, RawRecord, TextFault } from './answer.js';
 import { foldColumn } from './check-paths.js';
+import type { SourceText } from './decode-source.js';
 import { textNode } from './field-values.js';
 
 interface Row {
@@ -36,7 +37,10 @@ const maxTitleRows = 20;
 const maxTitleLength = 65_536;
 
 /** `wanted` are the keys that the source reads. */
-export function readCsv(file: Source, wanted: readonly string[]): Result<Answer, TextFault> {
+export function readCsv(
+  { damage, ...file }: SourceText,
+  wanted: readonly string[],
+): Result<Answer, TextFault> {
   const lines = file.text.includes('\r') ? file.text.replace(/\r\n?/g, '\n') : file.text;
   const [hint = '', declared] = /^"?sep=(.)"?[^\w\n]*(?=\n)/i.exec(lines) ?? [];
   const body = lines.slice(hint.length);
@@ -63,7 +67,16 @@ export function readCsv(file: Source, wanted: readonly string[]): Result<Answer,
       });
     if (index !== undefined) indexes.set(key, index);
   }
-  const table: Table = { source, indexes, names: names.filter(Boolean), width: names.length };
+  const table: Table = {
+    source,
+    indexes,
+    names: names.filter(Boolean),
+    width: names.length,
+    damage,
+  };
+  // The name of a column that seems to be missing may be among those that could not be decoded.
+  if (wanted.some((key) => !indexes.has(key) && /\P{ASCII}/u.test(key)))
+    noteUndecoded(table, names.join(), 'the header', start);
   return ok({
     records: rows.slice(layout.header + 1).map((row) => new CsvRecord(table, row)),
     columns: {
@@ -71,6 +84,7 @@ export function readCsv(file: Source, wanted: readonly string[]): Result<Answer,
       has: (key) => rows.length === 0 || indexes.has(key),
       isCertain: layout.matches > 0,
     },
+    findUndecoded: () => table.undecoded,
   });
 }
 
@@ -151,6 +165,16 @@ interface Table {
   readonly names: readonly string[];
   /** The number of cells in the header. */
   readonly width: number;
+  readonly damage: SourceText['damage'];
+  /** The first text that was read although it could not be decoded. */
+  undecoded?: TextFault;
+}
+
+function noteUndecoded(table: Table, text: string, subject: string, start: number): void {
+  const { damage, source } = table;
+  if (damage === undefined || !text.includes('\ufffd')) return;
+  const span = { source, start, end: start };
+  table.undecoded ??= { span, message: `${subject} is ${damage.reason}`, help: damage.help };
 }
 
 /** A class, because a table can have many rows, and an instance needs no closures. */
@@ -179,7 +203,10 @@ class CsvRecord implements RawRecord {
 
   get(key: string): Node | undefined {
     const text = this.cells[this.table.indexes.get(key) ?? -1]?.trim();
-    return text === undefined || text === '' ? undefined : textNode(text);
+    if (text === undefined || text === '') return undefined;
+    if (this.table.damage !== undefined)
+      noteUndecoded(this.table, key + text, `the cell \`${key}\` on line ${this.id}`, this.start);
+    return textNode(text);
   }
 
   keys(): readonly string[] {

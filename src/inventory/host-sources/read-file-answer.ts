@@ -6,26 +6,28 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
-import { readSource } from '../load/read-source.js';
 import type { HostRecord, HostSource } from '../model/host-source.js';
 import { textAt } from '../model/read.js';
 import type { System } from '../../base/platform/system.js';
+import { readBytes } from '../../base/platform/read-bytes.js';
+import { displayName } from '../../base/source/display-name.js';
 import { pathFrom } from '../../base/source/path-from.js';
-import { spanOf, type Source, type Spanned } from '../../base/source/source.js';
+import { type Source, type Spanned } from '../../base/source/source.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
 import { findConflictMarker } from '../../base/text/conflict-marker.js';
-import type { Answer, TextFault } from './answer.js';
+import { reportUnreadable, type Answer, type TextFault } from './answer.js';
 import { chooseRecords } from './list-records.js';
 import { listReadKeys } from './pick-fields.js';
 import { readCsv } from './read-csv.js';
 import { readJsonRecords } from './read-json-records.js';
+import { decodeSource, type SourceText } from './decode-source.js';
 
 /** Reads the `file` of a source. Errors point to the declaration, and show nothing of the file. */
 export function readSourceFile(
   system: System,
   hostSource: HostSource,
   { value, span }: Spanned<string>,
-): Result<Source, Diagnostic> {
+): Result<SourceText, Diagnostic> {
   const path = pathFrom(span.source, value);
   if (/\.(?:xls[xmb]?|ods|numbers)$/i.test(path))
     return fail(
@@ -33,16 +35,21 @@ export function readSourceFile(
         help: 'save the sheet as CSV, and name that file',
       }),
     );
-  const read = readSource(system, path, path);
-  const [fault] = read.diagnostics;
-  if (read.value !== undefined) return ok(read.value);
-  if (fault === undefined) throw new Error('a file was neither read nor reported');
-  if (fault.code !== 'load/not-text') return fail({ ...fault, span: spanOf(span) });
-  const help = hostSource.type === 'csv' ? 'save the sheet as CSV, in UTF-8' : 'save it as UTF-8';
-  return fail(diagnostic(fault.code, span, `cannot read \`${value}\`: ${fault.message}`, { help }));
+  const name = displayName(system, path);
+  const read = readBytes(system, path);
+  if (!read.ok) {
+    const code = read.error.failure === 'missing' ? 'load/not-found' : 'load/unreadable';
+    return fail(diagnostic(code, span, `cannot read \`${name}\`: ${read.error.detail}`));
+  }
+  const text = decodeSource(hostSource, read.value, { path, name });
+  if (text.ok) return text;
+  const { reason, help } = text.error;
+  return fail(
+    diagnostic('load/not-text', span, `cannot read \`${value}\`: the file is ${reason}`, { help }),
+  );
 }
 
-export function parseAnswer(hostSource: HostSource, text: Source): Result<Answer, Diagnostic> {
+export function parseAnswer(hostSource: HostSource, text: SourceText): Result<Answer, Diagnostic> {
   const answer =
     hostSource.type === 'csv'
       ? readCsv(text, listReadKeys(hostSource))
@@ -81,15 +88,6 @@ export function withConflict(
     { help },
   );
   return { ...picked, diagnostics: [warning, ...picked.diagnostics] };
-}
-
-export function reportUnreadable(
-  { name }: HostSource,
-  { span, message, help }: TextFault,
-): Diagnostic {
-  return diagnostic('source/unreadable', span, `cannot read the source \`${name}\`: ${message}`, {
-    help,
-  });
 }
 
 export function readFileAnswer(

@@ -10,6 +10,7 @@ import {
   evaluate,
   expressionAt,
   helpOfError,
+  lazyDict,
   partsOf,
   type Expression,
   type Raw,
@@ -129,7 +130,7 @@ function evaluateOn(
 ): Result<Node, ReadFault> {
   const lookup = (name: string): Raw | undefined => {
     if (name === wholeRecord && record.whole !== undefined) return toRaw(record.whole);
-    if (name === wholeRecord) return toDict(record, [...new Set([...record.keys(), ...keys])]);
+    if (name === wholeRecord) return toDict(record, keys);
     const value = record.get(name);
     return value === undefined || value.kind === 'null' ? undefined : toRaw(value);
   };
@@ -164,12 +165,14 @@ function toRaw(node: Node): Raw {
   return node.kind === 'string' ? node.value : rawOfNode(node);
 }
 
+/** Reads only the keys that the expression asks for, since another cell of a table may not be decoded. */
 function toDict(record: RawRecord, keys: readonly string[]): Raw {
-  return toEntries(
-    keys.flatMap((key) => {
-      const value = record.get(key);
-      return value === undefined ? [] : [{ key, value }];
-    }),
+  const get = (key: string): Raw | undefined => {
+    const value = record.get(key);
+    return value === undefined || value.kind === 'null' ? undefined : toRaw(value);
+  };
+  return lazyDict(get, () =>
+    [...new Set([...record.keys(), ...keys])].filter((key) => get(key) !== undefined),
   );
 }
 

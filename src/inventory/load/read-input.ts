@@ -5,12 +5,12 @@ import type { Code } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
-import { decodeText } from '../../base/source/decode.js';
+import { decodeData } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf, type Source } from '../../base/source/source.js';
 import { maxStateBytes } from '../state/decode-state.js';
 
-/** Reads UTF-8. A failure has the given `code`, and never shows the content. */
+/** Reads UTF-8 or UTF-16. A failure has the given `code`, and never shows the content. */
 export function readInputFile(
   system: System,
   file: string,
@@ -38,7 +38,7 @@ export function readInputFile(
         `${subject} has ${read.value.length} bytes, but the limit is ${maxStateBytes}`,
       ),
     );
-  const decoded = decodeText(read.value);
+  const decoded = decodeData(read.value);
   if (decoded.ok) return ok({ path, name, text: decoded.value.text });
   return fail(
     diagnostic(code, start, `${subject} is ${decoded.error.reason}`, {

@@ -6,11 +6,12 @@ import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf, type Source } from '../../base/source/source.js';
 
-/** Reads `path` as UTF-8 and strips any byte-order mark. `target` is its real path. */
+/** Reads `path`, as UTF-8 by default, and strips any byte-order mark. `target` is its real path. */
 export function readSource(
   system: System,
   path: string,
   target: string = system.realPath(path),
+  decode: typeof decodeText = decodeText,
 ): Outcome<Source | undefined> {
   const name = displayName(system, path);
   const link = target === path ? undefined : { target, paths: new Map<string, string>() };
@@ -25,10 +26,12 @@ export function readSource(
       diagnostics: [diagnostic(code, fileStart, `cannot read \`${name}\`: ${read.error.detail}`)],
     };
   }
-  const decoded = decodeText(read.value);
+  const decoded = decode(read.value);
   if (decoded.ok) return checkShebang(source(decoded.value.text), decoded.value.hasMark);
-  const { reason, help = 'save the file as UTF-8' } = decoded.error;
-  const fault = diagnostic('load/not-text', fileStart, `the file is ${reason}`, { help });
+  const { reason, damagedText = '', help = 'save the file as UTF-8' } = decoded.error;
+  const start = damagedText.indexOf('\ufffd');
+  const span = start < 0 ? fileStart : { source: source(damagedText), start, end: start + 1 };
+  const fault = diagnostic('load/not-text', span, `the file is ${reason}`, { help });
   return { value: undefined, diagnostics: [fault] };
 }
 

@@ -1,5 +1,5 @@
 /** Turns the stored bytes of a state into text, wherever they are stored. */
-import { decodeText } from '../../base/source/decode.js';
+import { decodeData } from '../../base/source/decode.js';
 import type { SlotRead } from './slot.js';
 
 export const maxStateBytes = 128 * 1024 * 1024;
@@ -10,7 +10,7 @@ export function decodeState(name: string, bytes: Uint8Array, version?: string): 
     const message = `the state \`${name}\` has ${bytes.length} bytes, but the limit is ${maxStateBytes}`;
     return { kind: 'failed', fault: { code: 'state/unreadable', message } };
   }
-  const decoded = decodeText(bytes);
+  const decoded = decodeData(bytes);
   if (decoded.ok)
     return { kind: 'present', text: decoded.value.text, version: version ?? decoded.value.text };
   return {

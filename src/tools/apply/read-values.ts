@@ -2,7 +2,7 @@
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { readInputFile, readStandardInput } from '../../inventory/load/read-input.js';
-import { decodeText, decodeVariable } from '../../base/source/decode.js';
+import { decodeData, decodeVariable } from '../../base/source/decode.js';
 import {
   parseSetFile,
   type SuppliedValue,
@@ -110,7 +110,7 @@ async function readValue(system: System, question: string): Promise<Result<strin
   const { secrets } = system.machine();
   const read = secrets.isInteractive() ? await ask(system, question) : readStandardInput(system);
   if (!read.ok) return read;
-  const decoded = decodeText(read.value);
+  const decoded = decodeData(read.value);
   return decoded.ok
     ? ok(decoded.value.text.replace(/^(.*)\r?\n$/, '$1'))
     : fail(`it is ${decoded.error.reason}`);

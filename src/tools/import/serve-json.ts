@@ -8,13 +8,14 @@ import { startOf, type Span } from '../../base/source/source.js';
 import { temporaryFileFault } from '../../ansible/ask/session.js';
 import { readScriptOutput } from './json-source.js';
 import { someNames } from '../../base/text/some-names.js';
+import { decodeData } from '../../base/source/decode.js';
 
 /**
  * Creates a script that prints the contents of `file` in a form that every Ansible version reads.
  */
 export function serveJson(system: System, file: string, script: string): Outcome<true | undefined> {
   const path = resolve(system.cwd, file);
-  const { value: source, diagnostics } = readSource(system, path);
+  const { value: source, diagnostics } = readSource(system, path, undefined, decodeData);
   if (source === undefined) return { value: undefined, diagnostics };
   const span = startOf(source);
   const output = readScriptOutput(source);

@@ -4,8 +4,11 @@
  */
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { compileReader } from '../../inventory/host-sources/pick-fields.js';
-import type { Answer, RawRecord } from '../../inventory/host-sources/answer.js';
-import { reportUnreadable } from '../../inventory/host-sources/read-file-answer.js';
+import {
+  reportUnreadable,
+  type Answer,
+  type RawRecord,
+} from '../../inventory/host-sources/answer.js';
 import { chooseRecords } from '../../inventory/host-sources/list-records.js';
 import { hasSpacedWords, writeSeparators } from '../../inventory/host-sources/split-cell.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
@@ -82,6 +85,9 @@ export async function suggestSource(
     { ...answer, records },
     surveyRecords(records, answer.columns !== undefined),
   );
+  const undecoded = answer.findUndecoded?.();
+  if (undecoded !== undefined)
+    return { value: undefined, diagnostics: [reportUnreadable(hostSource, undecoded)] };
   const survey = declared.value;
   const diagnostics = [...fetched.diagnostics, ...declared.diagnostics];
   const chosen = chooseFields(survey);

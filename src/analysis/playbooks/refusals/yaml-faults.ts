@@ -137,7 +137,7 @@ function findEncodingFault({ system }: Files, path: string): YamlFault | undefin
   const decoded = decodeText(read.bytes);
   const text = decodeLeniently(read.bytes);
   if (decoded.ok || /[^\P{Cc}\t\r\n]/u.test(text)) return undefined;
-  const start = text.indexOf('\ufffd');
+  const start = Math.max(text.indexOf('\ufffd'), 0);
   return {
     span: { source: { path, name: displayName(system, path), text }, start, end: start + 1 },
     cause: `it is ${decoded.error.reason}`,
