@@ -29,7 +29,7 @@ const digests = {
   '09c6eed1': '3ed8050cef146623a4ea420e809fdb83', // state format 2, with its history
   '2c15739f': '9dbe0eeef01ecf9d926c3cd96a2efedd', // snapshot format 1
   bc254e18: '43342dd55eca93b667c0e1e1371b9383', // records of files that do not say who created the file
-  c43e4c39: '7a8cb88dc224675e9ccb7f24804a10ec',
+  c43e4c39: 'a8ac2c07a95d578d1de187791264afc3',
 };
 
 const release = 'c43e4c39';
