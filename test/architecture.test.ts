@@ -7,6 +7,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import { groupedBy } from '../src/base/data/grouped-by.js';
+import { allowedImporters, free } from './support/allowed-importers.js';
 import { importCycles, importsOf, sourcesIn, spreadCalls } from './support/source-text.js';
 
 const root = fileURLToPath(new URL('../src/', import.meta.url));
@@ -29,96 +30,6 @@ const modules: readonly string[] = wings.flatMap((wing) => {
   const folders = Array.from(table.matchAll(/^\| `([^`]+)` \|/gm), ([, name = '']) => wing + name);
   return folders.length > 0 ? folders : wing;
 });
-
-/** The folders and files that may import each external module. */
-const allowedImporters: Readonly<Record<string, readonly string[]>> = {
-  yaml: ['formats/yaml'],
-  'js-yaml': ['formats/yaml'],
-  '@inventory-script/report-page/shape': ['query/report'],
-  '@inventory-script/jinja': ['formats/jinja'],
-  '@inventory-script/jinja/open-templates': [
-    'formats/jinja',
-    'inventory/upstream/template-danger.ts',
-  ],
-  '@inventory-script/jinja/files': ['formats/jinja'],
-  '@inventory-script/jinja/values': ['inventory/expr/convert.ts'],
-  ajv: ['inventory/schema'],
-  '@exodus/bytes/encoding.js': ['base/source/code-pages.ts'],
-  '@exodus/bytes/encoding-lite.js': ['base/source/decode.ts'],
-  yargs: ['cli/arguments/yargs-parse.ts'],
-  'ansible-vault': ['formats/vault/cipher.ts'],
-  '@aws-sdk/client-s3': ['inventory/state/s3/sdk-exports.ts'],
-  '@aws-sdk/credential-provider-ini': ['inventory/state/s3/sdk-exports.ts'],
-  '@aws-sdk/credential-provider-http': ['inventory/state/s3/sdk-exports.ts'],
-  '@aws-sdk/credential-provider-web-identity': ['inventory/state/s3/sdk-exports.ts'],
-  '@smithy/credential-provider-imds': ['inventory/state/s3/sdk-exports.ts'],
-  '@smithy/core/config': ['inventory/state/s3/sdk-exports.ts'],
-  '@smithy/core/protocols': ['inventory/state/s3/sdk-exports.ts'],
-  'node:tls': ['base/platform/proxy-request.ts'],
-  'node:stream': ['inventory/state/s3/transport.ts'],
-  'vscode-languageserver/node': ['lsp'],
-  'vscode-languageserver-textdocument': [
-    'lsp/protocol/follow-documents.ts',
-    'lsp/protocol/text-documents.ts',
-  ],
-  '@hpcc-js/wasm-graphviz': ['cli/graph/graphviz.ts'],
-  chokidar: ['cli/watch/watch-files.ts'],
-  papaparse: ['inventory/host-sources/read-csv.ts'],
-  'https-proxy-agent': ['base/platform/proxy-request.ts'],
-  ignore: ['analysis/playbooks/ignore-files.ts'],
-  'string-width': ['base/text/grapheme-width.ts'],
-  picomatch: ['inventory/load/paths.ts'],
-  'fastest-levenshtein': ['base/text/suggest.ts'],
-  'node:fs': [
-    'base/platform/system.ts',
-    'base/platform/machine.ts',
-    'base/platform/machine-files.ts',
-    'base/platform/machine-secrets.ts',
-    'base/platform/raw-path.ts',
-    'base/platform/scan-files.ts',
-    'cli/terminal/output.ts',
-    'cli/terminal/progress.ts',
-    'ansible/cache',
-  ],
-  'node:crypto': [
-    'inventory/state/s3/objects.ts',
-    'inventory/host-sources/source-digest.ts',
-    'analysis/questions/host-files/digests.ts',
-    'ansible/cache',
-    'diff/ledger/account-for-edits.ts',
-    'base/platform/system.ts',
-    'base/platform/machine.ts',
-  ],
-  'node:tty': ['cli/terminal/output.ts', 'base/platform/machine-secrets.ts'],
-  'node:readline': ['base/platform/machine-secrets.ts'],
-  'node:worker_threads': [
-    'lsp/project/lint-thread.ts',
-    'lsp/project/lint-worker.ts',
-    'cli/terminal/progress.ts',
-  ],
-  'node:http': ['base/platform/http-request.ts'],
-  'node:https': ['base/platform/http-request.ts', 'base/platform/proxy-request.ts'],
-  'node:zlib': ['ansible/cache', 'base/platform/http-request.ts'],
-  'node:net': ['base/platform/network-route.ts', 'base/text/address.ts'],
-  'node:sea': ['base/platform/version.ts'],
-  'node:module': ['base/platform/lazy-package.ts', 'cli/parts.ts'],
-  'node:util': [
-    'cli/arguments/quick-parse.ts',
-    'cli/inventory/suggest-command.ts',
-    'base/diagnostics',
-    'cli/terminal/painter.ts',
-  ],
-  'node:v8': ['cli/optimize-late.ts', 'lsp/project/lint-thread.ts'],
-  'node:os': ['ansible/cache', 'base/platform/machine.ts'],
-  'node:child_process': [
-    'base/platform/system.ts',
-    'base/platform/machine-secrets.ts',
-    'base/platform/run-now.ts',
-  ],
-};
-
-/** May be imported anywhere: pure functions. */
-const free = new Set(['node:path', 'node:url', '@inventory-script/jinja/template-markers']);
 
 interface Import {
   readonly from: string;

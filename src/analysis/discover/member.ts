@@ -11,8 +11,8 @@ export interface Member {
   readonly path: string | undefined;
   readonly environment: Environment;
   /**
-   * True if the search that found this environment found a typed inventory too. A project may then
-   * rely on a check that needs no Ansible, and that passes whatever such files hold.
+   * True if the search that found this environment found a typed inventory too. Its check then
+   * needs no Ansible, no password and no `--run-sources`.
    */
   readonly isBesideTyped: boolean;
   /** True for one with only scripts and plugins that a search has found beside others. It fails no command. */

@@ -1,6 +1,6 @@
 /**
  * Decides whether a command on several environments may skip one that is merely encrypted or dynamic.
- * It may if `-i` or an `ansible.cfg` names another that can be read, so it never passes without having read any.
+ * It may beside a typed inventory, or if `-i` or an `ansible.cfg` names another that can be read, so it never passes without having read any.
  */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -17,6 +17,11 @@ export function findSkipReason(
   );
   if (isRequired === true || errors.length === 0 || !isMerelyUnread) return undefined;
   return [...new Set(errors.map(({ message }) => message))].join('; ');
+}
+
+/** The check of a typed inventory needs no password and no `--run-sources` for files that nobody has named. */
+export function isAlwaysSkippable(member: Member): boolean {
+  return member.isBesideTyped && !isNamed(member);
 }
 
 /** `open` is asked also for an environment that no change affects. */

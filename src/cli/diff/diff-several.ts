@@ -15,7 +15,11 @@ import { failureText } from '../../diff/sides/revision-range.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
 import { hasUnreadSources, listRefusals, loadSide } from '../../diff/sides/side.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
-import { canReadNamed, findSkipReason } from '../../analysis/discover/skip-unread.js';
+import {
+  canReadNamed,
+  findSkipReason,
+  isAlwaysSkippable,
+} from '../../analysis/discover/skip-unread.js';
 import { accountForChange, type Claimant } from '../../diff/account-for-change.js';
 import {
   compare,
@@ -308,11 +312,14 @@ async function explainRefusal(
 ): Promise<Obstacle> {
   const diagnostics = sides.flatMap((side) => side.diagnostics);
   const skipReason = findSkipReason(pair.member, diagnostics);
-  if (skipReason !== undefined && !settings.isImplied && (await maySkip()))
+  if (
+    skipReason !== undefined &&
+    !settings.isImplied &&
+    (isAlwaysSkippable(pair.member) || (await maySkip()))
+  )
     return { reason: skipReason, isFailure: false };
   const reason = isAbsent(pair) ? 'its sources do not exist' : findReason(sides);
-  const { isBesideTyped, isOptional = false } = pair.member;
-  const hasErrors = reason === undefined && !isBesideTyped && !isOptional;
+  const hasErrors = reason === undefined && pair.member.isOptional !== true;
   return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
 }
 

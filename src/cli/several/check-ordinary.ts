@@ -1,7 +1,5 @@
 /**
- * Opens the ordinary ones among several inventories, and decides how much
- * their findings count. Beside a typed inventory, a check must not start to fail because of files that
- * nobody has named.
+ * Opens the ordinary ones among several inventories, and decides how much their findings count.
  * Loads late: most projects with typed inventories have no such environment.
  */
 import type { OpenOptions } from '../../analysis/questions/analysis.js';
@@ -10,7 +8,12 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Inventories } from '../../analysis/discover/choose-inventories.js';
 import type { Member } from '../../analysis/discover/member.js';
-import { canReadNamed, findSkipReason, wasRead } from '../../analysis/discover/skip-unread.js';
+import {
+  canReadNamed,
+  findSkipReason,
+  isAlwaysSkippable,
+  wasRead,
+} from '../../analysis/discover/skip-unread.js';
 import type { InventoryReport } from '../terminal/check-result.js';
 
 export interface Opened extends Outcome<OpenInventory> {
@@ -48,7 +51,10 @@ export async function openOrdinary(
       allMembers.map((member) => ({ member })),
       async ({ member }) => (opened.get(member) ?? (await open(member))).value,
     ));
-  return maySkip ? new Map([...opened, ...skipped]) : opened;
+  return new Map([
+    ...opened,
+    ...skipped.filter(([member]) => maySkip || isAlwaysSkippable(member)),
+  ]);
 }
 
 /** Undefined unless Ansible is missing, and the check does not depend on it. */
@@ -64,9 +70,7 @@ export function skipWithoutAnsible(
 
 /** Whether nothing that is found in an environment may change the exit code. */
 export function isAdvisory(member: Member, opened: Opened): boolean {
-  const { isBesideTyped, isOptional, environment } = member;
-  if (isWhollySkipped(opened)) return true;
-  return isOptional === true || (isBesideTyped && environment.origin === 'found');
+  return isWhollySkipped(opened) || member.isOptional === true;
 }
 
 export function isWhollySkipped({ value, skipReason }: Opened): boolean {

@@ -63,9 +63,7 @@ describe('several environments', function () {
     ]);
     expect(stderr).to.include('on `prod1`; likewise in `inventories/test/hosts`');
     expect(stderr).to.include('`host_vars/nobody.yml` is unused');
-    expect(stdout).to.include(
-      'inventories/test/hosts: 2 warnings, 1 hint; this does not fail the check',
-    );
+    expect(stdout).to.include('inventories/test/hosts: 2 warnings, 1 hint\n');
   });
 
   it('are each read with their own ansible.cfg', async () => {
@@ -117,7 +115,12 @@ inventories/test/hosts: not affected
     'ansible.cfg': `${missing['ansible.cfg']}[inventory_script_lint]\nimport/ansible-failed = warning\n`,
   };
   const rows: readonly (readonly [string, Files, string, number])[] = [
-    ['a broken one that nothing names, beside a typed one', { ...broken, ...typed }, '--strict', 0],
+    [
+      'a broken one that nothing names, beside a typed one',
+      { ...broken, ...typed },
+      '--no-color',
+      1,
+    ],
     [
       'a broken one that ansible.cfg names, beside a typed one',
       { ...broken, ...typed, ...naming('inventories/test/hosts') },
@@ -128,6 +131,16 @@ inventories/test/hosts: not affected
     ['a missing source whose level is lowered', lowered, '--no-color', 0],
     ['a missing source beside a typed one', { ...missing, ...typed }, '--no-color', 0],
   ];
+  for (const command of ['validate', 'lint'])
+    it(`${command} skips a plugin that nothing names, beside a typed one`, async () => {
+      const run = open({
+        ...typed,
+        'inventories/cloud/aws_ec2.yml': 'plugin: amazon.aws.aws_ec2\n',
+      });
+      const { exitCode, stdout } = await run(`${command} -r --strict`);
+      expect(exitCode).to.equal(0);
+      expect(stdout).to.match(/^inventories\/cloud\S*: skipped: /m);
+    });
   for (const command of ['validate', 'lint'])
     for (const [title, files, flag, expected] of rows)
       it(`${command} exits with ${expected} for ${title}`, async () => {

@@ -57,12 +57,10 @@ describe('`doctor` with an ordinary inventory', () => {
       expect(exitCode).to.equal(expectedCode);
     });
 
-  it('only notes an unnamed one beside a typed inventory', async () => {
+  it('reports a broken, unnamed one beside a typed inventory', async () => {
     const project = { 'inventory.yaml': typed, 'inventories/b/hosts': broken };
     const { text } = await examine(project, 'inventory', ['-r']);
-    expect(text)
-      .to.match(/^note: inventories\/b\/hosts/)
-      .and.not.match(/^(?:error|warning)/m);
+    expect(text).to.match(/^error: inventories\/b\/hosts/);
   });
 });
 
