@@ -107,10 +107,10 @@ function memoryMachine(
         return 'failure' in file ? { reason: file.detail } : file;
       },
     },
-    createDurably: (path, text, mode) => {
+    createDurably: (path, content, mode) => {
       const failure = refuse(lookUp(path), lookUp(posix.dirname(path)));
       if (failure !== undefined) return failure;
-      files.set(lookUp(path).path, text);
+      files.set(lookUp(path).path, typeof content === 'string' ? content : Buffer.concat(content));
       modes.set(lookUp(path).path, mode);
       return undefined;
     },

@@ -6,6 +6,7 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { findLiveFolder } from '../../inventory/host-sources/live-snapshots.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
+import { stageFile, type StagedFile } from '../../base/platform/write-whole.js';
 import { nowhere, type Source } from '../../base/source/source.js';
 
 export interface NewSnapshot {
@@ -33,46 +34,39 @@ export function writeSnapshots(
   system: System,
   snapshots: readonly NewSnapshot[],
 ): Diagnostic | undefined {
-  const machine = system.machine();
-  const copies = snapshots.map(({ hostSource, file }) => {
-    const target = system.realPath(file.path);
-    return {
-      file,
-      isLive: hostSource.maxAgeMilliseconds !== undefined,
-      target,
-      scratch: join(dirname(target), `.${basename(target)}.${machine.randomId()}.tmp`),
-    };
-  });
-  const prepare = ({
-    file,
-    isLive,
-    target,
-    scratch,
-  }: (typeof copies)[number]): WriteFailure | undefined => {
-    if (isLive)
-      return makePrivateFolder(dirname(target))
-        ? machine.createDurably(scratch, file.text, 0o600)
-        : { failure: 'forbidden', detail: 'its folder cannot be created, or is not private' };
-    // An empty file shows which permissions the user's umask allows.
-    const failure = system.makeFolder(dirname(target)) ?? system.createFile(scratch, '', 0o666);
-    const mode = machine.modeOf(target) ?? machine.modeOf(scratch) ?? 0o600;
-    return failure ?? machine.remove(scratch) ?? machine.createDurably(scratch, file.text, mode);
+  const copies: { readonly file: Source; readonly staged: StagedFile }[] = [];
+  const giveUp = (file: Source, { detail }: WriteFailure): Diagnostic => {
+    for (const { staged } of copies) staged.discard();
+    return diagnostic('source/not-written', nowhere, `cannot write \`${file.name}\`: ${detail}`);
   };
-  const commit = ({ target, scratch }: (typeof copies)[number]): WriteFailure | undefined => {
-    const failure = machine.rename(scratch, target);
-    machine.syncFolder(dirname(target));
-    return failure;
-  };
-  for (const step of [prepare, commit])
-    for (const copy of copies) {
-      const failure = step(copy);
-      if (failure === undefined) continue;
-      for (const { scratch } of copies) machine.remove(scratch);
-      return diagnostic(
-        'source/not-written',
-        nowhere,
-        `cannot write \`${copy.file.name}\`: ${failure.detail}`,
-      );
-    }
+  for (const snapshot of snapshots) {
+    const staged = stageSnapshot(system, snapshot);
+    if (!staged.ok) return giveUp(snapshot.file, staged.error);
+    copies.push({ file: snapshot.file, staged: staged.value });
+  }
+  for (const { file, staged } of copies) {
+    const failure = staged.commit();
+    if (failure !== undefined) return giveUp(file, failure);
+    system.machine().syncFolder(dirname(staged.scratch));
+  }
   return undefined;
+}
+
+function stageSnapshot(
+  system: System,
+  { hostSource, file }: NewSnapshot,
+): Result<StagedFile, WriteFailure> {
+  const machine = system.machine();
+  const path = system.realPath(file.path);
+  const scratch = join(dirname(path), `.${basename(path)}.${machine.randomId()}.tmp`);
+  const copy = { path, content: file.text, scratch };
+  if (hostSource.maxAgeMilliseconds !== undefined)
+    return makePrivateFolder(dirname(path))
+      ? stageFile(machine, { ...copy, mode: 0o600 })
+      : fail({ failure: 'forbidden', detail: 'its folder cannot be created, or is not private' });
+  // An empty file shows which permissions the user's umask allows.
+  const probeFailure = system.makeFolder(dirname(path)) ?? system.createFile(scratch, '', 0o666);
+  const mode = machine.modeOf(path) ?? machine.modeOf(scratch) ?? 0o600;
+  const failure = probeFailure ?? machine.remove(scratch);
+  return failure === undefined ? stageFile(machine, { ...copy, mode }) : fail(failure);
 }

@@ -20,7 +20,7 @@ import {
   statSync,
   symlinkSync,
   unlinkSync,
-  writeSync,
+  writeFileSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
 import {
@@ -47,12 +47,15 @@ export type { HttpFailure, HttpRequest, HttpResponse } from './http-request.js';
 export { writeFailureOf, type FileMetadata, type WriteFailure } from './machine-files.js';
 export type { SecretRead } from './machine-secrets.js';
 
+/** A text, or bytes in pieces. */
+export type FileContent = string | readonly Uint8Array[];
+
 export interface Machine {
   /**
    * Creates a file with exactly these permissions and flushes it to disk. Never changes an existing
    * file, and leaves nothing behind on failure.
    */
-  createDurably(path: string, text: string, mode: number): WriteFailure | undefined;
+  createDurably(path: string, content: FileContent, mode: number): WriteFailure | undefined;
   /** Atomically replaces `to` with `from`. */
   rename(from: string, to: string): WriteFailure | undefined;
   /** Removes a file. A missing file is not an error. */
@@ -160,7 +163,7 @@ export function nodeMachine(): Machine {
   };
 }
 
-function createDurably(path: string, text: string, mode: number): WriteFailure | undefined {
+function createDurably(path: string, content: FileContent, mode: number): WriteFailure | undefined {
   let descriptor: number | undefined;
   const openFailure = attempt(() => {
     descriptor = openSync(
@@ -174,8 +177,8 @@ function createDurably(path: string, text: string, mode: number): WriteFailure |
   const writeFailure =
     protect(file, mode) ??
     attempt(() => {
-      const bytes = Buffer.from(text, 'utf8');
-      for (let offset = 0; offset < bytes.length;) offset += writeSync(file, bytes, offset);
+      for (const piece of typeof content === 'string' ? [content] : content)
+        writeFileSync(file, piece);
       fsyncSync(file);
     });
   const closeFailure = attempt(() => {

@@ -8,6 +8,7 @@
 import { basename, dirname, join } from 'node:path';
 import { fail, ok, type Result } from '../data/result.js';
 import type { System, WriteFailure } from './system.js';
+import { removeLeftovers, stageFile } from './write-whole.js';
 
 export interface Replacement {
   /** The file to replace, with links already resolved. */
@@ -66,51 +67,31 @@ export async function prepareReplacement(
   const isRestricted = isPrivate || mode !== metadata.mode;
   // The copy may start out with a different group, so keep it private unless the file is open to
   // everyone.
-  const failure = machine.createDurably(
-    scratch,
-    text,
-    mode & ((mode & 0o007) === 0 ? 0o700 : 0o777),
-  );
-  if (failure !== undefined) return fail(failure);
-  const discard = (): void => {
-    machine.remove(scratch);
-  };
+  const firstMode = mode & ((mode & 0o007) === 0 ? 0o700 : 0o777);
+  const staged = stageFile(machine, { path, content: text, mode: firstMode, scratch });
+  if (!staged.ok) return staged;
   const canRename =
     metadata.links === 1 && machine.setOwnership(scratch, { ...metadata, mode }) === undefined;
   if (canRename && !isRestricted) await copyAttributes(system, path, scratch);
   const commit = (): WriteFailure | undefined => {
     const commitFailure = canRename
-      ? replaceByRename(system, path, scratch)
+      ? staged.value.commit()
       : replaceByOverwrite(system, { path, text, scratch, isRestricted }, mode);
-    if (commitFailure === undefined) removeLeftovers(system, path);
+    // The copies of files with longer names cannot be told apart.
+    if (commitFailure === undefined && basename(path).length < maxNameLength)
+      removeLeftovers(system, dirname(path), (name) => name === `.${basename(path)}`);
     return commitFailure;
   };
-  return ok({ discard, commit });
+  return ok({ discard: staged.value.discard, commit });
 }
 
 /** How much of a file's name is repeated in the name of its copy, which has to fit in 255 bytes. */
 const maxNameLength = 64;
 
-/** Removes the copies of a file that a killed process has left. */
-function removeLeftovers(system: System, path: string): void {
-  // The copies of files with longer names cannot be told apart.
-  if (basename(path).length >= maxNameLength) return;
-  const start = `.${basename(path)}.`;
-  for (const name of system.listFolder(dirname(path)) ?? [])
-    if (name.startsWith(start) && /^[0-9a-f-]{36}\.new$/.test(name.slice(start.length)))
-      system.machine().remove(join(dirname(path), name));
-}
-
 /** Whether a file has no write permission bits, even though a superuser could still write to it. */
 export function isReadOnly(system: System, path: string): boolean {
   const mode = system.machine().modeOf(path);
   return mode !== undefined && (mode & 0o222) === 0;
-}
-
-function replaceByRename(system: System, path: string, scratch: string): WriteFailure | undefined {
-  const failure = system.machine().rename(scratch, path);
-  if (failure !== undefined) system.machine().remove(scratch);
-  return failure;
 }
 
 /**

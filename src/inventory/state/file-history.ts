@@ -6,6 +6,7 @@
 import { basename, dirname, join } from 'node:path';
 import { ok } from '../../base/data/result.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
+import { removeLeftovers, stageFile } from '../../base/platform/write-whole.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import type { StateFault, History, SlotRead } from './slot.js';
 
@@ -27,7 +28,7 @@ export function fileHistory(system: System, path: string): History {
     keep: (serial, text) => Promise.resolve(keep(system, path, fileOf(serial), text)),
     remove: (serial) => Promise.resolve(remove(system, fileOf(serial))),
     tidy: () => {
-      removeLeftovers(system, folder);
+      tidy(system, folder);
     },
   };
 }
@@ -63,33 +64,26 @@ function keep(system: System, state: string, path: string, text: string): StateF
   const facts = machine.metadataOf(state);
   const mode = facts?.mode ?? 0o600;
   const isNew = system.kindOf(folder) === undefined;
-  let failure = system.makeFolder(folder);
+  const folderFailure = system.makeFolder(folder);
+  if (folderFailure !== undefined) return cannotKeep(state, folder, folderFailure);
   // Keep the history writable for the state's owner, whichever user runs `apply` first.
-  const parentFacts =
-    isNew && failure === undefined ? machine.metadataOf(dirname(folder)) : undefined;
+  const parentFacts = isNew ? machine.metadataOf(dirname(folder)) : undefined;
   if (parentFacts !== undefined) machine.setOwnership(folder, parentFacts);
-  removeLeftovers(system, folder);
-  const scratch = `${path}.${machine.randomId()}.new`;
-  failure ??= machine.createDurably(scratch, text, mode & 0o700);
-  if (
-    failure === undefined &&
-    facts !== undefined &&
-    machine.setOwnership(scratch, facts) !== undefined
-  )
+  tidy(system, folder);
+  const staged = stageFile(machine, { path, content: text, mode: mode & 0o700 });
+  if (!staged.ok) return cannotKeep(state, folder, staged.error);
+  const { scratch, commit } = staged.value;
+  if (facts !== undefined && machine.setOwnership(scratch, facts) !== undefined)
     machine.setMode(scratch, mode & 0o700);
-  failure ??= machine.rename(scratch, path);
-  if (failure === undefined) {
-    machine.syncFolder(folder);
-    return undefined;
-  }
-  machine.remove(scratch);
-  return cannotKeep(state, folder, failure);
+  const failure = commit();
+  if (failure !== undefined) return cannotKeep(state, folder, failure);
+  machine.syncFolder(folder);
+  return undefined;
 }
 
 /** Removes temporary files left by processes that were killed while saving a version. */
-function removeLeftovers(system: System, folder: string): void {
-  for (const name of system.listFolder(folder) ?? [])
-    if (/^\d+\.json\.[0-9a-f-]{36}\.new$/.test(name)) system.machine().remove(join(folder, name));
+function tidy(system: System, folder: string): void {
+  removeLeftovers(system, folder, (name) => /^\d+\.json$/.test(name));
 }
 
 function remove(system: System, path: string): StateFault | undefined {

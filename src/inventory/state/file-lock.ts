@@ -9,6 +9,7 @@
 import { basename, dirname, join } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
+import { writeWhole } from '../../base/platform/write-whole.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { newRecord, recordText, staleness } from './lock-record.js';
 import type { StateFault, Slot, SlotRead, SlotWrite } from './slot.js';
@@ -98,12 +99,10 @@ function exchange(system: System, path: string, old: string, text: string | unde
   const current = read(system, path);
   let result: SlotWrite = ok('overtaken');
   if (current.kind === 'present' && current.version === old) {
-    const scratch = `${path}.${machine.randomId()}.new`;
     const failure =
       text === undefined
         ? machine.remove(path)
-        : (machine.createDurably(scratch, text, 0o644) ?? machine.rename(scratch, path));
-    if (failure !== undefined) machine.remove(scratch);
+        : writeWhole(machine, { path, content: text, mode: 0o644 });
     result = failure === undefined ? ok('done') : fail(describe(failure));
   }
   for (const claimPath of claims.value) machine.remove(claimPath);

@@ -7,14 +7,12 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fail, ok } from '../../base/data/result.js';
 import { isReadOnly, replaceFile } from '../../base/platform/replace-file.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
+import { removeLeftovers, writeWhole } from '../../base/platform/write-whole.js';
 import { decodeState, maxStateBytes } from './decode-state.js';
 import { fileHistory } from './file-history.js';
 import { fileLock, tidyLock } from './file-lock.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import type { Backend, StateFault, Slot, SlotRead, SlotWrite } from './slot.js';
-
-/** The suffix of temporary files with a new state: `<state>.<random>.new`. */
-const scratchEnd = '.new';
 
 /** The backend of the state file at `path` (absolute). */
 export function fileBackend(system: System, path: string): Backend {
@@ -82,43 +80,17 @@ async function write(
 ): Promise<SlotWrite> {
   const machine = system.machine();
   const folder = dirname(path);
-  removeLeftovers(system, path);
+  // No other process writes, since we hold the lock.
+  removeLeftovers(system, folder, (name) => name === basename(path));
   tidyLock(system, `${path}.lock`);
-  const scratch = `${path}.${machine.randomId()}${scratchEnd}`;
+  const scratch = `${path}.${machine.randomId()}.new`;
   const failure =
     machine.metadataOf(path) === undefined
-      ? create(system, path, text, { scratch, mode: isPrivate ? 0o600 : 0o644 })
+      ? writeWhole(machine, { path, content: text, scratch, mode: isPrivate ? 0o600 : 0o644 })
       : await replaceFile(system, { path, text, scratch, isPrivate });
   if (failure !== undefined) return fail(cannotWrite(system, path, failure));
   machine.syncFolder(folder);
   return ok('done');
-}
-
-function create(
-  system: System,
-  path: string,
-  text: string,
-  { scratch, mode }: { readonly scratch: string; readonly mode: number },
-): WriteFailure | undefined {
-  const machine = system.machine();
-  const failure = machine.createDurably(scratch, text, mode) ?? machine.rename(scratch, path);
-  if (failure !== undefined) machine.remove(scratch);
-  return failure;
-}
-
-/**
- * Removes temporary files of processes that were killed while writing. No other process writes, since we hold the lock.
- */
-function removeLeftovers(system: System, path: string): void {
-  const folder = dirname(path);
-  const start = `${basename(path)}.`;
-  for (const name of system.listFolder(folder) ?? []) {
-    const isScratch =
-      name.startsWith(start) &&
-      name.endsWith(scratchEnd) &&
-      /^[0-9a-f-]{36}$/.test(name.slice(start.length, -scratchEnd.length));
-    if (isScratch) system.machine().remove(join(folder, name));
-  }
 }
 
 function cannotWrite(
