@@ -109,7 +109,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'cli/terminal/painter.ts',
   ],
   'node:v8': ['cli/optimize-late.ts', 'lsp/project/lint-thread.ts'],
-  'node:os': ['ansible/cache', 'base/platform/machine.ts'],
+  'node:os': ['base/platform/machine.ts'],
   'node:child_process': [
     'base/platform/system.ts',
     'base/platform/machine-secrets.ts',

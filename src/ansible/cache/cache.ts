@@ -29,29 +29,21 @@
  * A hit does not read the inventory, so the entry itself records its timeout and who enabled the
  * cache. Changing these settings changes an inventory file, which invalidates the entry.
  *
- * Integrity. An entry is written to a temporary file, trailer last, and then renamed atomically.
- * The trailer, the header, the body and each host have checksums, which are verified on reading. To
- * avoid reading a large body twice, its checksum is skipped while the file's seal (`seal.ts`) is
- * intact: the seal shows that the file was neither modified nor cut short by a crash.
+ * Integrity. An entry is one file with one checksum (`entry.ts`), which every hit verifies before it
+ * prints anything.
  */
 import { dirname, join } from 'node:path';
 import { cacheFolder } from '../../base/platform/cache-folder.js';
 import type { System } from '../../base/platform/system.js';
+import { shortHash } from '../../base/data/short-hash.js';
 import { parseYesNo } from '../../base/text/parse-yes-no.js';
 import { build } from './build.js';
-import { shortDigest } from './checksum.js';
 import { isUsableFolder, type Disk } from './disk.js';
-import type { Header, ListOptions } from './layout.js';
+import { readEntry, writeEntry, type CacheEntry, type Header, type ListOptions } from './entry.js';
+import { extractHost } from './extract-host.js';
 import { revalidate, type Observation } from './observe.js';
-import { closeEntry, openEntry, readBody, readHost, type CacheEntry } from './read-entry.js';
+import { recordEntry, type Chunk, type Delivery } from './record-entry.js';
 import { entryFile } from './tidy.js';
-import {
-  recordEntry,
-  renewEntry,
-  type Chunk,
-  type Delivery,
-  type EntryLocation,
-} from './write-entry.js';
 import { digestEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 
 /**
@@ -110,30 +102,22 @@ export function storedList(
   options: ListOptions,
 ): Delivery | undefined {
   const cached = findEntry(system, disk, plan, options);
-  if (cached === undefined) return undefined;
-  const output = readBody(disk, cached.entry);
-  if (output !== undefined) return { output, finish: cached.renew };
-  closeEntry(disk, cached.entry);
-  return undefined;
+  return cached && { output: [cached.output], finish: cached.renew };
 }
 
-/** The output of `--host` from the cached list; undefined if it must be computed. */
+/** The output of `--host` from the cached list; undefined if it must be computed, as it always must with `--compact`. */
 export function storedHost(
   system: System,
   { disk, plan }: CacheAccess,
   options: Omit<ListOptions, 'tags' | 'services'>,
   name: string,
 ): Delivery | undefined {
+  if (options.compact) return undefined;
   const cached = findEntry(system, disk, plan, { ...options, tags: [], services: [] });
-  if (cached === undefined) return undefined;
-  const host = readHost(disk, cached.entry, name);
-  closeEntry(disk, cached.entry);
-  return (
-    host && {
-      output: [asDocument(host, options.compact ? 0 : hostIndentation)],
-      finish: cached.renew,
-    }
-  );
+  // With `variables: groups`, the list lacks the values that a host gets from its groups.
+  if (cached === undefined || cached.header.hosts === 0) return undefined;
+  const host = extractHost(cached.output, name);
+  return host && { output: [host], finish: cached.renew };
 }
 
 /**
@@ -174,7 +158,7 @@ export function recordList(
     observations,
     environments,
   };
-  return recordEntry(disk, entryLocation(plan, key), chunks, header);
+  return recordEntry(disk, entryPath(plan, key), chunks, header);
 }
 
 function isEnabledByUser(plan: CachePlan, { plugin }: ListOptions): boolean {
@@ -219,13 +203,12 @@ function ensureFolder(disk: Disk, folder: string): boolean {
   return isUsableFolder(disk, folder);
 }
 
-/** A valid, open entry. Call `renew` after using it, so that later runs have less to check. */
-interface CacheHit {
-  readonly entry: CacheEntry;
+/** A valid entry. Call `renew` after using it, so that later runs have less to check. */
+interface CacheHit extends CacheEntry {
   readonly renew: () => void;
 }
 
-/** Opens the entry for these options, if there is one and a new run would print the same. */
+/** Reads the entry for these options, if there is one and a new run would print the same. */
 function findEntry(
   system: System,
   disk: Disk,
@@ -234,23 +217,20 @@ function findEntry(
 ): CacheHit | undefined {
   if (!plan.reads || !isUsableFolder(disk, plan.folder)) return undefined;
   const key = entryKey(options);
-  const location = entryLocation(plan, key);
-  const entry = openEntry(disk, location.path, system.now());
+  const path = entryPath(plan, key);
+  const entry = readEntry(disk, path);
   if (entry === undefined) return undefined;
-  const { header } = entry;
+  const { header, output } = entry;
   const observations =
     header.key === key && mayBeUsed(header, plan, system.now()) && fitsEnvironment(system, header)
       ? revalidate(system, header.observations)
       : undefined;
-  if (observations === undefined) {
-    closeEntry(disk, entry);
-    return undefined;
-  }
+  if (observations === undefined) return undefined;
   const renew = (): void => {
     if (observations !== header.observations)
-      renewEntry(disk, location, { createdAt: header.createdAt, observations }, system.now());
+      writeEntry(disk, path, { ...header, observations }, [output]);
   };
-  return { entry, renew };
+  return { header, output, renew };
 }
 
 function mayBeUsed(
@@ -280,18 +260,7 @@ function entryKey(options: ListOptions): string {
   return JSON.stringify([build, process.version, path, compact, selection, plugin]);
 }
 
-function entryLocation({ folder }: CachePlan, key: string): EntryLocation {
-  return { folder, path: join(folder, entryFile(shortDigest(key))) };
-}
-
-/** The indentation of a host's variables in a list, in spaces. */
-const hostIndentation = 12;
-
-/** Turns a part of a document into a separate document: removes its indentation and adds a final newline. */
-function asDocument(part: Buffer, indentation: number): Uint8Array {
-  // In Latin-1, every byte is one character, and a line break is never part of a longer UTF-8 sequence.
-  return Buffer.from(
-    `${part.toString('latin1').replaceAll(`\n${' '.repeat(indentation)}`, '\n')}\n`,
-    'latin1',
-  );
+/** Two keys with the same hash only replace each other's entry. */
+function entryPath({ folder }: CachePlan, key: string): string {
+  return join(folder, entryFile(shortHash(key).toString(16).padStart(8, '0')));
 }

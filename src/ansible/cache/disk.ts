@@ -1,5 +1,5 @@
 /**
- * Access to the cache's own folder, separate from `base/platform/system.ts` because it works on open files. Nothing here throws: if
+ * Access to the cache's own folder, separate from `base/platform/system.ts` because that is observed while an inventory loads. Nothing here throws: if
  * an operation fails, the result is undefined or false, and the caller continues without a cache. Since the cache
  * contains inventory data, only folders and files that no other user can access are used.
  */
@@ -7,31 +7,25 @@ import {
   closeSync,
   constants,
   fstatSync,
-  futimesSync,
   lstatSync,
   openSync,
   readdirSync,
-  readSync,
-  renameSync,
+  readFileSync,
   rmSync,
   statSync,
   unlinkSync,
-  writeSync,
   type Stats,
 } from 'node:fs';
 import { join } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { isPrivate } from '../../base/platform/cache-folder.js';
-import { isRunning, makeFolders } from '../../base/platform/machine.js';
+import { isRunning, makeFolders, nodeMachine } from '../../base/platform/machine.js';
+import { writeWhole } from '../../base/platform/write-whole.js';
 
-/** A file that is open for reading. */
-export interface OpenFile {
-  readonly descriptor: number;
-  readonly size: number;
-  /** The time of the last write, in milliseconds since 1970, with fractions. */
+export interface PrivateFile {
+  readonly bytes: Buffer;
+  /** The time of the last write, in milliseconds since 1970. */
   readonly modifiedAt: number;
-  /** The time of the last change to the file or its metadata. */
-  readonly changedAt: number;
 }
 
 export interface FileInFolder {
@@ -48,32 +42,23 @@ export interface Disk {
   folderStatus(path: string): FolderStatus;
   /** Creates a folder that only the user can access, and its parents. */
   makeFolder(path: string): void;
-  /** Opens a file that only the user can access; never follows a link. */
-  open(path: string): OpenFile | undefined;
-  /** Fills `target` from a position in the file; false if there is not enough data. */
-  readAt(descriptor: number, target: Uint8Array, position: number): boolean;
-  /** Creates a file that only the user can access, open for writing. */
-  create(path: string): number | undefined;
+  /** Reads a file that only the user can access; never follows a link. */
+  read(path: string): PrivateFile | undefined;
+  /** Atomically replaces a file with one that only the user can access. */
+  write(path: string, content: readonly Uint8Array[]): void;
   /** Whether a folder exists and belongs to the user. */
   ownsFolder(path: string): boolean;
-  write(descriptor: number, bytes: Uint8Array): boolean;
-  /** The time of the last change to an open file or its metadata. */
-  changedAt(descriptor: number): number | undefined;
-  /** Sets the time of the last write. */
-  setTime(descriptor: number, modifiedAt: number): boolean;
-  close(descriptor: number): void;
-  /** Atomically replaces one file with another. */
-  rename(from: string, to: string): boolean;
   remove(path: string): boolean;
   /** Removes a folder with its content; false if it does not exist. */
   removeTree(path: string): boolean;
   /** Lists the files in a folder, sorted by name. */
   list(folder: string): readonly FileInFolder[];
-  /** How long the machine has been running, in milliseconds. */
-  uptime(): number;
   /** Whether a process with this ID is running on this machine. */
   isRunning(processId: number): boolean;
 }
+
+/** An unfinished file is named `NAME.PROCESS.RANDOM.part`, so that `tidy.ts` can tell whether its writer has died. */
+export const partEnding = '.part';
 
 /** The disk of this machine. */
 export const nodeDisk: Disk = {
@@ -87,62 +72,28 @@ export const nodeDisk: Disk = {
       makeFolders(path, 0o700);
     });
   },
-  open(path) {
+  read(path) {
     const descriptor = attempt(() =>
       openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK),
     );
     if (descriptor === undefined) return undefined;
-    const stats = attempt(() => fstatSync(descriptor));
-    if (stats?.isFile() === true && isPrivate(stats.uid, stats.mode))
-      return { descriptor, size: stats.size, modifiedAt: stats.mtimeMs, changedAt: stats.ctimeMs };
-    nodeDisk.close(descriptor);
-    return undefined;
+    return attempt(() => {
+      try {
+        const stats = fstatSync(descriptor);
+        return stats.isFile() && isPrivate(stats.uid, stats.mode)
+          ? { bytes: readFileSync(descriptor), modifiedAt: stats.mtimeMs }
+          : undefined;
+      } finally {
+        closeSync(descriptor);
+      }
+    });
   },
-  readAt(descriptor, target, position) {
-    for (let done = 0; done < target.length;) {
-      const from = done;
-      const read =
-        attempt(() => readSync(descriptor, target, from, target.length - from, position + from)) ??
-        0;
-      if (read === 0) return false;
-      done += read;
-    }
-    return true;
-  },
-  create(path) {
-    return attempt(() =>
-      openSync(
-        path,
-        constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_NOFOLLOW,
-        0o600,
-      ),
-    );
+  write(path, content) {
+    const scratch = `${path}.${process.pid}.${Math.random().toString(36).slice(2)}${partEnding}`;
+    writeWhole(nodeMachine(), { path, content, mode: 0o600, scratch });
   },
   ownsFolder: (path) =>
     attempt(() => statSync(path, { throwIfNoEntry: false }))?.uid === process.geteuid?.(),
-  write(descriptor, bytes) {
-    for (let done = 0; done < bytes.length;) {
-      const from = done;
-      const bytesWritten = attempt(() => writeSync(descriptor, bytes, from)) ?? 0;
-      if (bytesWritten === 0) return false;
-      done += bytesWritten;
-    }
-    return true;
-  },
-  changedAt: (descriptor) => attempt(() => fstatSync(descriptor).ctimeMs),
-  setTime: (descriptor, modifiedAt) =>
-    succeeds(() => {
-      futimesSync(descriptor, modifiedAt / 1000, modifiedAt / 1000);
-    }),
-  close(descriptor) {
-    attempt(() => {
-      closeSync(descriptor);
-    });
-  },
-  rename: (from, to) =>
-    succeeds(() => {
-      renameSync(from, to);
-    }),
   remove: (path) =>
     succeeds(() => {
       unlinkSync(path);
@@ -161,7 +112,6 @@ export const nodeDisk: Disk = {
         : [];
     });
   },
-  uptime: () => process.getBuiltinModule('node:os').uptime() * 1000,
   isRunning,
 };
 

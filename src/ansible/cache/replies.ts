@@ -10,7 +10,7 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { build } from './build.js';
 import { planCache } from './cache.js';
 import { isUsableFolder, nodeDisk, type Disk, type FileInFolder } from './disk.js';
-import { entriesIn, entryFile, maxReplyBytes, partPath, tidyFolder } from './tidy.js';
+import { entriesIn, entryFile, maxReplyBytes, tidyFolder } from './tidy.js';
 
 const maxAgeMilliseconds = 7 * 24 * 60 * 60 * 1000;
 
@@ -35,7 +35,7 @@ export function openReplies(system: System, disk: Disk = nodeDisk): ReplyStore |
     write(key, text) {
       const bytes = Buffer.from(`${digest(key + text)}\n${text}`);
       if (bytes.length > maxReplyBytes / 4 || !prepare(system, disk, cache)) return;
-      writeWhole(disk, locate(key), bytes);
+      disk.write(locate(key), [bytes]);
       for (const entry of entriesIn(disk, folder))
         if (isExpired(system, entry)) disk.remove(entry.path);
       tidyFolder(disk, folder, system.now(), maxReplyBytes);
@@ -66,19 +66,6 @@ function isExpired(system: System, { modifiedAt }: { readonly modifiedAt: number
 }
 
 function readFresh(system: System, disk: Disk, path: string): string | undefined {
-  const file = disk.open(path);
-  if (file === undefined) return undefined;
-  const bytes = Buffer.allocUnsafe(Math.min(file.size, maxReplyBytes));
-  const isRead = !isExpired(system, file) && disk.readAt(file.descriptor, bytes, 0);
-  disk.close(file.descriptor);
-  return isRead ? bytes.toString() : undefined;
-}
-
-function writeWhole(disk: Disk, path: string, bytes: Uint8Array): void {
-  const part = partPath(path);
-  const descriptor = disk.create(part);
-  if (descriptor === undefined) return;
-  const isWritten = disk.write(descriptor, bytes);
-  disk.close(descriptor);
-  if (!isWritten || !disk.rename(part, path)) disk.remove(part);
+  const file = disk.read(path);
+  return file === undefined || isExpired(system, file) ? undefined : file.bytes.toString();
 }

@@ -1,5 +1,5 @@
 /** Limits the size of the cache: removes the oldest entries, and leftovers of runs that died. */
-import type { Disk, FileInFolder } from './disk.js';
+import { partEnding, type Disk, type FileInFolder } from './disk.js';
 
 /** The maximum size of all entries together, in bytes. */
 export const maxFolderBytes = 1024 ** 3;
@@ -11,7 +11,6 @@ export const maxEntryBytes = maxFolderBytes / 2;
 export const maxReplyBytes = 128 * 1024 ** 2;
 
 const entryEnding = '.entry';
-const partEnding = '.part';
 
 /**
  * An unfinished entry counts as abandoned after this long without a write, even if its process is
@@ -22,11 +21,6 @@ const abandonedMilliseconds = 60 * 60 * 1000;
 /** The file name of the entry with this name. */
 export function entryFile(name: string): string {
   return `${name}${entryEnding}`;
-}
-
-/** Returns a unique temporary path for a file that will be renamed to `path`. */
-export function partPath(path: string): string {
-  return `${path}.${process.pid}.${Math.random().toString(36).slice(2)}${partEnding}`;
 }
 
 /** The entries in a folder, the oldest first. */

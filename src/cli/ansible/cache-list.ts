@@ -2,7 +2,7 @@
 import type { LoadedInventory } from '../../inventory/pipeline.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { planCache, recordList, type CacheSetting } from '../../ansible/cache/cache.js';
-import type { Delivery } from '../../ansible/cache/write-entry.js';
+import type { Delivery } from '../../ansible/cache/record-entry.js';
 import type { ListRequest } from './hot-arguments.js';
 import { findExpiry, listLive } from './live-sources.js';
 import type { AnsibleCall, ObservedInventory } from './load-for-ansible.js';

@@ -7,7 +7,7 @@
  */
 import { parseArgs } from 'node:util';
 import type { CacheFlag } from '../../ansible/cache/cache.js';
-import type { PluginOptions } from '../../ansible/cache/layout.js';
+import type { PluginOptions } from '../../ansible/cache/entry.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 
 interface Request {

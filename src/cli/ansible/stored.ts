@@ -4,7 +4,7 @@
  */
 import { planCache, storedHost, storedList } from '../../ansible/cache/cache.js';
 import { nodeDisk, type Disk } from '../../ansible/cache/disk.js';
-import type { Delivery } from '../../ansible/cache/write-entry.js';
+import type { Delivery } from '../../ansible/cache/record-entry.js';
 import { includesDisabled } from '../../base/platform/include-disabled.js';
 import type { System } from '../../base/platform/system.js';
 import type { HotRequest } from './hot-arguments.js';

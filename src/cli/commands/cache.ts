@@ -11,8 +11,7 @@ import {
   type FileInFolder,
   type FolderStatus,
 } from '../../ansible/cache/disk.js';
-import type { Header } from '../../ansible/cache/layout.js';
-import { closeEntry, openEntry } from '../../ansible/cache/read-entry.js';
+import { readEntry, type Header } from '../../ansible/cache/entry.js';
 import { clearFolder, entriesIn, maxFolderBytes, maxReplyBytes } from '../../ansible/cache/tidy.js';
 import { findLiveFolder } from '../../inventory/host-sources/live-snapshots.js';
 import type { System } from '../../base/platform/system.js';
@@ -72,7 +71,7 @@ function runCache(
       stdout: '',
       stderr: 'inventory-script: cannot locate the cache folder: HOME is not set\n',
     };
-  const files = listCacheFiles(system, disk, folder, located?.value);
+  const files = listCacheFiles(disk, folder, located?.value);
   if (action === 'clear') {
     const snapshots = findLiveFolder(system, located?.value);
     if (snapshots.ok) disk.removeTree(snapshots.value);
@@ -92,17 +91,15 @@ interface Contents {
 }
 
 function listCacheFiles(
-  system: System,
   disk: Disk,
   folder: string,
   inventory: string | undefined,
 ): readonly CacheFile[] {
   if (!isUsableFolder(disk, folder)) return [];
-  const entries = entriesIn(disk, folder).map((file): CacheFile => {
-    const entry = openEntry(disk, file.path, system.now());
-    if (entry !== undefined) closeEntry(disk, entry);
-    return { file, header: entry?.header };
-  });
+  const entries = entriesIn(disk, folder).map((file): CacheFile => ({
+    file,
+    header: readEntry(disk, file.path)?.header,
+  }));
   return inventory === undefined
     ? entries
     : entries.filter(({ header }) => header?.options.path === inventory);

@@ -108,7 +108,7 @@ async function expectEveryHost(sandbox: Sandbox): Promise<void> {
   for (const name of Object.keys(_meta.hostvars)) {
     for (const compact of [false, true]) {
       const answer = await run(sandbox, host(name, compact));
-      expect(answer.from, name).to.equal('cache');
+      expect(answer.from, name).to.equal(compact ? 'computed' : 'cache');
       expect(answer.text).to.equal(await fresh(sandbox, host(name, compact)));
     }
   }

@@ -133,6 +133,18 @@ describe('the cache between processes', () => {
     expect(entriesIn(sandbox)).to.deep.equal([]);
   });
 
+  it('caches nothing if the entry does not fit on the disk, but prints all of the output', () => {
+    const sandbox = createSandbox(large);
+    const run = spawnSync('/bin/sh', ['-c', 'ulimit -f 100; exec "$NODE" "$TOOL" --list'], {
+      cwd: sandbox.folder,
+      env: environment(sandbox, { ...on, NODE: process.execPath, TOOL: tool }),
+      encoding: 'utf8',
+      maxBuffer: 1e8,
+    });
+    expect(run).to.include(start(sandbox, ['--list', '--no-cache']));
+    expect(entriesIn(sandbox)).to.deep.equal([]);
+  });
+
   it('caches nothing if the run fails', () => {
     const sandbox = createSandbox('hosts: [{name: gena, tags: [none]}]\n');
     for (let round = 0; round < 2; round++)
