@@ -14,7 +14,7 @@
  * `--release --list` prints the parts of a release, and `--release PART…` runs only those.
  * `--records` only runs the files that keep what Ansible has answered, and renews their records.
  * Otherwise, except with `--quick`, the linter runs beside the tests, and so do the tests on the throw-away host.
- * A run prints its progress, the failures, a summary and its slowest files. `--reporter spec` prints every title.
+ * A run prints a dot for each test, then mocha's summary, which `.ci/run` reads. `--reporter spec` prints every title.
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -22,7 +22,6 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { startTiming } from './slowest-files.mjs';
 import {
   findPart,
   findTier,
@@ -68,7 +67,6 @@ const lawCases = {
   },
 };
 const orderedFiles = putFirst(testFiles, usesGit);
-const endTiming = startTiming();
 
 // Slow files start first, so that none of them runs alone at the end.
 if (options.includes('--quick')) {
@@ -86,7 +84,6 @@ if (options.includes('--quick')) {
   console.log('`npm test -- --all` also runs slow tests, and those that need other tools.');
   process.stdout.write(await lint);
 }
-process.stdout.write(endTiming());
 
 /** The words between `--release` and the next option name parts. Without any, all parts run. */
 function readArguments(words) {
@@ -227,11 +224,9 @@ async function runMocha(node, args, { isQuiet = false, omitted = [] } = {}) {
     '--parallel',
     // Tests make many short-lived objects, which a larger young generation collects less often.
     '--node-option=max-semi-space-size=64',
-    '--require=./test/support/time-files.mjs',
     // One job more than there are cores, because many tests wait for timers or other programs.
     `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
-    `--reporter=${join(root, 'scripts/progress-reporter.mjs')}`,
-    `--reporter-option=files=${args.filter((word) => word.endsWith('.test.ts')).length}`,
+    '--reporter=dot',
     ...options.filter((option) => ![...modes, ...omitted].includes(option)),
     ...args,
   ];

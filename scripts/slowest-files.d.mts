@@ -1,2 +1,0 @@
-export function startTiming(): () => string;
-export function describeSlowest(log: string): string;
