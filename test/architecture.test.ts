@@ -74,7 +74,6 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'base/platform/machine.ts',
     'base/platform/machine-files.ts',
     'base/platform/machine-secrets.ts',
-    'base/platform/raw-path.ts',
     'base/platform/scan-files.ts',
     'cli/terminal/output.ts',
     'cli/terminal/progress.ts',

@@ -6,6 +6,7 @@
 import { dirname, join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import type { System } from '../../base/platform/system.js';
+import { isUndecodable } from '../../base/platform/undecodable.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -118,7 +119,7 @@ function searchFolders(
   const home = written && system.realPath(written);
   const candidates = walk.files.filter(
     (path) =>
-      /\.ya?ml(?:\.sample)?$/.test(path) &&
+      (/\.ya?ml(?:\.sample)?$/.test(path) || isUnenteredFolder(system, path)) &&
       !(path.endsWith('.sample') && paths.has(path.slice(0, -'.sample'.length))) &&
       !otherFiles.has(path),
   );
@@ -136,6 +137,11 @@ function searchFolders(
   return playbooks.filter((path) => !isOfOther(path));
 }
 
+/** A folder whose name is not UTF-8 may hold playbooks. Reading it as one records the gap. */
+function isUnenteredFolder(system: System, path: string): boolean {
+  return isUndecodable(path) && system.kindOf(path) === 'folder';
+}
+
 /** Enough to recognize a playbook. */
 const maxStart = 64 * 1024;
 
@@ -146,5 +152,5 @@ function mayBePlaybook(all: Files, path: string): boolean {
   const read = all.system.readFile(path);
   return 'bytes' in read
     ? looksLikePlaybook(decodeLeniently(read.bytes.subarray(0, maxStart)))
-    : read.failure === 'forbidden' || read.failure === 'too-large';
+    : read.failure === 'forbidden' || read.failure === 'too-large' || isUndecodable(path);
 }

@@ -1,6 +1,7 @@
 /** The one walk over folders in search of inventories or playbooks: which entries it enters, and when it stops. */
 import { join } from 'node:path';
 import type { System } from '../../base/platform/system.js';
+import { isUndecodable } from '../../base/platform/undecodable.js';
 import { isVisible } from './hidden-entries.js';
 
 export interface WalkOptions {
@@ -15,7 +16,7 @@ export interface WalkOptions {
 }
 
 export interface Walk {
-  /** The files, those of the first root first, by depth. */
+  /** The files, those of the first root first, by depth. A folder whose name is not UTF-8 counts as a file that cannot be read. */
   readonly files: readonly string[];
   /** The folders that have their own Git repository. */
   readonly repositories: readonly string[];
@@ -58,7 +59,7 @@ export function walkFolders(
         const path = join(folder, name);
         if (ignored?.has(path) === true) continue;
         if (++entryCount > maxEntries) return { files, repositories, isComplete: false };
-        if (system.kindOf(path) !== 'folder') files.push(path);
+        if (system.kindOf(path) !== 'folder' || isUndecodable(name)) files.push(path);
         else if (system.realPath(path) === join(realFolder, name)) folders.push(path);
         else if (followsLinks) links.push(path);
       }

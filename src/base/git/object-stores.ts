@@ -1,6 +1,5 @@
 /** The places from which the objects of a commit are read: the repository, the checkout of a submodule, or `.git/modules`. */
 import { join, resolve } from 'node:path';
-import { textFromBytes } from '../platform/raw-path.js';
 import type { System } from '../platform/system.js';
 import { runGitNow } from './run-git.js';
 
@@ -25,7 +24,7 @@ export function askStore(
 }
 
 export function askForText(system: System, store: ObjectStore, args: readonly string[]): string {
-  return textFromBytes(Buffer.from(askStore(system, store, args)));
+  return Buffer.from(askStore(system, store, args)).toString();
 }
 
 /**

@@ -14,7 +14,6 @@ import {
   statSync,
   writeSync,
 } from 'node:fs';
-import { rawPath } from './raw-path.js';
 
 /** The reason why a file or folder could not be created or replaced. */
 export interface WriteFailure {
@@ -39,7 +38,7 @@ export interface FileMetadata {
 export function metadataOf(path: string): FileMetadata | undefined {
   let metadata: FileMetadata | undefined;
   attempt(() => {
-    const { mode, uid, gid, nlink } = statSync(rawPath(path));
+    const { mode, uid, gid, nlink } = statSync(path);
     metadata = { mode: mode & 0o7777, owner: uid, group: gid, links: nlink };
   });
   return metadata;
@@ -54,17 +53,17 @@ export function setOwnership(
   { owner, group, mode }: Omit<FileMetadata, 'links'>,
 ): WriteFailure | undefined {
   return attempt(() => {
-    const stats = statSync(rawPath(path));
-    if (stats.uid !== owner || stats.gid !== group) chownSync(rawPath(path), owner, group);
-    chmodSync(rawPath(path), mode);
-    if ((statSync(rawPath(path)).mode & 0o7777) !== mode)
+    const stats = statSync(path);
+    if (stats.uid !== owner || stats.gid !== group) chownSync(path, owner, group);
+    chmodSync(path, mode);
+    if ((statSync(path).mode & 0o7777) !== mode)
       throw Object.assign(new Error('permission denied'), { code: 'EPERM' });
   });
 }
 
 export function setMode(path: string, mode: number): WriteFailure | undefined {
   return attempt(() => {
-    chmodSync(rawPath(path), mode);
+    chmodSync(path, mode);
   });
 }
 
@@ -75,7 +74,7 @@ export function setMode(path: string, mode: number): WriteFailure | undefined {
 export function overwrite(path: string, text: string): WriteFailure | undefined {
   let descriptor: number | undefined;
   const openFailure = attempt(() => {
-    descriptor = openSync(rawPath(path), constants.O_RDWR | constants.O_NOFOLLOW);
+    descriptor = openSync(path, constants.O_RDWR | constants.O_NOFOLLOW);
   });
   if (descriptor === undefined) return openFailure;
   const file = descriptor;

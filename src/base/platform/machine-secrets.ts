@@ -5,7 +5,6 @@
  */
 import { closeSync, openSync, readSync, writeFileSync, writeSync } from 'node:fs';
 import { attempt, writeFailureOf } from './machine-files.js';
-import { rawPath } from './raw-path.js';
 
 /** The bytes of a secret, or the reason why it cannot be read, such as "it is a folder". */
 export type SecretRead = { readonly bytes: Uint8Array } | { readonly reason: string };
@@ -86,7 +85,7 @@ function readFile(path: string): SecretRead {
   const bytes = new Uint8Array(maxBytes + 1);
   let length = 0;
   const failure = attempt(() => {
-    const file = openSync(rawPath(path), 'r');
+    const file = openSync(path, 'r');
     try {
       for (let count = -1; count !== 0 && length <= maxBytes; length += count)
         count = readSync(file, bytes, length, bytes.length - length, null);

@@ -39,9 +39,9 @@ import {
   type WriteFailure,
 } from './machine-files.js';
 import { secretInput, type SecretInput } from './machine-secrets.js';
-import { textFromBytes, rawPath } from './raw-path.js';
 import { runNow, type RunNowOptions } from './run-now.js';
 import { holdSignals, type SignalHold } from './signals.js';
+import { refuseUndecodable } from './undecodable.js';
 
 export type { HttpFailure, HttpRequest, HttpResponse } from './http-request.js';
 export { writeFailureOf, type FileMetadata, type WriteFailure } from './machine-files.js';
@@ -123,14 +123,14 @@ export function nodeMachine(): Machine {
     createDurably,
     rename: (from, to) =>
       attempt(() => {
-        renameSync(rawPath(from), rawPath(to));
+        renameSync(from, to);
       }),
     remove,
     syncFolder,
     linkTarget,
     createLink: (target, path) =>
       attempt(() => {
-        symlinkSync(rawPath(target), rawPath(path));
+        symlinkSync(target, path);
       }),
     modeOf,
     metadataOf,
@@ -139,7 +139,7 @@ export function nodeMachine(): Machine {
     overwrite,
     mayExecute: (path) =>
       attempt(() => {
-        accessSync(rawPath(path), constants.X_OK);
+        accessSync(path, constants.X_OK);
       }) === undefined,
     mounts,
     fetch: requestOverHttp,
@@ -166,8 +166,9 @@ export function nodeMachine(): Machine {
 function createDurably(path: string, content: FileContent, mode: number): WriteFailure | undefined {
   let descriptor: number | undefined;
   const openFailure = attempt(() => {
+    refuseUndecodable(path);
     descriptor = openSync(
-      rawPath(path),
+      path,
       constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_NOFOLLOW,
       mode,
     );
@@ -209,7 +210,7 @@ function protect(file: number, mode: number): WriteFailure | undefined {
 
 function remove(path: string): WriteFailure | undefined {
   const failure = attempt(() => {
-    unlinkSync(rawPath(path));
+    unlinkSync(path);
   });
   return failure?.failure === 'missing' ? undefined : failure;
 }
@@ -218,7 +219,7 @@ function remove(path: string): WriteFailure | undefined {
 function syncFolder(path: string): void {
   let descriptor: number | undefined;
   attempt(() => {
-    descriptor = openSync(rawPath(path), constants.O_RDONLY);
+    descriptor = openSync(path, constants.O_RDONLY);
     fsyncSync(descriptor);
   });
   const opened = descriptor;
@@ -230,7 +231,7 @@ function syncFolder(path: string): void {
 
 function linkTarget(path: string): string | undefined {
   try {
-    return textFromBytes(readlinkSync(rawPath(path), 'buffer'));
+    return readlinkSync(path);
   } catch {
     return undefined;
   }
@@ -239,7 +240,7 @@ function linkTarget(path: string): string | undefined {
 function modeOf(path: string): number | undefined {
   let mode: number | undefined;
   attempt(() => {
-    mode = statSync(rawPath(path)).mode & 0o777;
+    mode = statSync(path).mode & 0o777;
   });
   return mode;
 }
@@ -297,14 +298,15 @@ function processSpace(): string | undefined {
  * read-only file system as a missing folder.
  */
 export function makeFolders(path: string, mode = 0o777): void {
+  refuseUndecodable(path);
   try {
-    mkdirSync(rawPath(path), { mode });
+    mkdirSync(path, { mode });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' && dirname(path) !== path && !existsSync(rawPath(dirname(path)))) {
+    if (code === 'ENOENT' && dirname(path) !== path && !existsSync(dirname(path))) {
       makeFolders(dirname(path), mode);
-      mkdirSync(rawPath(path), { mode });
-    } else if (statSync(rawPath(path), { throwIfNoEntry: false })?.isDirectory() !== true) {
+      mkdirSync(path, { mode });
+    } else if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) {
       throw error;
     }
   }

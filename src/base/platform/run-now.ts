@@ -1,5 +1,4 @@
 /** Runs a program and blocks until it ends, for a caller that cannot wait for a promise. */
-import { spawnCwd } from './raw-path.js';
 
 export interface RunNowOptions {
   readonly cwd: string;
@@ -15,7 +14,7 @@ export function runNow(
 ): Uint8Array {
   const { spawnSync } = process.getBuiltinModule('node:child_process');
   const run = spawnSync(program, args, {
-    cwd: spawnCwd(cwd),
+    cwd,
     env,
     input,
     stdio: ['pipe', 'pipe', 'ignore'],

@@ -1,7 +1,7 @@
 /** Faster reads for a search through thousands of files: no stamps, and one system call for a folder. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { replacementCharacter } from './raw-path.js';
 import { maxFileBytes, type System } from './system.js';
+import { isUndecodable } from './undecodable.js';
 
 export interface FolderEntry {
   readonly name: string;
@@ -25,9 +25,7 @@ export function openScanner(system: System): FileScanner | undefined {
           if (entry.isFile()) return { name: entry.name, kind: 'file' };
           return { name: entry.name, kind: entry.isDirectory() ? 'folder' : undefined };
         });
-        return entries.some(({ name }) => name.includes(replacementCharacter))
-          ? undefined
-          : entries;
+        return entries.some(({ name }) => isUndecodable(name)) ? undefined : entries;
       } catch {
         return undefined;
       }
@@ -36,7 +34,7 @@ export function openScanner(system: System): FileScanner | undefined {
       try {
         if (statSync(path).size > maxFileBytes) return undefined;
         const text = readFileSync(path, 'utf8');
-        return text.includes(replacementCharacter) || /^[\ufeff\0]/.test(text) ? undefined : text;
+        return isUndecodable(text) || /^[\ufeff\0]/.test(text) ? undefined : text;
       } catch {
         return undefined;
       }

@@ -20,6 +20,7 @@ import {
   writeFileSync,
   type BigIntStats,
 } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { nullInPath } from './machine-files.js';
 import {
   makeFolders,
@@ -28,15 +29,9 @@ import {
   type Machine,
   type WriteFailure,
 } from './machine.js';
-import {
-  spawnCwd,
-  replacementCharacter,
-  textFromBytes,
-  rawPath,
-  workingDirectory,
-} from './raw-path.js';
 import { terminationSignals } from './signals.js';
 import { limitProcess, type ExceededLimit, type RunLimits } from './limit-process.js';
+import { isUndecodable, refuseUndecodable, undecodablePath } from './undecodable.js';
 
 /** Why a file could not be read. */
 export type ReadFailure =
@@ -179,7 +174,7 @@ export const maxFileBytes = 256 * 1024 * 1024;
 /** The `System` of this process. */
 export const nodeSystem: System = {
   get cwd() {
-    return workingDirectory();
+    return process.cwd();
   },
   get env() {
     return process.env;
@@ -189,20 +184,15 @@ export const nodeSystem: System = {
   stampOf: (path) => withFile(path, (_descriptor, stats) => stampFrom(stats)),
   listFolder(path) {
     try {
-      const names = readdirSync(rawPath(path));
-      return (
-        names.some((name) => name.includes(replacementCharacter))
-          ? readdirSync(rawPath(path), 'buffer').map(textFromBytes)
-          : names
-      ).sort();
+      return readdirSync(path).sort();
     } catch {
       return undefined;
     }
   },
   kindOf(path) {
     try {
-      const stats = statSync(rawPath(path), { throwIfNoEntry: false });
-      if (stats === undefined) return undefined;
+      const stats = statSync(path, { throwIfNoEntry: false });
+      if (stats === undefined) return isUndecodable(path) ? listedKind(path) : undefined;
       if (stats.isFile()) return 'file';
       return stats.isDirectory() ? 'folder' : 'other';
     } catch {
@@ -211,10 +201,7 @@ export const nodeSystem: System = {
   },
   realPath(path) {
     try {
-      const real = realpathSync.native(rawPath(path));
-      return real.includes(replacementCharacter)
-        ? textFromBytes(realpathSync.native(rawPath(path), 'buffer'))
-        : real;
+      return realpathSync.native(path);
     } catch {
       return path;
     }
@@ -291,7 +278,7 @@ function run(
       return;
     }
     const child = spawn(program, args, {
-      cwd: cwd === undefined ? undefined : spawnCwd(cwd),
+      cwd,
       env: { ...(env ?? process.env) },
       stdio: [
         (input ?? dialogue) === undefined ? 'ignore' : 'pipe',
@@ -327,7 +314,7 @@ function run(
       const output = Buffer.concat(exceeded === undefined ? stdoutChunks : []);
       resolve({
         exitCode: code ?? 128,
-        stdout: asBytes ? '' : textOf(output),
+        stdout: asBytes ? '' : output.toString(),
         stderr: Buffer.concat(stderrChunks).toString(),
         ...(asBytes ? { output } : {}),
         ...(signal && { signal }),
@@ -343,10 +330,11 @@ function inherit(descriptors: RunOptions['descriptors'] = new Map()): (number | 
   return Array.from({ length }, (_, index) => descriptors.get(index + 3) ?? 'ignore');
 }
 
-/** Decodes the output of a program, preserving invalid bytes because it may contain file names. */
-function textOf(output: Buffer): string {
-  const text = output.toString();
-  return text.includes(replacementCharacter) ? textFromBytes(output) : text;
+/** The kind of an entry that its name does not lead to. Only the listing of its folder shows it. */
+function listedKind(path: string): ReturnType<System['kindOf']> {
+  const entries = readdirSync(dirname(path), { withFileTypes: true });
+  const entry = entries.find(({ name }) => name === basename(path));
+  return entry && (entry.isDirectory() ? 'folder' : 'file');
 }
 
 /**
@@ -358,9 +346,11 @@ function withFile<T>(
 ): T | Unreadable {
   let descriptor: number;
   try {
-    descriptor = openSync(rawPath(path), constants.O_RDONLY | constants.O_NONBLOCK);
+    descriptor = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
   } catch (error) {
-    return failureOf(error);
+    return isUndecodable(path)
+      ? { failure: 'io-error', detail: undecodablePath }
+      : failureOf(error);
   }
   try {
     const stats = fstatSync(descriptor, { bigint: true });
@@ -434,7 +424,8 @@ function failureOf(error: unknown): Unreadable {
 function createFile(path: string, text: string, mode: number): WriteFailure | undefined {
   let descriptor: number;
   try {
-    descriptor = openSync(rawPath(path), 'wx', mode);
+    refuseUndecodable(path);
+    descriptor = openSync(path, 'wx', mode);
   } catch (error) {
     return writeFailureOf(error);
   }
@@ -451,7 +442,7 @@ function createFile(path: string, text: string, mode: number): WriteFailure | un
 
 function removeQuietly(path: string): void {
   try {
-    unlinkSync(rawPath(path));
+    unlinkSync(path);
   } catch {
     // The caller reports the original write failure instead.
   }

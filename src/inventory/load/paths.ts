@@ -5,6 +5,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { regexMatcher } from '../../formats/jinja/expressions.js';
 import { lazyPackage } from '../../base/platform/lazy-package.js';
 import type { System } from '../../base/platform/system.js';
+import { isUndecodable } from '../../base/platform/undecodable.js';
 
 /** A file's path and, if that goes through a symlink, its real path. */
 export interface NamedFile {
@@ -53,7 +54,7 @@ export function expandGlob(system: System, folder: string, pattern: string): str
   const matches = isSimple(glob) ? picomatch(glob) : boundedMatcher(picomatch.makeRe(glob).source);
   const depth = glob.includes('**') ? Infinity : glob.split('/').length;
   return [...filesBelow(system, root, { below: '', depth, above: [] })]
-    .filter((path) => matches(path))
+    .filter((path) => path.endsWith('/') || matches(path))
     .map((path) => join(root, path))
     .sort();
 }
@@ -88,7 +89,7 @@ interface Subfolder {
 
 /**
  * Yields every file under a subfolder, relative to `root`. Skips symlinks that point back to an
- * ancestor.
+ * ancestor. A folder whose name is not UTF-8 may hide matches, so it is yielded with a final slash, and reading it fails.
  */
 function* filesBelow(
   system: System,
@@ -97,7 +98,9 @@ function* filesBelow(
 ): Generator<string> {
   const real = system.realPath(join(root, below));
   if (above.includes(real)) return;
-  for (const name of system.listFolder(join(root, below)) ?? []) {
+  const names = system.listFolder(join(root, below));
+  if (names === undefined && isUndecodable(below)) yield `${below}/`;
+  for (const name of names ?? []) {
     const path = below === '' ? name : `${below}/${name}`;
     const kind = system.kindOf(join(root, path));
     if (kind === 'file') yield path;
