@@ -44,7 +44,6 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'base/platform/machine.ts',
     'base/platform/machine-files.ts',
     'base/platform/machine-secrets.ts',
-    'base/platform/raw-path.ts',
     'base/platform/scan-files.ts',
     'cli/terminal/output.ts',
     'cli/terminal/progress.ts',
@@ -79,7 +78,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'cli/terminal/painter.ts',
   ],
   'node:v8': ['cli/optimize-late.ts', 'lsp/project/lint-thread.ts'],
-  'node:os': ['ansible/cache', 'base/platform/machine.ts'],
+  'node:os': ['base/platform/machine.ts'],
   'node:child_process': [
     'base/platform/system.ts',
     'base/platform/machine-secrets.ts',
