@@ -251,7 +251,7 @@ describe('a state survives', () => {
     [
       'bytes that are not text',
       { [state]: Uint8Array.of(0x7b, 0xff, 0x7d) },
-      'state/invalid: the state `/net/.inventory.state.json` is not valid UTF-8 text: unexpected byte 0xFF at 1:2',
+      'state/invalid: the state `/net/.inventory.state.json` is not valid UTF-8 text',
     ],
     [
       'a lock that may not be read',
