@@ -168,9 +168,10 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
 }
 
 function describeLines(opened: OpenedTemplates, isCertain: boolean, tools: Tools): Finding {
-  const { lines, hiddenChanges } = publishLines(opened.shown, tools);
+  const { lines, hiddenChanges, hasMoved } = publishLines(opened.shown, tools);
   const remarks = [
     ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),
+    ...(hasMoved ? ['lines change their order'] : []),
     ...compareHoles(opened.shown, tools.digests),
   ];
   const status = isCertain ? 'changed' : 'may change';

@@ -144,7 +144,7 @@ function publishOpened(
   shown: Both<readonly Segment[]>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  const { lines, hiddenChanges } = publishWithTemplates(shown, publicity);
+  const { lines, hiddenChanges, hasMoved } = publishWithTemplates(shown, publicity);
   const types = mapBoth(leaves, typeOfLeaf);
   const hidden =
     hiddenChanges.length === 0 ? '' : `${listSome(hiddenChanges, 4)} changed (not shown)`;
@@ -153,7 +153,12 @@ function publishOpened(
     if (types.old !== types.new) return [line(' ', [label, `${types.old} → ${types.new}`])];
     return nameOf(shown.old) === nameOf(shown.new)
       ? []
-      : [line(' ', [label, 'its last newline changes'])];
+      : [
+          line(' ', [
+            label,
+            hasMoved ? 'its lines change their order' : 'its last newline changes',
+          ]),
+        ];
   }
   if (second === undefined)
     return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hidden])];

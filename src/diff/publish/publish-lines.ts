@@ -24,6 +24,7 @@ import {
 } from '../file-lines.js';
 import { createBranchFinder } from './find-branch.js';
 import { isCutFrom, losesNoSecret, splitWords, type Successor } from './lost-words.js';
+import { withoutMovedLines } from './moved-lines.js';
 import { isBarePath } from './written-code.js';
 import { obstacleOf } from '../../analysis/templates/obstacles.js';
 import type { HideCopies } from '../replaced-text.js';
@@ -57,6 +58,8 @@ export interface Published {
   readonly lines: readonly ChangeLine[];
   /** The inputs that have changed behind what stays as it is written. */
   readonly hiddenChanges: readonly string[];
+  /** True if there are lines that only move, which are not shown. */
+  readonly hasMoved: boolean;
 }
 
 /** Of a longer change, the rest is counted. */
@@ -83,7 +86,10 @@ export function publishLines(
   maxWhole = maxWidth,
 ): Published {
   const sides = mapBoth(contents, (segments) => openSide(segments, publicity.isCommand));
-  const all = compareLines(sides.old.lines, sides.new.lines);
+  const both = mapBoth(sides, ({ lines }) => lines);
+  const aligned = compareLines(both.old, both.new);
+  // If the change adds or removes a secret, even a line that is edited in its place may have its plain text.
+  const { all, hasMoved } = withoutMovedLines(aligned, both, publicity.hiddenSides.size > 0);
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
   const [hiddenChanges, joined] = [new Set<string>(), new Set<string>()];
   const values = new Set<Segment>();
@@ -120,7 +126,7 @@ export function publishLines(
   }
   if (shownCount < changed.length)
     lines.push({ sign: ' ', text: `… and ${changed.length - shownCount} more` });
-  return { lines, hiddenChanges: [...hiddenChanges] };
+  return { lines, hiddenChanges: [...hiddenChanges], hasMoved };
 }
 
 /** Whether the text of a value may be shown on a line. */

@@ -158,8 +158,8 @@ function listLacked(
 
 function listEditedLines({ contents }: EditedText, key: SideKey): readonly EditedLine[] {
   const lines = mapBoth(contents, (segments) => splitLines(segments));
-  return compareLines(lines.old, lines.new).flatMap(({ key: side, index, hunk }) => {
-    const line = side === key ? lines[key][index] : undefined;
+  return compareLines(lines.old, lines.new).flatMap(({ key: side, index, hunk, isMoved }) => {
+    const line = side === key && !isMoved ? lines[key][index] : undefined;
     return line ? { line, hunk } : [];
   });
 }

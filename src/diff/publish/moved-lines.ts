@@ -1,0 +1,54 @@
+/**
+ * Leaves out the lines that only move, since a secret that we do not recognise may stand in one.
+ * A line does not only move if it is edited in its place, as `deny all;` is when it becomes
+ * `allow all;` and a new block has `deny all;` too.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import type { ChangedLine, FileLine } from '../file-lines.js';
+import type { SideKey } from '../model.js';
+import { splitWords } from './lost-words.js';
+
+type TextOf = (line: ChangedLine) => string;
+
+/** In a longer hunk, two lines with the same position have nothing to do with each other. */
+const maxHunkLength = 40;
+
+/** With `isStrict`, a text that the other side has as often is left out even where it is edited. */
+export function withoutMovedLines(
+  aligned: readonly ChangedLine[],
+  lines: Both<readonly FileLine[]>,
+  isStrict: boolean,
+): { readonly all: readonly ChangedLine[]; readonly hasMoved: boolean } {
+  const textOf: TextOf = ({ key, index }) => lines[key][index]?.text ?? '';
+  const edited = findEditedTexts(isStrict ? [] : aligned, textOf);
+  const onlyMoves = (line: ChangedLine): boolean => line.isMoved && !edited.has(textOf(line));
+  const moved = aligned.filter(onlyMoves);
+  const order = mapBoth(lines, (_lines, key) => ofSide(moved, key).map(textOf).join('\n'));
+  // If the sides were too different to align, the unchanged lines are listed too.
+  const isAligned = aligned.length < lines.old.length + lines.new.length;
+  return {
+    all: aligned.filter((line) => !onlyMoves(line)),
+    hasMoved: isAligned ? moved.length > 0 : order.old !== order.new,
+  };
+}
+
+function ofSide(lines: readonly ChangedLine[], key: SideKey): readonly ChangedLine[] {
+  return lines.filter((line) => line.key === key);
+}
+
+/** A line counts as edited if a new text with one of its words has the same position in the hunk. */
+function findEditedTexts(changed: readonly ChangedLine[], textOf: TextOf): ReadonlySet<string> {
+  const edited = new Set<string>();
+  for (const hunk of groupedBy(changed, (line) => line.hunk).values()) {
+    if (hunk.length > maxHunkLength) continue;
+    const sides = { old: ofSide(hunk, 'old'), new: ofSide(hunk, 'new') };
+    for (const line of hunk) {
+      const counterpart = sides[otherOf(line.key)][sides[line.key].indexOf(line)];
+      if (!line.isMoved || counterpart === undefined || counterpart.isMoved) continue;
+      const words = new Set(splitWords(textOf(counterpart)));
+      if (splitWords(textOf(line)).some((word) => words.has(word))) edited.add(textOf(line));
+    }
+  }
+  return edited;
+}
