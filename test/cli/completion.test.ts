@@ -1,18 +1,9 @@
-/** Completion: what is offered, and that the fast reader of names agrees with the loader. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** Completion: what is offered. */
 import { expect } from 'chai';
-import fc from 'fast-check';
 import { complete } from '../../src/cli/completion/complete.js';
-import { loadNames } from '../../src/cli/completion/load-names.js';
-import { namesIn } from '../../src/cli/completion/names.js';
-import { scanNames } from '../../src/cli/completion/scan-names.js';
 import { usages } from '../../src/cli/usage.js';
-import { nodeSystem } from '../../src/base/platform/system.js';
-import { projectRoot } from '../support/ansible.js';
-import { draft, draftText } from '../support/arbitrary-inventories.js';
 import { memorySystem } from '../support/memory-system.js';
-import { parse } from '../support/syntax.js';
+import { testRepository } from '../support/repository.js';
 
 const inventory = `#!/usr/bin/env inventory-script
 ---
@@ -127,19 +118,14 @@ describe('complete', () => {
   }
 
   it('offers branches and tags of the repository, also in a linked worktree', () => {
-    const files = {
-      '/repo/.git/refs/heads/main': 'x\n',
-      '/repo/.git/refs/heads/fix/ntp': 'x\n',
-      '/repo/.git/refs/remotes/origin/main': 'x\n',
-      '/repo/.git/packed-refs': '# pack-refs\n0a1b refs/tags/v1\n^0c\n0a1b refs/heads/main\n',
-      '/repo/.git/worktrees/two/commondir': '../..\n',
-      '/two/.git': 'gitdir: /repo/.git/worktrees/two\n',
-      '/two/fleet/inventory.yaml': 'hosts: []\n',
-    };
+    const repository = testRepository({ 'fleet/inventory.yaml': 'hosts: []\n' });
+    for (const name of ['heads/fix/ntp', 'remotes/origin/main', 'tags/v1', 'notes/commits'])
+      repository.git('update-ref', `refs/${name}`, 'HEAD');
+    repository.git('worktree', 'add', '--detach', 'two');
     const revisions = ['HEAD', 'fix/ntp', 'main', 'origin/main', 'v1'];
-    for (const cwd of ['/repo', '/two/fleet']) {
+    for (const cwd of ['.', 'two/fleet']) {
       const answer = (...words: string[]): string[] =>
-        complete(memorySystem(files, { cwd }), ['inventory-script', 'diff', ...words], '/x')
+        complete(repository.system(cwd), ['inventory-script', 'diff', ...words], '/x')
           .trimEnd()
           .split('\n');
       expect(answer('')).to.deep.equal(['files', ...revisions]);
@@ -175,76 +161,6 @@ describe('complete', () => {
         '/x',
       ),
     ).to.equal('nothing\n');
-  });
-});
-
-describe('the names of an inventory', () => {
-  it('are scanned quickly in the usual form', () => {
-    expect(scanNames(inventory)).to.deep.equal({
-      hosts: ['gena', 'lanst', 'pe2', 'web[01:03].example.org'],
-      tags: ['home', 'net'],
-      services: ['vmango'],
-      exports: ['vpc_id', 'dns'],
-      includes: ['more/tags.yaml', 'more/hosts/*.yaml'],
-    });
-  });
-
-  it('are found in a document with errors', () => {
-    const text = 'tags:\n  home: {order: 1\n  net: {}\nhosts:\n  - tags: [home\n    name: gena\n';
-    expect(scanNames(text)).to.deep.include({ hosts: ['gena'], tags: ['home', 'net'] });
-  });
-
-  const unusualForms: [form: string, text: string, isScanned?: true][] = [
-    ['a flow list of hosts', 'hosts: [{name: gena}]\n', true],
-    ['a flow map of tags', 'tags: {home: {}}\nhosts: []\n', true],
-    ['a multi-line flow map', 'hosts:\n  - {tags: [],\n     name: gena}\n', true],
-    ['an alias', 'tags:\n  home: &h {}\nhosts:\n  - *h\n'],
-    ['an escape', 'hosts:\n  - name: "\\x67ena"\n'],
-    ['a merge key', 'tags:\n  <<: {home: {}}\nhosts: []\n'],
-    ['an explicit key', '? hosts\n: []\n'],
-    ['Windows line endings', 'hosts:\r\n  - name: gena\r\n', true],
-    ['an amendment', 'hosts:\n  - {name: gena}\n  - {name: gena, amends: true}\n'],
-    ['another top', '{hosts: []}\n'],
-    ['a multi-line name', 'hosts:\n  - name:\n      gena\n', true],
-  ];
-  for (const [form, text, isScanned = false] of unusualForms) {
-    it(`are ${isScanned ? 'scanned' : 'left to the loader'}: ${form}`, () => {
-      expect(scanNames(text) !== undefined).to.equal(isScanned);
-      const singleFile = memorySystem({ '/inventory.yaml': text });
-      expect(namesIn(singleFile, '/inventory.yaml')).to.deep.equal(
-        loadNames(singleFile, '/inventory.yaml'),
-      );
-    });
-  }
-
-  it('match those of the loader for all fixtures and examples', () => {
-    let fast = 0;
-    for (const folder of ['test/fixtures', 'examples']) {
-      for (const name of readdirSync(join(projectRoot, folder), {
-        recursive: true,
-        encoding: 'utf8',
-      })) {
-        if (!/\.ya?ml$/.test(name) || name.includes('/roles/') || name.startsWith('diagnostics/'))
-          continue;
-        const path = join(projectRoot, folder, name);
-        if (!/^hosts:/m.test(readFileSync(path, 'utf8'))) continue;
-        if (parse(readFileSync(path, 'utf8')).value.root === undefined) continue;
-        if (scanNames(readFileSync(path, 'utf8')) !== undefined) fast += 1;
-        expect(namesIn(nodeSystem, path), path).to.deep.equal(loadNames(nodeSystem, path));
-      }
-    }
-    expect(fast).to.be.greaterThan(10);
-  });
-
-  it('match those of the loader for any inventory', () => {
-    fc.assert(
-      fc.property(draft, (sample) => {
-        const singleFile = memorySystem({ '/inventory.yaml': draftText(sample) });
-        expect(namesIn(singleFile, '/inventory.yaml')).to.deep.equal(
-          loadNames(singleFile, '/inventory.yaml'),
-        );
-      }),
-    );
   });
 });
 

@@ -1,15 +1,14 @@
 /**
  * Divides a file into its top-level keys, and their lists into items, by indentation alone. This
- * takes a few milliseconds for a megabyte. A line inside brackets can look like a key or an item;
- * use `isBoundary` to check.
+ * takes a few milliseconds for a megabyte. A line inside brackets can look like a key or an item.
  */
 import { memo } from '../data/memo.js';
 import { lineIndex } from '../source/position.js';
 import { isDash, skipBlanks, startOfNextLine } from './characters.js';
 import { linesFrom, readLine, valueOf } from './lines.js';
 import { keyEnd, unquoted } from './scalars.js';
-import { isProperty, tokenIndexAt, type Token } from './token.js';
-import { lastToken, scanTokens, streamTokens } from './tokens.js';
+import { tokenIndexAt, type Token } from './token.js';
+import { scanTokens } from './tokens.js';
 
 /** The lines from a key in the first column up to the next one. */
 export interface Section {
@@ -37,7 +36,7 @@ export function scanSections(text: string): Section[] {
  * Returns the offset of each item's first line. Empty unless the section is a block list with no
  * tag or anchor.
  */
-export function itemStarts(text: string, { start, end }: Section): number[] {
+function itemStarts(text: string, { start, end }: Section): number[] {
   if (valueOf(readLine(text, start)) !== '') return [];
   const lines = text.slice(0, end);
   for (const line of linesFrom(lines, startOfNextLine(text, start))) {
@@ -55,21 +54,6 @@ export function itemStarts(text: string, { start, end }: Section): number[] {
     return starts;
   }
   return [];
-}
-
-/** Whether a bracket, tag or anchor before the first section may apply to all sections. */
-export function isEnclosed(text: string, first: Section): boolean {
-  for (const token of streamTokens(text, { end: first.start }))
-    if (token.kind === 'open' || token.end > first.start || isProperty(token)) return true;
-  return false;
-}
-
-/** Whether an entry starts on the line at `end`, given that one starts on the line at `start`. */
-export function isBoundary(text: string, start: number, end: number): boolean {
-  if (end >= text.length) return true;
-  const content = skipBlanks(text, end);
-  const last = lastToken(text, { start, end: content + 1 });
-  return last?.start === content && last.depth === 0;
 }
 
 /** Finds the token at or after an offset. Only the section or item around it is scanned, and only once. */

@@ -13,8 +13,7 @@ import type { CommandUsage, Flag, Offer as Offered } from '../arguments/define-c
 import { flagsOf, knownFlags } from '../arguments/known-flags.js';
 import { usages as allUsages } from '../usage.js';
 import { revisionsAround } from './revisions.js';
-import { namesIn } from './names.js';
-import type { InventoryNames } from './scan-names.js';
+import { loadNames, type InventoryNames } from './load-names.js';
 import { isUnsafe } from '../../base/text/terminal.js';
 import { listTaskTags } from './task-tags.js';
 
@@ -277,7 +276,7 @@ const noNames: InventoryNames = { hosts: [], tags: [], services: [], exports: []
 function namesFor({ system, file, scriptPath }: ShellContext): InventoryNames {
   const home = system.env.HOME ?? '';
   const located = findInventory(system, { file: file?.replace(/^~(?=\/)/, home), scriptPath });
-  return 'path' in located ? namesIn(system, resolve(system.cwd, located.path)) : noNames;
+  return 'path' in located ? loadNames(system, resolve(system.cwd, located.path)) : noNames;
 }
 
 function matchPrefix(candidates: readonly ShellWord[], current: string): readonly ShellWord[] {

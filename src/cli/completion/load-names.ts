@@ -1,13 +1,19 @@
 /**
- * Reads the names in an inventory with the regular loader, for files that `scan-names.ts` cannot
- * scan.
- * Loads late: completion needs the full loader only for unusual files.
+ * Finds the hosts, tags, services and exports of an inventory, for completion.
+ * Loads late: the completion of commands and flags needs no loader.
  */
 import { expandRange } from '../../inventory/model/host-range.js';
 import { loadWorkspace } from '../../inventory/load/load.js';
 import type { System } from '../../base/platform/system.js';
-import type { InventoryNames } from './scan-names.js';
 import { loadInventory } from '../../inventory/pipeline.js';
+
+/** Names by kind. */
+export type InventoryNames = Readonly<
+  Record<'hosts' | 'tags' | 'services' | 'exports', readonly string[]>
+> & {
+  /** Set if the inventory has host sources. */
+  readonly sources?: readonly string[];
+};
 
 /** The names that could be read; none if the file is not YAML. */
 export function loadNames(system: System, path: string): InventoryNames {

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import type { Entry, Node } from '../../../src/formats/yaml/node.js';
 import { lineAt } from '../../../src/base/yaml-tokens/lines.js';
 import { scanTokens } from '../../../src/base/yaml-tokens/tokens.js';
-import { sketchOf, sketchRange } from '../../../src/formats/yaml/read/sketch.js';
+import { sketchOf, sketchValues } from '../../../src/formats/yaml/read/sketch.js';
 import { parse, sourceOf, writtenText } from '../../support/syntax.js';
 import { anyPieces, mutated, wellFormed } from '../../support/yaml-documents.js';
 import { yamlSamples } from '../../support/yaml-samples.js';
@@ -52,7 +52,7 @@ function compareWithParser(text: string): boolean {
   // The loader removes byte-order marks.
   if (diagnostics.length > 0 || text.startsWith('\ufeff')) return false;
   if (root?.kind !== 'map' && root?.kind !== 'list') return false;
-  const nodes = sketchRange(root.source, 0, text.length);
+  const nodes = sketchValues(root.source);
   expect(nodes).to.have.length(1);
   expectSameShape(nodes[0], root);
   return true;

@@ -27,16 +27,14 @@ const maxDepth = 110;
 /** Sketches a source's top-level map, which is empty if there is none. */
 export function sketchOf(source: Source): MapNode {
   const end = source.text.length;
-  const entries = sketchRange(source, 0, end).flatMap((node) =>
-    node.kind === 'map' ? node.entries : [],
-  );
+  const entries = sketchValues(source).flatMap((node) => (node.kind === 'map' ? node.entries : []));
   return { source, start: 0, end, kind: 'map', entries };
 }
 
-/** The outermost values between the starts of two lines. Valid YAML has at most one. */
-export function sketchRange(source: Source, start: number, end: number): Node[] {
+/** The outermost values. Valid YAML has at most one. */
+export function sketchValues(source: Source): Node[] {
   const tokens: Token[] = [];
-  for (const token of streamTokens(source.text, { start, end }))
+  for (const token of streamTokens(source.text, {}))
     if (token.kind !== 'comment' && token.kind !== 'marker' && token.depth <= maxDepth)
       tokens.push(token);
   const reader: SketchReader = { source, tokens, index: 0, depth: 0 };
