@@ -282,7 +282,10 @@ describe('JSON with positions', () => {
     ['{"a" 1}', 'expected `:`', 5],
     ['{"a": 1 "b": 2}', 'expected `,` or `}`', 8],
     ['{"a": 1, "a": 2}', 'the key `a` is set twice in one map', 9],
-    ['01', 'expected a value', 0],
+    ['01', 'unexpected text after the value', 1],
+    ['[1 /* c */]', 'expected `,` or `]`', 3],
+    ['// c\n1', 'expected a value', 0],
+    ['-Infinity', 'expected a value', 0],
     ['1.', 'expected a value', 0],
     ['+1', 'expected a value', 0],
     ['NaN', 'expected a value', 0],
@@ -291,7 +294,7 @@ describe('JSON with positions', () => {
     ['"\\x"', 'the string is not closed, or contains a character that JSON does not allow', 0],
     ['"\\ud800"', 'the string contains half of a surrogate pair', 0],
     ['1 2', 'unexpected text after the value', 2],
-    ['nulls', 'unexpected text after the value', 4],
+    ['nulls', 'expected a value', 0],
     ['['.repeat(200), 'values are nested more than 100 levels deep', 101],
   ];
   for (const [text, message, offset] of faults) {

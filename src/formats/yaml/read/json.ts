@@ -6,6 +6,7 @@
  * The strict dialect records each node's span and rejects duplicate keys, out-of-range numbers and
  * lone surrogates. The Python dialect accepts anything that Python's `json` module writes.
  */
+import { createScanner, type JSONScanner } from 'jsonc-parser';
 import { memo } from '../../../base/data/memo.js';
 import type { Span, Source } from '../../../base/source/source.js';
 import type { Entry, MapNode, Node } from '../node.js';
@@ -20,38 +21,17 @@ export interface JsonFault {
 
 type JsonRead = Result<Node, JsonFault>;
 
-/** The syntax that the parser accepts. */
 interface Dialect {
-  /** A sticky pattern that matches a string with its quotes. */
-  readonly quoted: RegExp;
-  readonly words: readonly (readonly [word: string, value: boolean | number | null])[];
   /** Deeper nesting is an error. */
   readonly maxDepth: number;
-  /** Accepts duplicate keys (the last one wins), out-of-range numbers and lone surrogates. */
+  /** Accepts duplicate keys (the last one wins), `NaN`, out-of-range numbers and lone surrogates. */
   readonly lenient: boolean;
 }
 
-const words = [
-  ['true', true],
-  ['false', false],
-  ['null', null],
-] as const;
-
-/** JSON strings may contain the control characters U+007F to U+009F. */
-const strict: Dialect = {
-  quoted: /"(?:[^"\\\p{Cc}]|[\u007f-\u009f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/uy,
-  words,
-  maxDepth: 100,
-  lenient: false,
-};
+const strict: Dialect = { maxDepth: 100, lenient: false };
 
 /** Ansible itself stops at about 500 levels. */
-const python: Dialect = {
-  quoted: /"[^"\\]*(?:\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})[^"\\]*)*"/y,
-  words: [...words, ['NaN', NaN], ['Infinity', Infinity], ['-Infinity', -Infinity]],
-  maxDepth: 1000,
-  lenient: true,
-};
+const python: Dialect = { maxDepth: 1000, lenient: true };
 
 class Fault extends Error {
   constructor(
@@ -65,20 +45,20 @@ class Fault extends Error {
 interface JsonReader {
   readonly source: Source;
   readonly dialect: Dialect;
-  /** If set, every node gets this span, and identical strings and numbers share one node. */
+  readonly scanner: JSONScanner;
+  /** If set, every node gets this span, and identical scalars share one node. */
   readonly sharedSpan: Span | undefined;
   readonly leaves: Map<string, Node>;
-  offset: number;
 }
 
 /** Parses strict JSON. */
 export function readJson(source: Source): JsonRead {
-  return read({ source, dialect: strict, sharedSpan: undefined, leaves: new Map(), offset: 0 });
+  return read(source, strict);
 }
 
 /** Parses a file as Python's `json` module does, and records each node's span. */
 export function readLenientJson(source: Source): JsonRead {
-  return read({ source, dialect: python, sharedSpan: undefined, leaves: new Map(), offset: 0 });
+  return read(source, python);
 }
 
 /**
@@ -86,172 +66,122 @@ export function readLenientJson(source: Source): JsonRead {
  * Every node gets `span`, so that values repeated across hosts can share a node.
  */
 export function readPythonJson(source: Source, span: Span): JsonRead {
-  return read({
-    source,
-    dialect: python,
-    sharedSpan: span,
-    leaves: new Map(),
-    offset: source.text.startsWith('\uFEFF') ? 1 : 0,
-  });
+  return read(source, python, span);
 }
 
-function read(reader: JsonReader): JsonRead {
-  const { source } = reader;
+function read(source: Source, dialect: Dialect, sharedSpan?: Span): JsonRead {
+  const scanner = createScanner(source.text);
+  if (sharedSpan !== undefined && source.text.startsWith('\uFEFF')) scanner.setPosition(1);
+  const reader: JsonReader = { source, dialect, scanner, sharedSpan, leaves: new Map() };
   try {
-    const root = readValue(reader, 0);
-    skipBlanks(reader);
-    if (reader.offset < source.text.length)
-      throw new Fault('unexpected text after the value', reader.offset);
+    const root = readValue(reader, nextToken(reader), 0);
+    if (nextToken(reader) !== '') throw faultAt(reader, 'unexpected text after the value');
     return ok(root);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    const start = Math.min(error.offset, source.text.length);
-    const end = Math.min(start + 1, source.text.length);
-    return fail({ message: error.message, span: { source, start, end } });
+    const end = Math.min(error.offset + 1, source.text.length);
+    return fail({ message: error.message, span: { source, start: error.offset, end } });
   }
 }
 
-const numeral = /-?(?:0|[1-9][0-9]*)(\.[0-9]+)?([eE][-+]?[0-9]+)?(?![\w.])/y;
-
-function readValue(reader: JsonReader, depth: number): Node {
-  skipBlanks(reader);
-  const { maxDepth } = reader.dialect;
-  if (depth > maxDepth)
-    throw new Fault(`values are nested more than ${maxDepth} levels deep`, reader.offset);
-  switch (reader.source.text[reader.offset]) {
-    case '{':
-      return readMap(reader, depth);
-    case '[':
-      return readList(reader, depth);
-    case '"':
-      return readString(reader);
-    default:
-      return readWord(reader) ?? readNumber(reader);
+/** Moves to the next token, which may be a comment. Returns its first character, or '' at the end. */
+function nextToken({ source, scanner }: JsonReader): string {
+  for (;;) {
+    scanner.scan();
+    const first = source.text.charAt(scanner.getTokenOffset());
+    if (first !== ' ' && first !== '\n' && first !== '\r' && first !== '\t') return first;
   }
 }
 
-function readString(reader: JsonReader): Node {
-  const start = reader.offset;
-  const text = quotedAt(reader);
-  return leaf(reader, text, () => ({
-    kind: 'string',
-    value: unquoted(reader, text, start),
-    ...spanFrom(reader, start),
-  }));
+function faultAt({ scanner }: JsonReader, message: string): Fault {
+  return new Fault(message, scanner.getTokenOffset());
 }
 
-function readWord(reader: JsonReader): Node | undefined {
-  const start = reader.offset;
-  for (const [word, value] of reader.dialect.words) {
-    if (!reader.source.text.startsWith(word, start)) continue;
-    reader.offset += word.length;
-    const span = spanFrom(reader, start);
-    if (typeof value === 'number') return { kind: 'float', value, ...span };
-    return value === null ? { kind: 'null', ...span } : { kind: 'bool', value, ...span };
+/** Reads the value at the current token, which starts with `first`. */
+function readValue(reader: JsonReader, first: string, depth: number): Node {
+  const { source, scanner, dialect } = reader;
+  if (depth > dialect.maxDepth)
+    throw faultAt(reader, `values are nested more than ${dialect.maxDepth} levels deep`);
+  if (first === '{') return readMap(reader, depth);
+  if (first === '[') return readList(reader, depth);
+  if (first === '') throw faultAt(reader, 'unexpected end of file');
+  const start = scanner.getTokenOffset();
+  // To the scanner, `-Infinity` is two unknown tokens.
+  if (first === '-' && source.text.startsWith('-Infinity', start)) scanner.scan();
+  const text = source.text.slice(start, scanner.getPosition());
+  if (reader.sharedSpan === undefined) return readScalar(reader, text, start);
+  return memo(reader.leaves, text, () => readScalar(reader, text, start));
+}
+
+/** Numbers are read from their text, so that no digit is lost. */
+function readScalar(reader: JsonReader, text: string, start: number): Node {
+  const span = spanFrom(reader, start);
+  if (text.startsWith('"')) return { kind: 'string', value: readString(reader), ...span };
+  if (text === 'null') return { kind: 'null', ...span };
+  if (text === 'true' || text === 'false') return { kind: 'bool', value: text === 'true', ...span };
+  if (/^-?\d+$/.test(text)) {
+    const value = parseInteger(text);
+    if (typeof value === 'string') throw new Fault('the number has too many digits', start);
+    return { kind: 'int', value: Object.is(value, -0) ? 0 : value, ...span };
   }
-  return undefined;
+  const { lenient } = reader.dialect;
+  const isNumeral = /^-?\d/.test(text) && !hasScanError(reader);
+  if (!isNumeral && !(lenient && /^(?:NaN|-?Infinity)$/.test(text)))
+    throw new Fault('expected a value', start);
+  const value = Number(text);
+  if (!Number.isFinite(value) && !lenient) throw new Fault('the number is too large', start);
+  return { kind: 'float', value, ...span };
 }
 
-function readNumber(reader: JsonReader): Node {
-  const start = reader.offset;
-  numeral.lastIndex = start;
-  const match = numeral.exec(reader.source.text);
-  if (match === null)
-    throw new Fault(
-      start >= reader.source.text.length ? 'unexpected end of file' : 'expected a value',
-      start,
-    );
-  const [text, fraction, exponent] = match;
-  reader.offset += text.length;
-  return leaf(reader, text, () => {
-    const span = spanFrom(reader, start);
-    if (fraction === undefined && exponent === undefined) {
-      const value = parseInteger(text);
-      if (typeof value === 'string') throw new Fault('the number has too many digits', start);
-      return { kind: 'int', value: Object.is(value, -0) ? 0 : value, ...span };
-    }
-    const value = Number(text);
-    if (!Number.isFinite(value) && !reader.dialect.lenient)
-      throw new Fault('the number is too large', start);
-    return { kind: 'float', value, ...span };
-  });
+function hasScanError({ scanner }: JsonReader): boolean {
+  return Boolean(scanner.getTokenError());
 }
 
-/** Creates a string or number node, or reuses an identical one if spans are not tracked. */
-function leaf(reader: JsonReader, text: string, make: () => Node): Node {
-  if (reader.sharedSpan === undefined) return make();
-  return memo(reader.leaves, text, make);
-}
-
-function quotedAt(reader: JsonReader): string {
-  const { quoted } = reader.dialect;
-  quoted.lastIndex = reader.offset;
-  const quotedText = quoted.exec(reader.source.text)?.[0];
-  if (quotedText === undefined)
-    throw new Fault(
+function readString(reader: JsonReader): string {
+  if (hasScanError(reader))
+    throw faultAt(
+      reader,
       'the string is not closed, or contains a character that JSON does not allow',
-      reader.offset,
     );
-  reader.offset += quotedText.length;
-  return quotedText;
-}
-
-function unquoted(reader: JsonReader, quoted: string, start: number): string {
-  const text = quoted.includes('\\') ? (JSON.parse(quoted) as string) : quoted.slice(1, -1);
+  const text = reader.scanner.getTokenValue();
   if (!reader.dialect.lenient && /\p{Cs}/u.test(text))
-    throw new Fault('the string contains half of a surrogate pair', start);
+    throw faultAt(reader, 'the string contains half of a surrogate pair');
   return text;
 }
 
 function readList(reader: JsonReader, depth: number): Node {
-  const start = reader.offset++;
+  const start = reader.scanner.getTokenOffset();
   const items: Node[] = [];
-  while (!closes(reader, ']', items.length)) items.push(readValue(reader, depth + 1));
+  for (let first = nextToken(reader); first !== ']'; first = nextMember(reader, ']'))
+    items.push(readValue(reader, first, depth + 1));
   return { kind: 'list', items, ...spanFrom(reader, start) };
 }
 
 function readMap(reader: JsonReader, depth: number): Node {
-  const start = reader.offset++;
+  const start = reader.scanner.getTokenOffset();
   const entries = new Map<string, Entry>();
-  for (let count = 0; !closes(reader, '}', count); count++) {
-    skipBlanks(reader);
-    const from = reader.offset;
-    if (reader.source.text[from] !== '"') throw new Fault('expected a key in double quotes', from);
-    const key = unquoted(reader, quotedAt(reader), from);
-    const span = spanFrom(reader, from);
+  for (let first = nextToken(reader); first !== '}'; first = nextMember(reader, '}')) {
+    if (first !== '"') throw faultAt(reader, 'expected a key in double quotes');
+    const key = readString(reader);
+    const span = spanFrom(reader, reader.scanner.getTokenOffset());
     if (entries.has(key) && !reader.dialect.lenient)
-      throw new Fault(`the key \`${key}\` is set twice in one map`, from);
-    skipBlanks(reader);
-    if (reader.source.text[reader.offset] !== ':') throw new Fault('expected `:`', reader.offset);
-    reader.offset++;
-    entries.set(key, { key, value: readValue(reader, depth + 1), ...span });
+      throw faultAt(reader, `the key \`${key}\` is set twice in one map`);
+    if (nextToken(reader) !== ':') throw faultAt(reader, 'expected `:`');
+    entries.set(key, { key, value: readValue(reader, nextToken(reader), depth + 1), ...span });
   }
   const map: MapNode = { kind: 'map', entries: [...entries.values()], ...spanFrom(reader, start) };
   return markedValue(map) ?? map;
 }
 
-/**
- * Consumes the closing bracket and returns true, or consumes the separating comma and returns
- * false.
- */
-function closes(reader: JsonReader, close: string, count: number): boolean {
-  skipBlanks(reader);
-  const character = reader.source.text[reader.offset];
-  if (character === close) {
-    reader.offset++;
-    return true;
-  }
-  if (count === 0) return false;
-  if (character !== ',')
-    throw new Fault(
-      character === undefined ? 'unexpected end of file' : `expected \`,\` or \`${close}\``,
-      reader.offset,
-    );
-  reader.offset++;
-  skipBlanks(reader);
-  if (reader.source.text[reader.offset] === close)
-    throw new Fault('expected a value after `,`', reader.offset);
-  return false;
+/** Moves to the closing bracket, or past the comma to the next member, and returns its first character. */
+function nextMember(reader: JsonReader, close: string): string {
+  const separator = nextToken(reader);
+  if (separator === close) return close;
+  if (separator === '') throw faultAt(reader, 'unexpected end of file');
+  if (separator !== ',') throw faultAt(reader, `expected \`,\` or \`${close}\``);
+  const first = nextToken(reader);
+  if (first === close) throw faultAt(reader, 'expected a value after `,`');
+  return first;
 }
 
 /**
@@ -267,14 +197,7 @@ function markedValue({ entries, source, start, end }: MapNode): Node | undefined
     : undefined;
 }
 
-function skipBlanks(reader: JsonReader): void {
-  for (;;) {
-    const code = reader.source.text.charCodeAt(reader.offset);
-    if (code !== 32 && code !== 10 && code !== 13 && code !== 9) return;
-    reader.offset++;
-  }
-}
-
-function spanFrom({ source, sharedSpan, offset }: JsonReader, start: number): Span {
-  return sharedSpan ?? { source, start, end: offset };
+/** The span up to the end of the current token. */
+function spanFrom({ source, sharedSpan, scanner }: JsonReader, start: number): Span {
+  return sharedSpan ?? { source, start, end: scanner.getPosition() };
 }
