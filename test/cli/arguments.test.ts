@@ -21,7 +21,7 @@ describe('parseHotArguments', () => {
     [['--list', 'inventory.yaml'], { ...list, file: 'inventory.yaml' }],
     [['-i', 'a b.yaml', '--list'], { ...list, file: 'a b.yaml' }],
     [['-ia.yaml', '--list'], { ...list, file: 'a.yaml' }],
-    [['-i=a.yaml', '--list'], { ...list, file: 'a.yaml' }],
+    [['--list', '--', 'a.yaml'], { ...list, file: 'a.yaml' }],
     [['--inventory', 'a.yaml', '--list'], { ...list, file: 'a.yaml' }],
     [['--inventory=a=b.yaml', '--list'], { ...list, file: 'a=b.yaml' }],
     [
@@ -81,12 +81,12 @@ describe('parseHotArguments', () => {
     ],
     ['flags for people', ['--list', '--no-color']],
     ['--help', ['--list', '--help']],
-    ['the end of options', ['--list', '--', 'inventory.yaml']],
+    ['a short flag with an equals sign', ['-i=a.yaml', '--list']],
     ['standard input', ['--list', '-']],
     ['names of Object.prototype properties', ['--list', '--constructor', '__proto__']],
   ];
   for (const [reason, args] of unsupported) {
-    it(`defers to the full parser: ${reason}`, () => {
+    it(`defers to yargs: ${reason}`, () => {
       expect(parseHotArguments(args)).to.equal(undefined);
     });
   }

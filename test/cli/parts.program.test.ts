@@ -65,15 +65,21 @@ describe('the parts of the program', () => {
     });
   }
 
-  it('that a plain --list loads contain neither the Jinja engine nor a YAML library', () => {
-    const code = run('inventory.yaml --list')
-      .parts.split(' ')
+  it('that a plain --list loads contain js-yaml, but not the Jinja engine, yaml or yargs', () => {
+    const names = run('inventory.yaml --list').parts.split(' ');
+    // `yaml` is not bundled, so its files would be listed by their own names.
+    expect(names.filter((name) => !name.endsWith('.cjs'))).to.deep.equal([]);
+    const code = names
       .map((name) => readFileSync(join(projectRoot, 'dist', name), 'utf8'))
       .join('');
     const has = (name: string): boolean => code.includes(name);
-    expect(
-      ['function readSections(', 'function parseTemplate(', 'YAMLException'].map(has),
-    ).to.deep.equal([true, false, false]);
+    const marks = [
+      'YAMLException',
+      'function parseTemplate(',
+
+      'Not enough non-option',
+    ];
+    expect(marks.filter(has)).to.deep.equal(['YAMLException']);
   });
 
   it('treat the name of a command as a command, even if a folder has the same name', () => {

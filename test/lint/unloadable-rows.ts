@@ -39,6 +39,8 @@ export const yamlTexts: readonly (readonly [text: string, finding?: string])[] =
   ['{"a": 1,\n\t"b": NaN}'],
   ['a: &b [*b]\n'],
   ['a: [?b]\n'],
+  ['---\n  &b\na: 1\n'],
+  ['# c\n\ufeff  !!map\n a: 1\n'],
   ['a: |#b\n  c\n'],
   [`a: ${'['.repeat(110)}${']'.repeat(110)}\n`],
 ];

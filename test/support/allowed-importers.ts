@@ -4,6 +4,8 @@
 export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   yaml: ['formats/yaml'],
   'js-yaml': ['formats/yaml'],
+  'jsonc-parser': ['formats/yaml/read/json.ts'],
+  diff: ['diff/file-lines.ts'],
   '@inventory-script/report-page/shape': ['query/report'],
   '@inventory-script/jinja': ['formats/jinja'],
   '@inventory-script/jinja/open-templates': [
@@ -72,7 +74,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:sea': ['base/platform/version.ts'],
   'node:module': ['base/platform/lazy-package.ts', 'cli/parts.ts'],
   'node:util': [
-    'cli/arguments/quick-parse.ts',
+    'cli/ansible/hot-arguments.ts',
     'cli/inventory/suggest-command.ts',
     'base/diagnostics',
     'cli/terminal/painter.ts',

@@ -10,7 +10,6 @@ export const valueRows: readonly Row[] = [
     'use one of `!vault`, `!unsafe`, `!replace`, `!append`, `!unset`, `!!str`, `!!int`, `!!float`, `!!bool`, `!!null`, `!!timestamp`, `!!map`, `!!seq`, or no tag',
   ],
   ['a: ‹!!python/tuple› [1]\n', 'syntax/unknown-tag', 'unknown YAML tag `!!python/tuple`'],
-  ['a: ‹!x!y› z\n', 'syntax/unknown-tag', 'unknown YAML tag `!x!y`'],
   [
     'a: ‹!replace› [1]\n',
     'syntax/tag-mismatch',

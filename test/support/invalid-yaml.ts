@@ -2,6 +2,7 @@
 import type { Row } from './syntax-diagnostics.js';
 
 export const invalidRows: readonly Row[] = [
+  ['a: !x!y‹ ›z\n', 'syntax/invalid', 'invalid tag'],
   [
     'a:\n- "x"‹b›: 1\n',
     'syntax/invalid',

@@ -1,7 +1,7 @@
 /**
  * Recognizes the arguments that Ansible passes. Such a call is named "hot", because Ansible
  * waits for it before every play, so it does not load the commands. This module returns a request
- * only for a `--list` or `--host` call that is clearly valid. Anything else is left to the full parser,
+ * only for a `--list` or `--host` call that is clearly valid. Anything else is left to yargs,
  * which also reports errors. This module does not know the command names: `mayBeCommand` only checks
  * whether the FILE argument looks like one.
  */
@@ -59,7 +59,7 @@ const options = {
   'plugin-cache': texts,
 } as const;
 
-/** Returns the request that the arguments make, or undefined if they need the full parser. */
+/** Returns the request that the arguments make, or undefined if they need yargs. */
 export function parseHotArguments(args: readonly string[]): HotRequest | undefined {
   let parsed;
   try {

@@ -1,7 +1,8 @@
 /** Checks only the syntax of YAML and JSON, as leniently as the programs that read them. */
 import type { Source } from '../../base/source/source.js';
+import { isDisputed } from '../../formats/yaml/errors/yaml-refusal.js';
 import { isParseError, readEvents } from '../../formats/yaml/read/events.js';
-import { readText } from '../../formats/yaml/read/full-parse.js';
+import { readText } from '../../formats/yaml/read/read-text.js';
 import { readLenientJson } from '../../formats/yaml/read/json.js';
 
 /** Gives the offset at which a text stops being valid, or undefined if all of it is. */
@@ -21,11 +22,12 @@ function toSource(text: string): Source {
 function findYamlFault(text: string): number | undefined {
   const events = readEvents(text);
   if (!isParseError(events)) return undefined;
-  // The full parser also accepts the layouts that only js-yaml refuses.
+  // `readText` also accepts the layouts that only js-yaml refuses.
   const fault = readText(toSource(text), text, true).diagnostics.find(
     ({ code }) => code === 'syntax/invalid' || code === 'syntax/invalid-space',
   );
-  return fault && Math.max(events.offset, fault.span.start);
+  if (fault === undefined || isDisputed(text)) return undefined;
+  return Math.max(events.offset, fault.span.start);
 }
 
 const stringOrComment = /"(?:[^"\\\n]|\\.)*"?|(?:\/\/|#).*|\/\*[^]*?(?:\*\/|$)|^\uFEFF/g;

@@ -13,7 +13,7 @@ import {
   type ScalarEvent,
   type SequenceEvent,
 } from '../yaml/read/events.js';
-import { eventsOf } from '../yaml/read/full-parse.js';
+import { eventsOf } from '../yaml/read/read-text.js';
 import { startOf, type Source } from '../../base/source/source.js';
 import {
   commentAt,

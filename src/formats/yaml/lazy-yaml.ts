@@ -4,7 +4,7 @@
 import { lazyPackage } from '../../base/platform/lazy-package.js';
 
 /** The part of the `yaml` package that the syntax layer uses. */
-export type YamlLibrary = typeof import('yaml');
+type YamlLibrary = typeof import('yaml');
 
 /** The `yaml` package, loaded at the first call. */
 export const loadYaml = lazyPackage('yaml') as () => YamlLibrary;

@@ -60,10 +60,7 @@ export interface SessionState {
 
 /** Parses a source, or returns the cached result if it has not changed. */
 export function parseCached(sessionState: SessionState, source: Source): ReturnType<ParseText> {
-  return runSteps(parseChanged(sessionState, source));
-}
-
-function* parseChanged({ documents }: SessionState, source: Source): Steps<ReturnType<ParseText>> {
+  const { documents } = sessionState;
   const cached = documents.get(source.path);
   const before = cached?.value.source;
   if (
@@ -91,7 +88,7 @@ export function* analyseStale(sessionState: SessionState): Steps {
     } of before.drafts) {
       if ((sessionState.buffers.get(nameOf(sessionState, path))?.text ?? text) === text) continue;
       const { value: source } = readSource(input.system, path);
-      if (source !== undefined) yield* parseChanged(sessionState, source);
+      if (source !== undefined) parseCached(sessionState, source);
       yield;
     }
     const analysis = yield* analyse(input, before);
@@ -106,7 +103,10 @@ export function* analyseStale(sessionState: SessionState): Steps {
 /** Analyses all inventories again, and discards the results. */
 export function* warmUp(sessionState: SessionState): Steps {
   for (const { analysis } of sessionState.roots.values()) {
-    for (const { source } of analysis.drafts) parseDocument(source);
+    for (const { source } of analysis.drafts) {
+      parseDocument(source);
+      yield;
+    }
     yield* analyse(analysisInputOf(sessionState, analysis.path), analysis);
   }
 }

@@ -1,15 +1,12 @@
 /**
- * All YAML readers build the same tree: js-yaml's events (with and without unfolded flow
- * collections), `yaml`'s events, and any shortcut in `parseDocument`. The tests compare trees,
- * spans, codes, locations and messages.
+ * The retry with another layout changes nothing in a document that js-yaml reads as it is. The
+ * tests compare trees, spans, codes, locations and messages.
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { isParseError, readEvents, type Event } from '../../../src/formats/yaml/read/events.js';
 import { unfoldFlow } from '../../../src/formats/yaml/read/flow-layout.js';
-import { loadYaml } from '../../../src/formats/yaml/lazy-yaml.js';
 import { buildDocument } from '../../../src/formats/yaml/read/tree.js';
-import { readYamlEvents } from '../../../src/formats/yaml/read/yaml-events.js';
 import constructs from '../../data/yaml-constructs.json' with { type: 'json' };
 import scalars from '../../data/yaml-scalars.json' with { type: 'json' };
 import { parse, sourceOf, spansOf, summarizeDiagnostic, treeOf } from '../../support/syntax.js';
@@ -44,7 +41,7 @@ function view({ value, diagnostics }: Outcome<Document>): unknown {
 }
 
 /**
- * Whether the parsers are known to differ on a document, for reasons that no inventory has: marks,
+ * Whether the layouts are known to differ on a document, for reasons that no inventory has: marks,
  * directives, or a string as the root.
  */
 function isOdd(text: string): boolean {
@@ -56,69 +53,36 @@ function isOdd(text: string): boolean {
   );
 }
 
-/** Compares all readers that accept the document, and returns their number. */
-function compare(text: string): number {
+/** Compares the two layouts, and returns false if js-yaml does not read the document as it is. */
+function compare(text: string): boolean {
   const events = readEvents(text);
-  const second = readYamlEvents(text, loadYaml());
-  const whole = parse(text);
-  if (
-    whole.diagnostics.some(
-      (diagnostic) =>
-        diagnostic.code === 'syntax/control-character' ||
-        diagnostic.code === 'syntax/whole-file-vault',
-    )
-  )
-    return 0;
-  if (isParseError(events)) return 0;
-  const expected = view(outcomeOf(text, events));
-  expect(view(whole), 'parseDocument').to.deep.equal(expected);
+  if (isParseError(events)) return false;
   const layout = unfoldFlow(text);
   expect(layout.text).to.have.length(text.length);
   const unfolded = readEvents(layout.text);
   if (isParseError(unfolded)) expect.fail(`unfolded: ${unfolded.reason}`);
-  expect(view(outcomeOf(text, unfolded, true)), 'unfolded').to.deep.equal(expected);
-  if (
-    isParseError(second) ||
-    whole.diagnostics.some((diagnostic) => diagnostic.code === 'syntax/invalid')
-  )
-    return 2;
-  expect(view(outcomeOf(text, second)), 'yaml').to.deep.equal(expected);
-  return 3;
+  expect(view(outcomeOf(text, unfolded, true))).to.deep.equal(view(outcomeOf(text, events)));
+  return true;
 }
 
-describe('the YAML readers', () => {
-  it('agree if a block scalar is between sections that are read in another way', () => {
-    const rest = `b: [${Array(50).fill('x').join(', ')}]\n`;
-    for (const header of ['|', '>', '|+', '>+', '|-']) {
-      for (const end of ['', '\n', '\n\n', '# c\n', '   \n'])
-        compare(`a: ${header}\n  x\n   y\n${end}${rest}c: ${header}\n  z`);
-    }
-  });
-
+describe('the two layouts of a document', () => {
   for (const text of documents) {
     it(`agree on ${JSON.stringify(text)}`, () => {
-      expect(compare(text)).to.equal(3);
-    });
-  }
-
-  for (const text of ['# c\n  &root\nhosts: []\n', '# c\n  !!map\nhosts: []\n']) {
-    it(`include \`yaml\`, because js-yaml rejects ${JSON.stringify(text)} and Ansible reads it`, () => {
-      expect(isParseError(readEvents(unfoldFlow(text).text))).to.equal(true);
-      expect(parse(text).diagnostics).to.deep.equal([]);
+      expect(compare(text)).to.equal(true);
     });
   }
 
   it('agree on all measured constructs', () => {
-    const readers = constructs.map(({ text }) => compare(text));
-    expect(readers.filter((count) => count === 3).length).to.be.greaterThan(130);
+    const compared = constructs.map(({ text }) => compare(text));
+    expect(compared.filter(Boolean).length).to.be.greaterThan(130);
   });
 
   it('agree on all measured scalars, after a key and in brackets', () => {
-    const readers = scalars.flatMap(({ written }) => [
+    const compared = scalars.flatMap(({ written }) => [
       compare(`a: ${written}\n`),
       compare(`a: [${written}]\nb: {c: ${written}}\n`),
     ]);
-    expect(readers.filter((count) => count === 3).length).to.be.greaterThan(270);
+    expect(compared.filter(Boolean).length).to.be.greaterThan(270);
   });
 
   it('agree on generated documents', () => {
@@ -143,7 +107,14 @@ describe('the YAML readers', () => {
   });
 });
 
-describe('flow collections at the column of their key', () => {
+describe('a syntax error', () => {
+  it('is reported although deep nesting follows it', () => {
+    const { diagnostics } = parse(`a: b: c\nd:\n${'- '.repeat(20_000)}x\ne: 1\n`);
+    expect(diagnostics.map(({ code }) => code)).to.deep.equal(['syntax/invalid']);
+  });
+});
+
+describe('a layout that PyYAML reads and js-yaml refuses', () => {
   const rows: readonly (readonly [broken: string, straight: string])[] = [
     ['a: [\n  b\n]\n', 'a: [b]\n'],
     ['a: {\n  b: c,\n}\nd: e\n', 'a: {b: c}\nd: e\n'],
@@ -154,6 +125,10 @@ describe('flow collections at the column of their key', () => {
     ],
     ['- [\na,\n"b",\n"c\n d"]\n- x\n', '- [a, "b", "c d"]\n- x\n'],
     ['a: [b]#c\nd: "e"#f\n', 'a: [b]\nd: "e"\n'],
+    ['# c\n  &root\nhosts: []\n', 'hosts: []\n'],
+    ['---\n  !!map # c\n &root\na: [\n]\n', 'a: []\n'],
+    ['---\r\n    &root\r\n  &k a: 1\r\n  b: 2\r\n', 'a: 1\nb: 2\n'],
+    ['---\n  !!seq\n- a\n', '- a\n'],
     ['a: [-, b]\n', 'a: ["-", b]\n'],
     ['a: [b,\tc]\n', 'a: [b, c]\n'],
     [

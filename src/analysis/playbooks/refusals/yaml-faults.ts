@@ -10,6 +10,7 @@ import { overlapTest } from '../../../base/source/ranges.js';
 import type { Source, Span } from '../../../base/source/source.js';
 import { subtreeOf } from '../../../formats/inventory-text/item.js';
 import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
+import { isDisputed } from '../../../formats/yaml/errors/yaml-refusal.js';
 import type { Node } from '../../../formats/yaml/node.js';
 
 export interface YamlFault {
@@ -84,9 +85,11 @@ function describeError(error: Diagnostic): YamlFault | undefined {
     : { span, cause: wording[0], help: wording[1] };
 }
 
-/** Only our parser refuses `&a [*a]`, `[?a]`, `&a: 1`, and a comment directly after `|`. */
+/** Only our parser refuses `&a [*a]`, `[?a]`, `&a: 1`, a comment directly after `|`, and some texts that `yaml` reads. */
 function isAcceptedByAnsible({ code, span: { source, start }, related }: Diagnostic): boolean {
   if (code === 'syntax/unknown-anchor') return related.length > 0;
+  if ((code === 'syntax/invalid' || code === 'syntax/invalid-space') && isDisputed(source.text))
+    return true;
   if (/^[ -]*&[\w-]+:\s/m.test(source.text)) return true;
   const [before, rest] = [source.text.charAt(start - 1), source.text.charAt(start)];
   return rest === '?' || (rest === '#' && /[|>+\d-]/.test(before));

@@ -8,7 +8,7 @@ import { fail, ok, type Result } from '../../../base/data/result.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { startOf, type Source } from '../../../base/source/source.js';
 import type { Node } from '../node.js';
-import { readText } from './full-parse.js';
+import { readText } from './read-text.js';
 import { readLenientJson } from './json.js';
 import { parseDocument, type ParseText } from './parse.js';
 
@@ -29,7 +29,7 @@ export function parseAnsibleYaml(
   const [first] = strict.diagnostics;
   if (first?.code === 'syntax/control-character' || first?.code === 'syntax/whole-file-vault')
     return fail(first);
-  // What our own format accepts means the same to Ansible, except for dates, and has the quicker readers.
+  // What our own format accepts means the same to Ansible, except for dates, so its tree is reused.
   const { value: document, diagnostics } =
     first === undefined && !strict.value.usesMarkers && !mayHaveDate.test(source.text)
       ? strict

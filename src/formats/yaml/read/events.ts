@@ -1,7 +1,6 @@
 /**
  * Parses YAML into js-yaml's event stream: a flat array of documents, maps, lists, scalars and
- * aliases with their offsets. The full parser tries this first. No other module imports `js-yaml`;
- * `yaml-events.ts` produces the same stream with `yaml`.
+ * aliases with their offsets. No other module imports `js-yaml`.
  */
 import {
   CHOMPING_MODE,
@@ -31,10 +30,10 @@ export interface ParseError {
 }
 
 /**
- * The parsers' recursion limit. It exceeds the format's own limit, so that the tree builder can
+ * The parser's recursion limit. It exceeds the format's own limit, so that the tree builder can
  * report the exact location, but is far too low to overflow the stack.
  */
-export const maxParserDepth = 250;
+const maxParserDepth = 250;
 
 /** The `reason` when `maxParserDepth` is exceeded. */
 export const tooDeep = 'nesting exceeds the limit';

@@ -1,11 +1,12 @@
 /**
  * Normalizes layout that PyYAML accepts but stricter parsers reject: arbitrary indentation in flow
- * collections, and comments with no space before them. Line breaks, tabs and comments inside
- * brackets become spaces, so offsets are preserved. Block scalars are unchanged. Also
- * locates unclosed quotes and brackets for error messages. Never fails, even on invalid input.
+ * collections, comments with no space before them, and an indented anchor or tag of the root. Line
+ * breaks, tabs and comments inside brackets become spaces, so offsets are preserved. Block scalars
+ * are unchanged. Also locates unclosed quotes and brackets for error messages. Never fails, even on
+ * invalid input.
  */
 import { isFlowIndicator, isSpace, skipBlanks } from '../../../base/yaml-tokens/characters.js';
-import type { Token } from '../../../base/yaml-tokens/token.js';
+import { isProperty, type Token } from '../../../base/yaml-tokens/token.js';
 import { lastToken, streamTokens } from '../../../base/yaml-tokens/tokens.js';
 
 export interface FlowLayout {
@@ -49,12 +50,27 @@ export function unfoldFlow(text: string, isLenient = false): FlowLayout {
   }
   blankGap(text.length);
   return {
-    text: pieces.join('') + text.slice(copied),
+    text: outdentRootProperties(pieces.join('') + text.slice(copied)),
     openQuote: last?.kind === 'open-quote' ? last.start : -1,
     openBracket: brackets.open.at(-1) ?? -1,
     strayBracket: brackets.stray ?? -1,
     mismatch: brackets.mismatch,
   };
+}
+
+/**
+ * js-yaml refuses a line with only the anchor or tag of the root, if it is indented further than
+ * the root. Line breaks take the place of its indentation.
+ */
+function outdentRootProperties(text: string): string {
+  let end = text.length;
+  for (const token of streamTokens(text, { isStrict: true })) {
+    if (isProperty(token) || token.kind === 'comment' || token.kind === 'marker') continue;
+    end = token.start - token.column;
+    break;
+  }
+  const head = text.slice(0, end).replace(/^ +(?=[&!])/gm, ({ length }) => '\n'.repeat(length));
+  return head + text.slice(end);
 }
 
 /**

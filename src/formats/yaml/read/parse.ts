@@ -4,7 +4,7 @@
  */
 import type { Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { Source } from '../../../base/source/source.js';
-import { readText } from './full-parse.js';
+import { readText } from './read-text.js';
 import { failedDocument, type Document } from '../node.js';
 import {
   findControlCharacters,

@@ -1,7 +1,4 @@
-/**
- * Builds a document's tree from parser events. Both YAML libraries feed this builder, so they
- * cannot interpret a file differently. Also checks that there is exactly one non-empty document.
- */
+/** Builds a document's tree from parser events, and checks that there is exactly one non-empty document. */
 import type { Source } from '../../../base/source/source.js';
 import { startOf } from '../../../base/source/source.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';

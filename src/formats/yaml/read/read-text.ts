@@ -1,19 +1,16 @@
 /**
  * Parses YAML with js-yaml. Ansible accepts some input that js-yaml rejects, so it retries with
- * flow collections unfolded. If that fails too, it reports one `syntax/invalid`.
+ * the layout of `flow-layout.ts`. If that fails too, it reports one `syntax/invalid`.
  */
 import type { Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { Source } from '../../../base/source/source.js';
-import { isParseError, readEvents, tooDeep, type Event, type ParseError } from './events.js';
+import { isParseError, readEvents, tooDeep, type Event } from './events.js';
 import { explainRefusal } from '../errors/explain.js';
 import { unfoldFlow } from './flow-layout.js';
 import { failedDocument, type Document } from '../node.js';
 import { buildDocument } from './tree.js';
 import { findYamlRefusal } from '../errors/yaml-refusal.js';
 import { errorContextOf } from '../errors/error-context.js';
-
-/** Longer input is not passed to `yaml`, which would take seconds and a lot of memory. */
-const maxYamlLength = 512 * 1024;
 
 /** Parses `text`, which has the offsets of `source`. */
 export function readText(
@@ -34,7 +31,7 @@ export function readText(
   const unfolded = layout.text === text ? events : readEvents(layout.text);
   if (!isParseError(unfolded))
     return buildDocument(source, text, unfolded, { ...options, unfolded: true });
-  const yamlRefusal = shouldTryYaml(text, unfolded) ? findYamlRefusal(text) : undefined;
+  const yamlRefusal = unfolded.reason === tooDeep ? undefined : findYamlRefusal(text);
   return failedDocument(source, [
     explainRefusal(source, errorContextOf(text, unfolded, layout, yamlRefusal)),
   ]);
@@ -45,8 +42,4 @@ export function eventsOf(text: string): readonly Event[] | undefined {
   let events = readEvents(text);
   if (isParseError(events)) events = readEvents(unfoldFlow(text).text);
   return isParseError(events) ? undefined : events;
-}
-
-function shouldTryYaml(text: string, refusal: ParseError): boolean {
-  return refusal.reason !== tooDeep && text.length <= maxYamlLength;
 }
