@@ -76,6 +76,21 @@ describe('the parts of the program', () => {
     ).to.deep.equal([true, false, false]);
   });
 
+  it('that --list loads contain the engine for patterns only if a type has a pattern', () => {
+    const hasEngine = (type: string): boolean => {
+      writeFileSync(
+        join(folder, 'typed.yaml'),
+        `variables: {a: {type: ${type}}}\nhosts: [{name: h, vars: {a: x}}]\n`,
+      );
+      const { status, parts, stderr } = run('typed.yaml --list');
+      expect(status, stderr).to.equal(0);
+      return parts
+        .split(' ')
+        .some((name) => readFileSync(join(projectRoot, 'dist', name), 'utf8').includes('RE2JS'));
+    };
+    expect(['string', 'string, pattern: x'].map(hasEngine)).to.deep.equal([false, true]);
+  });
+
   it('treat the name of a command as a command, even if a folder has the same name', () => {
     expect(run('show --list')).to.deep.include({
       status: 2,

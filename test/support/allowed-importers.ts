@@ -37,6 +37,8 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'https-proxy-agent': ['base/platform/proxy-request.ts'],
   ignore: ['analysis/playbooks/ignore-files.ts'],
   'string-width': ['base/text/grapheme-width.ts'],
+  re2js: ['inventory/types/pattern/pattern.ts'],
+  '@eslint-community/regexpp': ['inventory/types/pattern'],
   picomatch: ['inventory/load/paths.ts'],
   'fastest-levenshtein': ['base/text/suggest.ts'],
   'node:fs': [

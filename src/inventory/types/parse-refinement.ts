@@ -15,8 +15,7 @@ import {
   familiesOf,
   familyPhrase,
 } from './constraints.js';
-import { patternFault } from './pattern/pattern.js';
-import type { PatternFault } from './pattern/syntax.js';
+import { patternFault, type PatternFault } from './pattern/pattern.js';
 import {
   builtIn,
   typeText,

@@ -2,6 +2,8 @@
  * User regular expressions follow ECMAScript with the `u` flag, and run in time linear in the
  * input.
  */
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { compilePattern, patternFault } from '../../../src/inventory/types/pattern/pattern.js';
@@ -32,6 +34,7 @@ const characters = [
   '\\ud83d',
   '\\p{L}',
   '\\P{Lu}',
+  '\\p{WSpace}',
   '\\p{Script=Greek}',
   '\\x61',
   '\\cA',
@@ -39,39 +42,58 @@ const characters = [
   '\\.',
   '\\/',
 ];
-const pattern = fc.letrec<{ pattern: string }>((tie) => ({
-  pattern: fc.oneof(
-    { maxDepth: 4, depthSize: 'small' },
-    fc.constantFrom(...characters),
-    fc.constantFrom('^', '$', '\\b', '\\B', ''),
-    fc.tuple(tie('pattern'), tie('pattern')).map((parts) => parts.join('')),
-    fc.tuple(tie('pattern'), tie('pattern')).map((parts) => parts.join('|')),
-    fc
-      .tuple(
-        fc.constantFrom('(', '(?:', '(?<name>'),
-        tie('pattern'),
-        fc.constantFrom(
-          '',
-          '*',
-          '+',
-          '?',
-          '*?',
-          '+?',
-          '??',
-          '{2}',
-          '{0,2}',
-          '{1,}',
-          '{0}',
-          '{1,2}?',
-        ),
-      )
-      .map(([opening, body, quantifier]) => `${opening}${body})${quantifier}`),
-  ),
-})).pattern;
+const pattern = fc
+  .letrec<{ pattern: string }>((tie) => ({
+    pattern: fc.oneof(
+      { maxDepth: 4, depthSize: 'small' },
+      fc.constantFrom(...characters),
+      fc.constantFrom('^', '$', '\\b', '\\B', ''),
+      fc.tuple(tie('pattern'), tie('pattern')).map((parts) => parts.join('')),
+      fc.tuple(tie('pattern'), tie('pattern')).map((parts) => parts.join('|')),
+      fc
+        .tuple(
+          fc.constantFrom('(', '(?:', '(?<name>'),
+          tie('pattern'),
+          fc.constantFrom(
+            '',
+            '*',
+            '+',
+            '?',
+            '*?',
+            '+?',
+            '??',
+            '{2}',
+            '{0,2}',
+            '{1,}',
+            '{0}',
+            '{1,2}?',
+          ),
+        )
+        .map(([opening, body, quantifier]) => `${opening}${body})${quantifier}`),
+    ),
+  }))
+  .pattern.map((source) => source.replaceAll('<name>', (_, index: number) => `<n${index}>`));
 const text = fc
   .array(
     fc.constantFrom(
-      ...['a', 'b', 'c', 'A', '1', '_', '.', '-', ' ', '\n', '\r', '\u2028', '\ufeff', '\0'],
+      ...[
+        'a',
+        'b',
+        'c',
+        'A',
+        '1',
+        '_',
+        '.',
+        '-',
+        ' ',
+        '\n',
+        '\r',
+        '\u2028',
+        '\v',
+        '\u00a0',
+        '\ufeff',
+        '\0',
+      ],
       ...['\u0001', 'é', 'λ', '😀', '😂', '\ud83d', '\ude00'],
     ),
     { maxLength: 8 },
@@ -95,6 +117,24 @@ describe('patterns', () => {
     );
   });
 
+  for (const [source, min, max] of [
+    ['a{1001}', 1001, 1001],
+    ['.{0,4096}', 0, 4096],
+    ['\\S{1500,3000}', 1500, 3000],
+    ['\\p{L}{2500,}', 2500, Infinity],
+    ['(a{1,2}){2,800}', 2, 1600],
+    ['((a{2}){600}){1,1}', 1200, 1200],
+    ['(a{1,99999999999}){0}a', 1, 1],
+  ] as const)
+    it(`count beyond 1,000: ${source}`, () => {
+      const compiled = compilePattern(`^${source}$`);
+      const lengths = [min - 1, min, 999, 1000, 1001, 2000, max, max + 1];
+      for (const length of lengths.filter((each) => each >= 0 && each < Infinity))
+        expect(compiled.test('a'.repeat(length)), `${length}`).to.equal(
+          length >= min && length <= max,
+        );
+    });
+
   for (const [source, fault] of [
     ['a(?=b)', 'it contains a lookahead, `(?=…)`'],
     ['^(?!a)', 'it contains a lookahead, `(?!…)`'],
@@ -106,6 +146,7 @@ describe('patterns', () => {
     ['a{1,99999999999999999999}', 'it is too large once its repetitions are expanded'],
     ['((){1000}){1000}', 'it is too large once its repetitions are expanded'],
     ['('.repeat(101) + ')'.repeat(101), 'its groups are nested more than 100 levels deep'],
+    ['('.repeat(4000) + ')'.repeat(4000), 'its groups are nested more than 100 levels deep'],
     ['a'.repeat(1_000_000), 'it is too large (1000000 characters, at most 10000)'],
   ] as const) {
     it(`do not support ${source.slice(0, 40)}`, () => {
@@ -140,13 +181,19 @@ describe('patterns', () => {
   }
 
   it('take bounded memory, however many there are', () => {
-    const before = process.memoryUsage().heapUsed;
-    // Each of these takes about a megabyte while it is kept.
-    for (let number = 0; number < 600; number++)
+    const before = liveBytes();
+    // Each of these takes about three megabytes while it is kept.
+    for (let number = 0; number < 100; number++)
       expect(compilePattern(`(a{1,90}){1,90}|${number}$`).test('b')).to.equal(false);
-    expect(process.memoryUsage().heapUsed - before).to.be.lessThan(400_000_000);
+    expect(liveBytes() - before).to.be.lessThan(150_000_000);
   });
 });
+
+function liveBytes(): number {
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc()');
+  return process.memoryUsage().heapUsed;
+}
 
 function nativeOf(source: string): RegExp | undefined {
   try {
