@@ -2,15 +2,26 @@
 import { distance } from 'fastest-levenshtein';
 import { foldCase } from './fold-case.js';
 import { memo } from '../data/memo.js';
-import { createNameIndex, type NameIndex } from './name-index.js';
 
 /** The known names: an iterable, or the keys of a map. */
 export type NameCollection = Iterable<string> | ReadonlyMap<string, unknown>;
 
-/** A large collection gets an index after this many linear searches. */
-const maxScans = 8;
-const minIndexed = 64;
-const searches = new WeakMap<object, { scans: number; index: NameIndex | undefined }>();
+/**
+ * Each search compares all names, so a large collection is searched for only so many different
+ * names. The fixed lists of the program, such as its keywords, are smaller and have no limit.
+ */
+const minLimitedSize = 500;
+const maxComparisons = 250_000;
+const minSearches = 10;
+
+interface Searches {
+  size: number;
+  count: number;
+  /** The results for a collection of this `size`. Collections are assumed only to grow. */
+  readonly results: Map<string, string | undefined>;
+}
+
+const searchesByCollection = new WeakMap<object, Searches>();
 
 /** Pairs of minimum name length and maximum edit distance. */
 const editLimits = [
@@ -26,7 +37,7 @@ const maxLength = 250;
  * Returns the closest candidate by edit distance, if it is a plausible typo: at most 1 edit for
  * names of 2 to 4 characters, 2 for up to 7, and 3 for longer ones. Swapping adjacent characters is
  * 1 edit, and case is ignored. Ties go to the candidate that sorts first. Never returns `name`
- * itself.
+ * itself. Finds nothing once a large collection has been searched for too many other names.
  */
 export function nearest(name: string, names: NameCollection): string | undefined {
   const limit = editLimits.find(([length]) => name.length >= length)?.[1] ?? 0;
@@ -39,10 +50,24 @@ function nearestWithin(
   limit: number,
   except?: string,
 ): string | undefined {
-  const index = indexOf(names);
-  return index === undefined
-    ? nearestByScan(name, iterateNames(names), limit, except)
-    : index.nearest(name, limit, except);
+  const scan = (): string | undefined => nearestByScan(name, iterateNames(names), limit, except);
+  const size = sizeOf(names) ?? 0;
+  if (size < minLimitedSize) return scan();
+  const searches = memo(searchesByCollection, names, () => ({
+    size,
+    count: 0,
+    results: new Map(),
+  }));
+  if (searches.size !== size) searches.results.clear();
+  searches.size = size;
+  const key = JSON.stringify([name, except]);
+  if (!searches.results.has(key)) {
+    // The search for a rival is never left out, or a doubtful correction would seem certain.
+    if (except === undefined && ++searches.count > Math.max(minSearches, maxComparisons / size))
+      return undefined;
+    searches.results.set(key, scan());
+  }
+  return searches.results.get(key);
 }
 
 /** The likely corrections for an unknown name. */
@@ -114,18 +139,7 @@ function iterateNames(names: NameCollection): Iterable<string> {
     : (names as Iterable<string>);
 }
 
-/** Returns an index if the collection is large and searched often; otherwise undefined. */
-function indexOf(names: NameCollection): NameIndex | undefined {
-  const size = sizeOf(names);
-  if (size === undefined || size < minIndexed) return undefined;
-  const lookup = memo(searches, names, () => ({ scans: 0, index: undefined }));
-  if (++lookup.scans <= maxScans) return undefined;
-  lookup.index ??= createNameIndex(iterateNames(names)[Symbol.iterator]());
-  lookup.index.grow(size);
-  return lookup.index;
-}
-
-/** Returns the size of a map, set or array. Indexing assumes that collections only grow. */
+/** Returns the size of a map, set or array. */
 function sizeOf(names: NameCollection): number | undefined {
   if (names instanceof Map || names instanceof Set) return names.size;
   return Array.isArray(names) ? names.length : undefined;

@@ -7,8 +7,7 @@ import { variablePath } from '../../../src/inventory/resolve/path-text.js';
 import { parsePath, pathText } from '../../../src/base/text/path-text.js';
 import { findClashes, identical, unify } from '../../../src/inventory/resolve/unify.js';
 import type { Node } from '../../../src/formats/yaml/node.js';
-import { createNameIndex } from '../../../src/base/text/name-index.js';
-import { nearest, suggestion } from '../../../src/base/text/suggest.js';
+import { likelyNames, nearest, suggestion } from '../../../src/base/text/suggest.js';
 import {
   compatibleNodes,
   mapOrUnknown,
@@ -240,27 +239,33 @@ describe('paths', () => {
 
 describe('suggestions', () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'b', 'A', '-', 'ä'), maxLength: 8 });
-  it('are the same from an index as from a linear scan', () => {
-    const letter = fc.constantFrom('a', 'b', 'c', 'A', 'B', '-', 'ä', 'Ä', 'Σ', 'ς', 'İ', '𐐀', '𐐨');
-    const word = fc.string({ unit: letter, maxLength: 10 });
-    fc.assert(
-      fc.property(fc.uniqueArray(word, { minLength: 80, maxLength: 120 }), word, (names, wrong) => {
-        const candidates = new Set(names);
-        for (let scan = 0; scan < 8; scan++) nearest(wrong, candidates);
-        expect(nearest(wrong, candidates)).to.equal(nearest(wrong, names.values()));
-      }),
-      runs,
-    );
-  });
+  const manyNames = (): string[] => Array.from({ length: 2500 }, (_, number) => `web-${number}`);
   it('find transpositions, case differences and small edits among many names', () => {
-    const names = Array.from({ length: 500 }, (_, number) => `web-${number}`);
-    const index = createNameIndex([...names, 'edge', 'Cache'].values());
-    index.grow(names.length + 2);
-    expect(index.nearest('egde', 1)).to.equal('edge');
-    expect(index.nearest('cache', 1)).to.equal('Cache');
-    expect(index.nearest('wbe-77', 2)).to.equal('web-77');
-    expect(index.nearest('webb-x77', 2)).to.equal('web-177');
-    expect(index.nearest('web-7', 1)).to.equal('web-0');
+    const names = [...manyNames(), 'edge', 'Cache'];
+    expect(
+      ['egde', 'cache', 'wbe-77', 'web-7'].map((typed) => nearest(typed, names)),
+    ).to.deep.equal(['edge', 'Cache', 'web-77', 'web-0']);
+  });
+  it('end after the first unknown names among many, which keep theirs', () => {
+    const names = manyNames();
+    const suggested = names.map((each) => nearest(`_${each}`, names));
+    expect(suggested.filter((each) => each !== undefined)).to.deep.equal(names.slice(0, 100));
+    expect(nearest('_web-7', names)).to.equal('web-7');
+  });
+  it('have their rivals up to the last one', () => {
+    const names = manyNames();
+    const suggested = names.flatMap((each) => likelyNames(`${each}x`, names) ?? []);
+    expect(suggested.at(-1)).to.deep.equal({
+      name: 'web-99',
+      rivals: ['web-990'],
+      isCertain: false,
+    });
+  });
+  it('include a name that was added after a search', () => {
+    const names = manyNames();
+    expect(nearest('egde', names)).to.equal(undefined);
+    names.push('edge');
+    expect(nearest('egde', names)).to.equal('edge');
   });
   it('are one of the candidates, never the name itself, and do not depend on their order', () => {
     fc.assert(
