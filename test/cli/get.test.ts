@@ -20,6 +20,8 @@ hosts:
     vars:
       my-note: 'say "hi", twice'
       formula: =1+1
+      offset: -1.5
+      sum: "-1+2\\n+3"
       big: 12345678901234567890
       raw: [!unsafe "{{ x }}"]
       dotted: {"a.b[0]": null}
@@ -124,7 +126,7 @@ describe('explain for all hosts', () => {
     [
       'explain --group ungrouped',
       'ungrouped: 1 host',
-      '  spare  inventory.yaml:20:11  in no other group',
+      '  spare  inventory.yaml:22:11  in no other group',
     ],
   ]);
   itFails([
@@ -152,7 +154,13 @@ describe('output formats', () => {
     [
       'hosts db1 --format csv --columns vars.my-note,vars.formula,vars.app.login',
       'vars.my-note,vars.formula,vars.app.login',
-      `"say ""hi"", twice",'=1+1,<redacted>`,
+      `"say ""hi"", twice","'=1+1",<redacted>`,
+    ],
+    [
+      'hosts db1 --format csv --columns vars.offset,vars.sum',
+      'vars.offset,vars.sum',
+      `-1.5,"'-1+2`,
+      '+3"',
     ],
   ]);
 

@@ -133,6 +133,7 @@ describe('shell words', () => {
   for (const [text, words] of [
     ['-J a -o "B c" ', ['-J', 'a', '-o', 'B c']],
     [String.raw`-o 'A="b c"' x\ y "q\"r" ''`, ['-o', 'A="b c"', 'x y', 'q"r', '']],
+    [String.raw`pa$"word" $'a\n'`, ['pa$word', String.raw`$a\n`]],
     ["-o 'open", undefined],
     ['trailing\\', undefined],
   ] as const) {

@@ -5,6 +5,10 @@ export function isAddress(text: string): boolean {
   return process.getBuiltinModule('node:net').isIP(text) !== 0;
 }
 
+export function isIPv4(text: string): boolean {
+  return process.getBuiltinModule('node:net').isIPv4(text);
+}
+
 export function isIPv6(text: string): boolean {
   return process.getBuiltinModule('node:net').isIPv6(text);
 }
@@ -23,13 +27,7 @@ export function isNumericAddress(text: string): boolean {
 
 const octet = '(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])';
 const paddedOctet = '(?:25[0-5]|2[0-4][0-9]|[01][0-9][0-9])';
-const dottedQuad = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
 const quadWithoutDots = new RegExp(`^${octet}${paddedOctet}{3}$`);
-
-/** Unlike `isAddress`, loads nothing. */
-export function isIPv4(text: string): boolean {
-  return dottedQuad.test(text);
-}
 
 /**
  * Whether a string is what a spreadsheet makes of an IPv4 address that it takes for a number:

@@ -1,4 +1,5 @@
 /** Word wrapping for terminal output. It measures text as a terminal shows it, so colours take no room. */
+import { stripVTControlCharacters } from 'node:util';
 import { textWidth } from './columns.js';
 
 /** Text that stays on one line if it fits on one. A `whole` always does. Each part starts with the spaces that precede it. */
@@ -77,13 +78,8 @@ function joinPhrase(phrase: Phrase): string {
 const escape = '\u001b';
 const colourCode = new RegExp(`${escape}\\[(\\d+)m`, 'g');
 
-/** The text without the colours of this program. */
-export function withoutColours(text: string): string {
-  return text.replace(colourCode, '');
-}
-
 function visibleWidth(text: string): number {
-  return textWidth(withoutColours(text));
+  return textWidth(stripVTControlCharacters(text));
 }
 
 /** Ends the colours with each line and resumes them on the next, because a pager does not carry them over. */

@@ -1,9 +1,10 @@
 /** Prepares the text of the commands that answer in prose: paths are relative, and in a terminal, lines wrap. */
+import { stripVTControlCharacters } from 'node:util';
 import { join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { phrasesOf, withoutColours, wrap } from '../../base/text/wrap.js';
+import { phrasesOf, wrap } from '../../base/text/wrap.js';
 import type { Prose } from '../arguments/define-command.js';
 import type { CommandResult } from './output.js';
 import { screenWidth } from './screen.js';
@@ -52,7 +53,7 @@ function wrapLines(
 ): string {
   if (width === undefined) return text;
   const lines = text.split('\n').map((line) => {
-    const plain = withoutColours(line);
+    const plain = stripVTControlCharacters(line);
     if (!isProse(plain)) return line;
     const [start = ''] = label.exec(plain) ?? signAndIndentation.exec(plain) ?? [];
     const isAligned = label.test(plain) || /^\S $/.test(start);

@@ -1,9 +1,10 @@
 /** Wrapping: examples, and the laws that hold for any text and width. */
+import { stripVTControlCharacters } from 'node:util';
 import { styleText } from 'node:util';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { textWidth } from '../../../src/base/text/columns.js';
-import { phrasesOf, withoutColours, wrap } from '../../../src/base/text/wrap.js';
+import { phrasesOf, wrap } from '../../../src/base/text/wrap.js';
 
 const red = (text: string): string => styleText('red', text, { validateStream: false });
 
@@ -66,14 +67,15 @@ describe('wrapping', () => {
         .join('')
         .trimEnd(),
     );
-  const wordsOf = (lines: string): readonly string[] => withoutColours(lines).trim().split(/\s+/);
+  const wordsOf = (lines: string): readonly string[] =>
+    stripVTControlCharacters(lines).trim().split(/\s+/);
 
   it('loses and breaks no word, and only a single word exceeds the width', () => {
     fc.assert(
       fc.property(text, fc.integer({ min: 1, max: 120 }), fc.nat(12), (line, width, indent) => {
         const wrapped = wrap(phrasesOf(line), width, ' '.repeat(indent));
         expect(wordsOf(wrapped)).to.deep.equal(wordsOf(line));
-        for (const row of withoutColours(wrapped).split('\n'))
+        for (const row of stripVTControlCharacters(wrapped).split('\n'))
           if (textWidth(row) > width) expect(wordsOf(row)).to.have.length(1);
       }),
     );
@@ -82,7 +84,7 @@ describe('wrapping', () => {
   it('leaves a line that fits as it is', () => {
     fc.assert(
       fc.property(text, (line) => {
-        expect(wrap(phrasesOf(line), textWidth(withoutColours(line)))).to.equal(line);
+        expect(wrap(phrasesOf(line), textWidth(stripVTControlCharacters(line)))).to.equal(line);
       }),
     );
   });
