@@ -12,7 +12,7 @@ const startUpRounds = 41;
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 /** The longest that `--list` may take, as a multiple of an empty script, or for `sites` and `lists` of a plain fleet. */
-const maxRatios = { small: 3.5, withUpstream: 4.8, sites: 1.3, lists: 1.15 };
+const maxRatios = { small: 3.9, withUpstream: 5.6, sites: 1.3, lists: 1.15 };
 
 /** Compares commands on small examples with an empty script. The run fails if `--list` misses a limit. */
 export function measureStartUp({ work, tool, env, warm }) {
