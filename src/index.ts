@@ -30,10 +30,11 @@ export {
   resolveApplied,
   resolveHosts,
   resolvePath,
-  validatePath,
+  validateStrictly as validatePath,
   type LoadedInventory,
   type Resolution,
 } from './inventory/pipeline.js';
+
 export {
   explainLeaves,
   type Contribution,

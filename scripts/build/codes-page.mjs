@@ -31,10 +31,11 @@ export function codesPage(codes, catalogue) {
     const sectionCodes = Object.keys(codes).filter((code) => code.startsWith(`${folder}/`));
     const rows = sectionCodes.map(
       (code) =>
-        `| [\`${code}\`](#${catalogue.anchorOfCode(code)}) | ${codes[code].severity} | ${catalogue.summarizeCode(code).replaceAll('|', '\\|')} |`,
+        `| [\`${code}\`](#${catalogue.anchorOfCode(code)}) | ${catalogue.describeSeverity(code)} | ${catalogue.summarizeCode(code).replaceAll('|', '\\|')} |`,
     );
     const entries = sectionCodes.map(
-      (code) => `### ${code}\n\n*${codes[code].severity}* · ${catalogue.markdownOfCode(code)}`,
+      (code) =>
+        `### ${code}\n\n*${catalogue.describeSeverity(code)}* · ${catalogue.markdownOfCode(code)}`,
     );
     return `## ${folder}: ${sections[folder]}\n\n| code | severity | meaning |\n|---|---|---|\n${rows.join('\n')}\n\n${entries.join('\n')}`;
   });

@@ -65,6 +65,7 @@ import { withGate } from './gate.js';
 import { listWarnings, type WarningRequest } from './list-warnings.js';
 import type { OpenLinter } from './side-linter.js';
 import { mayReachCreatedHosts } from './plays/possible-changes.js';
+import { listNewMistakes } from './failures/new-mistakes.js';
 
 export interface CompareSettings extends LoadOptions, StandInSettings {
   /** Folders of inventories that may use the exports; undefined if not requested. */
@@ -136,7 +137,11 @@ export async function compare(
   ];
   const unread = listUnread(system, { origins, projects }, sides, settings.play);
   const doubts = [...value.comparison.doubts, ...unread, ...(withStandIns?.doubts ?? [])];
-  const { comparison, hosts } = listHosts({ ...value.comparison, doubts }, loaded.new.inventory);
+  const loadFailures = [...listNewMistakes(loaded), ...value.comparison.loadFailures];
+  const { comparison, hosts } = listHosts(
+    { ...value.comparison, doubts, loadFailures },
+    loaded.new.inventory,
+  );
   return ok({ compared: { ...value, comparison, origins, hosts }, sides });
 }
 

@@ -31,10 +31,12 @@ import type { HostSources } from './model/host-source.js';
 import { findOmittedFromGroups } from './resolve/group-variables.js';
 import { includesDisabled } from '../base/platform/include-disabled.js';
 import { assembleInventory } from './hosts/assemble-inventory.js';
-import { checkWildcards } from './hosts/patterns/wildcard-warnings.js';
+import { checkWildcards, findMistakenWildcards } from './hosts/patterns/wildcard-warnings.js';
 import { hasPatterns } from './model/tag-patterns.js';
 import { withoutDisabled } from './model/disabled-hosts.js';
 import { type Silencing, addWarnings } from './resolve/add-warnings.js';
+import { acceptMistakes } from './check/accept-mistakes.js';
+import { findSlips } from './check/slips.js';
 
 /** An inventory that was loaded and checked. */
 export interface LoadedInventory {
@@ -154,6 +156,10 @@ function check({
     ...checked.diagnostics,
     ...exports.diagnostics,
     ...(upstreams?.diagnostics(workspace.complete) ?? []),
+    ...findSlips(workspace),
+    ...(hasPatterns(inventory)
+      ? findMistakenWildcards(inventory, workspace.complete && !sourced?.hostSources)
+      : []),
   ];
   const { documents, complete } = workspace;
   return {
@@ -166,8 +172,15 @@ function check({
       sound: !hasErrors(allDiagnostics),
       lacksLayer: layersLackedBy(documents, allDiagnostics, complete),
     },
-    diagnostics: withoutSecrets(allDiagnostics, workspace.secrets),
+    diagnostics: finish(allDiagnostics, workspace),
   };
+}
+
+/** Applies what the author has accepted, and hides secrets. */
+function finish(diagnostics: readonly Diagnostic[], workspace: Workspace): readonly Diagnostic[] {
+  const hasMistakes = diagnostics.some(({ mistake }) => mistake !== undefined);
+  const judged = hasMistakes ? acceptMistakes(diagnostics, workspace.documents) : diagnostics;
+  return withoutSecrets(judged, workspace.secrets);
 }
 
 const noExports: Outcome<readonly OwnExport[]> = { value: [], diagnostics: [] };
@@ -182,6 +195,7 @@ export function resolveHosts(
 ): Outcome<ResolvedInventory> {
   const { value, diagnostics } = resolveInventory(inventory, {
     selection,
+    files: workspace.files,
     usesMarkers: workspace.documents.some((document) => document.usesMarkers),
     complete:
       workspace.complete &&
@@ -193,7 +207,7 @@ export function resolveHosts(
     referenceTypeOf: workspace.upstreams?.referenceTypeOf,
     isStatic: workspace.upstreams?.isStatic ?? false,
   });
-  return { value, diagnostics: withoutSecrets(diagnostics, workspace.secrets) };
+  return { value, diagnostics: finish(diagnostics, workspace) };
 }
 
 /**
@@ -240,7 +254,7 @@ export interface Resolution {
   readonly loaded: LoadedInventory;
   readonly resolved: ResolvedInventory;
   readonly diagnostics: readonly Diagnostic[];
-  /** False if there is an error, in which case `resolved` contains only what could be built. */
+  /** False if there is an error other than a likely mistake, in which case `resolved` contains only what could be built. */
   readonly valid: boolean;
   /** Set only by `validatePath` and its variants. */
   readonly silencing?: Silencing;
@@ -284,8 +298,8 @@ function resolve(loaded: Outcome<LoadedInventory>, selection: Selection): Resolu
 }
 
 /**
- * Like `resolvePath`, but adds the warnings that only `validate` computes, and applies ignore
- * comments. A host source without a current snapshot is only a warning here.
+ * Like `resolvePath`, but adds the warnings that only `validate` computes, applies ignore comments, and gives
+ * likely mistakes as errors. A host source without a current snapshot is only a warning here.
  */
 export function validatePath(
   system: System,
@@ -294,6 +308,12 @@ export function validatePath(
   options: LoadOptions = {},
 ): Resolution {
   return runSteps(validateSteps(system, path, selection, options));
+}
+
+/** The library's `validatePath`. As for the command `validate`, a likely mistake makes the inventory invalid. */
+export function validateStrictly(...args: Parameters<typeof validatePath>): Resolution {
+  const resolution = validatePath(...args);
+  return { ...resolution, valid: !hasErrors(resolution.diagnostics) };
 }
 
 /** Like `validatePath`, but yields after each phase. */
@@ -335,7 +355,7 @@ function* withWarnings(resolution: Resolution, { hosts, tags }: Selection): Step
     valid && loaded.inventory.ansible.groupVariables ? findOmittedFromGroups(resolved) : [];
   const hasAllHosts = loaded.workspace.complete && loaded.hostSources?.isComplete !== false;
   const wildcards = hasPatterns(loaded.inventory)
-    ? checkWildcards(loaded.inventory, hasAllHosts)
+    ? checkWildcards(loaded.inventory, hasAllHosts, loaded.hostSources !== undefined)
     : [];
   const fullyResolved = valid && hosts.length + tags.length === 0 ? resolved : undefined;
   const warned = yield* addWarnings(

@@ -1,22 +1,20 @@
 /**
- * Reads `ansible.lint`, which sets the level of each code or turns it off. It is read directly from
- * the entry file's syntax tree, so that other commands do not pay for it. `ansible.cfg` sets levels
+ * Reads the level of each code, or that it is off. A typed inventory sets levels in `ansible.lint`, and `ansible.cfg` sets them
  * for both kinds of inventory.
  */
-import { codes, findCode, type Code, type Severity } from '../base/diagnostics/codes.js';
+import { codes, findCode, type Code } from '../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { isLintCode, isAnyLintCode } from '../base/diagnostics/lint-codes.js';
 import type { Help } from '../base/diagnostics/suggestion.js';
 import type { Workspace } from '../inventory/load/load.js';
 import { suggestName, unknownNameHelp } from '../formats/yaml/advice.js';
-import { findEntry, type Entry, type Node } from '../formats/yaml/node.js';
+import type { Entry } from '../formats/yaml/node.js';
 import { fileStart } from '../ansible/ask/log-diagnostics.js';
 import type { System } from '../base/platform/system.js';
 import { type Span, startOf } from '../base/source/source.js';
 import { readAnsibleConfig } from '../formats/ansible-config/read-config.js';
 import { readSource } from '../inventory/load/read-source.js';
-
-export type LintLevel = Severity | 'off';
+import { listLevels, parseLevel, type LintLevel } from '../inventory/model/lint-levels.js';
 
 export interface LintSettings {
   /** Returns the configured level of a code, or undefined to use its default severity. */
@@ -31,8 +29,7 @@ export function readSettings(
 ): LintSettings {
   const levels = new Map<string, LintLevel>();
   const diagnostics: Diagnostic[] = [];
-  for (const setting of entriesIn(entry?.root)) {
-    const level = levelFrom(setting.value);
+  for (const { entry: setting, level } of listLevels(entry)) {
     const code = findCode(setting.key);
     if (code === undefined || !isLintCode(code)) diagnostics.push(unknownCode(setting, code));
     else if (level !== undefined) levels.set(code, level);
@@ -88,24 +85,6 @@ export function levelUnreadSource(error: Diagnostic, { levelOf }: LintSettings):
   if (severity !== 'error') return severity === 'off' ? [] : { ...error, severity };
   const advice = `to let the check pass without it, set \`${error.code} = hint\` below \`[${configSection}]\` in ansible.cfg`;
   return { ...error, help: error.help === undefined ? advice : `${error.help}; ${advice}` };
-}
-
-function entriesIn(root: Node | undefined): readonly Entry[] {
-  const ansible = root?.kind === 'map' ? findEntry(root, 'ansible')?.value : undefined;
-  const settings = ansible?.kind === 'map' ? findEntry(ansible, 'lint')?.value : undefined;
-  return settings?.kind === 'map' ? settings.entries : [];
-}
-
-/** Accepts `false` too, because Ansible's YAML loader reads an unquoted `off` as a boolean. */
-function levelFrom(node: Node): LintLevel | undefined {
-  if (node.kind === 'bool') return node.value ? undefined : 'off';
-  return node.kind === 'string' ? parseLevel(node.value) : undefined;
-}
-
-function parseLevel(text: string): LintLevel | undefined {
-  return text === 'off' || text === 'hint' || text === 'warning' || text === 'error'
-    ? text
-    : undefined;
 }
 
 function unknownCode(entry: Entry, code: Code | undefined): Diagnostic {

@@ -136,7 +136,10 @@ function listFindings(
     hostSource.directFile ? nullFields : [],
   );
   return [...diagnostics, ...ofFiles]
-    .filter(({ code, severity }) => severity === 'error' || code.startsWith('source/'))
+    .filter(
+      ({ code, severity, mistake }) =>
+        severity === 'error' || mistake !== undefined || code.startsWith('source/'),
+    )
     .map((fault) =>
       unwritten.reduce(
         (moved, { hostSource, file }) =>

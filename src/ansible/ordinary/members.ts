@@ -99,6 +99,7 @@ function defineMembers(
 }
 
 const withoutOwnFormat: Omit<ResolveOptions, 'selection' | 'complete'> = {
+  files: [],
   usesMarkers: false,
   sound: true,
   lacksLayer: () => false,

@@ -6,7 +6,8 @@
 import packageJson from '../../../package.json' with { type: 'json' };
 import { catalogue } from './catalogue.generated.js';
 import type { CodeDescription, Example } from './code-description.js';
-import type { Code } from './codes.js';
+import { codes, type Code } from './codes.js';
+import { mistakeCodes } from './lint-codes.js';
 
 export function describeCode(code: Code): CodeDescription {
   return catalogue[code];
@@ -68,4 +69,11 @@ function markdownOfExample({ files, command }: Example, before?: Example): strin
 
 function fenced(language: string, text: string): string {
   return `\`\`\`${language}\n${text}\`\`\``;
+}
+
+/** The severity of a code, for people. */
+export function describeSeverity(code: Code): string {
+  return mistakeCodes.has(code)
+    ? 'warning, or error if it is a likely mistake'
+    : codes[code].severity;
 }

@@ -26,6 +26,8 @@ export interface Diagnostic {
   /** Alternative edits that fix it, the most likely first; absent if there are none. */
   readonly suggestions?: readonly Suggestion[];
   readonly forGate?: GateWords;
+  /** Set for a likely mistake that nobody has accepted; see `likely-mistakes.ts`. */
+  readonly mistake?: { readonly liveHosts: readonly string[] };
 }
 
 /**

@@ -4,15 +4,30 @@
  */
 import { codes, type Code } from './codes.js';
 
+/** The codes whose findings can be likely mistakes, which are errors unless a comment or a level accepts them. */
+export const mistakeCodes: ReadonlySet<Code> = new Set<Code>([
+  'check/match-wildcard',
+  'check/range-in-variable',
+  'load/include-no-match',
+  'resolve/expression-skipped',
+  'resolve/not-a-condition',
+  'resolve/transport-alias',
+  'resolve/transport-replaced',
+  'resolve/transport-wins',
+  'source/misplaced-reference',
+  'source/numeric-name',
+  'source/similar-key',
+  'syntax/odd-space',
+]);
+
 const adopted: ReadonlySet<Code> = new Set<Code>([
+  ...mistakeCodes,
   'upstream/unused',
   'source/not-checked',
   'source/null-field',
   'resolve/marker-no-effect',
-  'resolve/expression-skipped',
   'check/similar-variable',
   'check/include-order',
-  'load/include-no-match',
   'ansible/unread-vars-file',
   'import/alphabetical-order',
   'import/replaced-map',

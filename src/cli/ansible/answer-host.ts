@@ -1,6 +1,6 @@
 /** The answer to `--host NAME` for a loaded inventory. */
 import { emitHost } from '../../ansible/output/list.js';
-import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
@@ -10,33 +10,32 @@ import {
   listLeftOut,
   locateDisabling,
 } from '../../inventory/model/disabled-hosts.js';
-import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../inventory/pipeline.js';
+import { inReadingOrder, type LoadedInventory } from '../../inventory/pipeline.js';
 import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 import { everything, suggestHost } from '../../inventory/resolve/select.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import type { HostRequest } from './hot-arguments.js';
-import { refuseUnknownValues } from './unknown-values.js';
+import { resolveForAnsible } from './resolve-for-ansible.js';
+import { stopsPlays, withMistakeAsError } from '../../base/diagnostics/likely-mistakes.js';
 
 export function answerHost(
   system: System,
   { host: name, compact }: HostRequest,
-  { value: loaded, diagnostics }: Outcome<LoadedInventory>,
+  outcome: Outcome<LoadedInventory>,
 ): CommandResult {
-  const refuse = (faults: readonly Diagnostic[]): CommandResult =>
-    failure(system, inReadingOrder(loaded, faults));
+  const { value: loaded, diagnostics } = outcome;
   if (!loaded.inventory.hosts.some((host) => host.name === name))
-    return hasErrors(diagnostics) ? refuse(diagnostics) : answerAbsentHost(system, name, loaded);
+    return diagnostics.some(stopsPlays)
+      ? failure(system, inReadingOrder(loaded, diagnostics.map(withMistakeAsError)))
+      : answerAbsentHost(system, name, loaded);
 
-  const resolution = resolveHosts(loaded, { ...everything, hosts: [name] });
-  const allDiagnostics = [...diagnostics, ...resolution.diagnostics];
-  const unknownValues = refuseUnknownValues(resolution.value);
-  if (hasErrors(allDiagnostics) || unknownValues.length > 0)
-    return refuse([...allDiagnostics, ...unknownValues]);
-
-  const [host] = resolution.value.hosts;
+  const resolution = resolveForAnsible(outcome, { ...everything, hosts: [name] });
+  if (!resolution.ok) return failure(system, resolution.error);
+  const resolved = resolution.value.value;
+  const [host] = resolved.hosts;
   if (host === undefined) return answerAbsentHost(system, name, loaded);
-  return { exitCode: 0, stdout: emitHost(resolution.value, host, compact), stderr: '' };
+  return { exitCode: 0, stdout: emitHost(resolved, host, compact), stderr: '' };
 }
 
 /**

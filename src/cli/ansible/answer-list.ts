@@ -1,16 +1,15 @@
 /** The answer to `--list` for a loaded inventory. */
 import { emitListChunks } from '../../ansible/output/list.js';
 import { emitForPlugin } from '../../ansible/output/plugin-output.js';
-import { hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { listSourceWarnings } from '../../inventory/host-sources/add-source-hosts.js';
-import { inReadingOrder, resolveHosts } from '../../inventory/pipeline.js';
 import { findNewerStates } from '../../ansible/fetch/newer-states.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { cacheList } from './cache-list.js';
 import type { ListRequest } from './hot-arguments.js';
 import type { AnsibleCall, ObservedInventory } from './load-for-ansible.js';
-import { refuseUnknownValues } from './unknown-values.js';
+import { resolveForAnsible } from './resolve-for-ansible.js';
 
 /** The number of warnings that are printed. Every play shows them, so any more are only counted. */
 const maxWarnings = 5;
@@ -24,13 +23,11 @@ export function answerList(
   const { loaded } = inventory;
 
   // 1. Give each selected host its tags, variables and groups.
-  const resolution = resolveHosts(loaded.value, { hosts: [], tags, services });
-  const resolved = resolution.value;
-  const diagnostics = [...loaded.diagnostics, ...resolution.diagnostics];
+  const resolution = resolveForAnsible(loaded, { hosts: [], tags, services });
 
   // 2. Print nothing for Ansible if there is an error.
-  const faults = hasErrors(diagnostics) ? diagnostics : refuseUnknownValues(resolved);
-  if (faults.length > 0) return failure(system, inReadingOrder(loaded.value, faults));
+  if (!resolution.ok) return failure(system, resolution.error);
+  const { value: resolved, diagnostics } = resolution.value;
 
   // 3. Make the JSON. Its chunks are computed one by one while they are printed.
   const chunks = plugin ? emitForPlugin(resolved) : emitListChunks(resolved, compact);

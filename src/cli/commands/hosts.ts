@@ -40,6 +40,7 @@ import { once } from '../../base/data/memo.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { disabledHostsText, hostNamesText } from '../../query/hosts/hosts-names.js';
 import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
+import { listMistakes } from '../../base/diagnostics/likely-mistakes.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -185,6 +186,7 @@ async function runHosts(
     const noMatchMessage =
       matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
     const stderr =
+      besideValuesText(system, listMistakes(allDiagnostics), request.colour) +
       notAppliedText(
         system,
         usesValues(request, options) ? diagnostics : listUnmerged(inventory),

@@ -6,10 +6,12 @@ import type { Comparison } from '../../diff/comparison.js';
 import type { CompareSettings } from '../../diff/review-change.js';
 import { distinctWarnings, type SideOutcome } from '../../diff/sides/load-sides.js';
 import { describeIgnoredSetting } from '../inventory/passwords.js';
-import { notAppliedText } from '../terminal/beside-values.js';
+import { besideValuesText } from '../terminal/beside-values.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import type { DiffOptions } from './choice.js';
 import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
+import { listMistakes } from '../../base/diagnostics/likely-mistakes.js';
+import { isMissingValue } from '../../analysis/questions/missing-values.js';
 
 /**
  * Formats the errors of all sides, without duplicates. If there are none, JSON gets the warnings about unapplied
@@ -21,8 +23,12 @@ export function sideMessages(
   { colour, format }: Pick<DiffOptions, 'format'> & { readonly colour: boolean | undefined },
 ): string {
   const invalid = sides.filter(({ valid }) => !valid);
-  if (invalid.length === 0)
-    return format === 'json' ? notAppliedText(system, distinctWarnings(sides), colour) : '';
+  if (invalid.length === 0) {
+    // The old side comes first, and its likely mistakes stop nothing any more.
+    const mistakes = listMistakes(distinctWarnings(sides.slice(1)));
+    const missing = format === 'json' ? distinctWarnings(sides).filter(isMissingValue) : [];
+    return besideValuesText(system, [...mistakes, ...missing], colour);
+  }
   const printed = new Set<string>();
   const texts = invalid.map(({ name, diagnostics }) => {
     const errors = diagnostics.filter(({ severity, span, message }) => {

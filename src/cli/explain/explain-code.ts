@@ -1,6 +1,7 @@
 /** `explain CODE`: prints the meaning of a diagnostic code, an example, and the fix. */
 import {
   describeCode,
+  describeSeverity,
   findPublishedUrl,
   summarizeCode,
   urlOfCode,
@@ -51,7 +52,7 @@ function codeText(code: Code, columns: number | undefined): string {
   const { cause, situation, example, fix, corrected } = describeCode(code);
   const url = findPublishedUrl(code);
   const parts = [
-    `${code} (${codes[code].severity})`,
+    `${code} (${describeSeverity(code)})`,
     paragraph(cause),
     ...(situation === undefined ? [] : [paragraph(`Example: ${situation}`)]),
     ...(example === undefined ? [] : ['Example:', ...exampleLines(example)]),

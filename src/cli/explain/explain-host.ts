@@ -34,7 +34,7 @@ import { suggestion } from '../../base/text/suggest.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
 import { mentionIgnoredSetting } from '../inventory/passwords.js';
-import { failure } from '../terminal/report-failure.js';
+import { failure, withMistakes } from '../terminal/report-failure.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { openTerminal } from '../terminal/open-terminal.js';
@@ -92,9 +92,11 @@ export async function runExplain(
   const kind = findMembershipKind(request, layers);
   const conclude = (stdout: string, warnings: readonly Diagnostic[]): CommandResult => {
     const stderr = notAppliedText(system, [...early, ...warnings], request.colour);
-    return faults.length === inventory.unreadSources.length
-      ? { exitCode: exitCodeOf(faults), stdout, stderr }
-      : { ...failure(system, faults, request.colour), stdout };
+    const result =
+      faults.length === inventory.unreadSources.length
+        ? { exitCode: exitCodeOf(faults), stdout, stderr }
+        : { ...failure(system, faults, request.colour), stdout };
+    return withMistakes(system, result, [...early, ...diagnostics], request.colour);
   };
   if (kind !== undefined)
     return conclude(

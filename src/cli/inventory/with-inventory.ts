@@ -9,7 +9,7 @@ import type { System } from '../../base/platform/system.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
-import { failure } from '../terminal/report-failure.js';
+import { failure, withMistakes } from '../terminal/report-failure.js';
 import { locateInventory } from './locate.js';
 import { withInventoryName } from './suggest-host.js';
 import {
@@ -73,12 +73,14 @@ export async function withResolvedInventory(
   selection: Selection,
   run: Run<OpenResolution>,
 ): Promise<CommandResult> {
+  const runAndReport = async (resolution: OpenResolution): Promise<CommandResult> =>
+    withMistakes(system, await run(resolution), resolution.diagnostics, request.colour);
   if ((request.ordinary ?? request.mixed) !== undefined)
     return await withOpenInventory(system, request, (opened) =>
-      run(resolveOrdinary(opened, selection)),
+      runAndReport(resolveOrdinary(opened, selection)),
     );
   return await withInventoryPath(system, request, async (path) =>
-    run(openResolution(system, await resolveApplied(system, path, selection))),
+    runAndReport(openResolution(system, await resolveApplied(system, path, selection))),
   );
 }
 

@@ -8,6 +8,7 @@ import type { System } from '../../base/platform/system.js';
 import { decideColour } from './colour.js';
 import { isTerminal, terminalWidth, type CommandResult, type TextResult } from './output.js';
 import { screenWidth } from './screen.js';
+import { listMistakes } from '../../base/diagnostics/likely-mistakes.js';
 
 /** The maximum number of diagnostics printed in one run; the others are only counted. */
 const defaultMaxDiagnostics = 50;
@@ -44,6 +45,17 @@ export function failure(
 ): CommandResult {
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity === 'error');
   return { exitCode: 1, stdout: '', stderr: diagnosticsText(system, errors, colour) };
+}
+
+/** Reports the likely mistakes of an inventory above the messages of a command that goes on despite them. */
+export function withMistakes(
+  system: System,
+  result: CommandResult,
+  diagnostics: readonly Diagnostic[],
+  colour?: boolean,
+): CommandResult {
+  const text = diagnosticsText(system, listMistakes(diagnostics), colour);
+  return text === '' ? result : { ...result, stderr: text + result.stderr };
 }
 
 /** The result of a run that failed for a cause that has no place in a file. */

@@ -7,6 +7,7 @@ import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { mayHoldReferences, parseReferences, referenceName } from '../upstream/reference-text.js';
 import { spanInScalar } from '../upstream/span-in-scalar.js';
 import type { DeclaredSources } from './declare-sources.js';
+import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 
 export function checkEntries(workspace: Workspace, sources: DeclaredSources): Diagnostic[] {
   const { files, complete, upstreams, documents } = workspace;
@@ -40,7 +41,7 @@ export function checkEntries(workspace: Workspace, sources: DeclaredSources): Di
           if (key !== 'hosts' || part.kind !== 'map' || findEntry(part, 'each') === undefined)
             findMisplaced(part, sources, misplaced);
       }
-  return [...unknown, ...unused, ...misplaced];
+  return [...unknown, ...unused, ...misplaced.map((finding) => asLikelyMistake(finding))];
 }
 
 function findMisplaced(node: Node, sources: DeclaredSources, diagnostics: Diagnostic[]): void {

@@ -6,6 +6,8 @@ import { didYouMean, knownNames, nearest } from '../../base/text/suggest.js';
 import type { Answer, Columns, RawRecord } from './answer.js';
 import { followKeys, writeKeyPath, type KeyPath } from './key-path.js';
 import type { RecordReader } from './record-expressions.js';
+import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
+import { areTwins, differInLetters } from '../../base/text/twins.js';
 
 interface Reading {
   readonly span: Span;
@@ -58,7 +60,7 @@ function checkColumn(
 }
 
 function checkPath(
-  { name }: HostSource,
+  { name, directFile }: HostSource,
   records: readonly RawRecord[],
   path: KeyPath,
   { span, isRequired }: Reading,
@@ -83,7 +85,9 @@ function checkPath(
     near === undefined
       ? (knownNames(siblings) ?? `\`refresh ${name} --suggest\` shows what they have`)
       : didYouMean(near);
-  return [
-    diagnostic(isRequired ? 'source/missing-key' : 'source/similar-key', span, message, { help }),
-  ];
+  if (isRequired) return [diagnostic('source/missing-key', span, message, { help })];
+  const finding = diagnostic('source/similar-key', span, message, { help });
+  const [written, meant] = [String(path[depth]).toLowerCase(), near?.toLowerCase() ?? ''];
+  const isSlip = written === meant || (areTwins(written, meant) && differInLetters(written, meant));
+  return [directFile !== undefined && isSlip ? asLikelyMistake(finding) : finding];
 }

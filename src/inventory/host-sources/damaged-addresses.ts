@@ -12,6 +12,7 @@ import { textOf } from '../model/read.js';
 import { builtIn, type Type } from '../types/type.js';
 import type { RecordError } from './answer.js';
 import { alternativesOf } from './field-values.js';
+import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 
 const repairHelp =
   'a spreadsheet may have changed it: format the column as text, and enter the address again';
@@ -44,10 +45,12 @@ export function warnOfNumericNames(
     const record = mentionsHostname(field.type) ? records.find(findIn) : undefined;
     if (record === undefined) return [];
     const message = `\`${field.name}\` is \`${shorten(findIn(record) ?? '', 60)}\` in ${describeRecord(record)}, which looks like an IP address that has become a number`;
-    return diagnostic('source/numeric-name', field, message, {
+    const finding = diagnostic('source/numeric-name', field, message, {
       related: [{ span: spanOf(record), message: 'the record' }],
       help: `${repairHelp}; if it is an ID, give the field the type \`string\``,
     });
+    const isLive = record.hostSource.maxAgeMilliseconds !== undefined;
+    return isLive ? finding : asLikelyMistake(finding);
   });
 }
 

@@ -18,7 +18,8 @@ export function listSourceWarnings(
     ),
   );
   const warnings = diagnostics.filter(
-    ({ code, span }) =>
+    ({ code, span, mistake }) =>
+      mistake !== undefined ||
       code === 'source/comparison' ||
       code === 'source/host-gone' ||
       code === 'source/newer-state' ||

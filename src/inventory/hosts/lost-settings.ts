@@ -45,8 +45,12 @@ export function findLosses(
   }
   const jump = findDroppedJump(stackings);
   // A warning that the whole transport is replaced covers its jump.
-  if (jump !== undefined && !losses.some(({ span }) => span === jump.span)) losses.push(jump);
-  return losses;
+  if (jump === undefined) return losses;
+  const covering = losses.find(({ span }) => span === jump.span);
+  return [
+    ...losses.filter((loss) => loss !== covering),
+    { ...(covering ?? jump), isLikelyMistake: true },
+  ];
 }
 
 function findLoss(meeting: Meeting): HostWarning | undefined {
@@ -120,6 +124,7 @@ function findRespelledPlugin({ lower, higher }: Meeting): HostWarning | undefine
       `${describeKind(higher)} drops the options of ${describeKind(lower)} on ${hosts}, because the two names differ`,
     related: [{ span: lower, message: 'the options are set here' }],
     help: 'to keep them, write the name of the plugin in the same way in both places',
+    isLikelyMistake: true,
   };
 }
 
@@ -144,18 +149,24 @@ function findReplacedTag(meeting: Meeting): HostWarning | undefined {
       meeting.layer.owner === 'tag'
         ? `to keep the plugin, give \`${tag.name ?? ''}\` the higher order; if ssh is meant, ${silencing}`
         : `to keep the tag's transport, omit \`type\`; if the other kind is meant, ${isSshOverPlugin ? silencing : 'put it on a tag of a higher order'}`,
+    isLikelyMistake: higher.type !== 'local' && dropsAddress(meeting),
   };
 }
 
-function findDroppedAddress(meeting: Meeting): HostWarning | undefined {
+function dropsAddress(meeting: Meeting): boolean {
   const { definition, lower, higher } = meeting;
-  const address = findAddress(lower);
   const { vars } = definition;
   const hasNewAddress =
     listFromLayer(meeting).some((later) => findField(later, 'host') ?? findAddress(later)) ||
     (vars !== undefined && findEntry(vars, 'ansible_host') !== undefined);
   const isJoined = lower.type === 'untyped' && higher.type === 'plugin';
-  if (address === undefined || hasNewAddress || isJoined) return undefined;
+  return findAddress(lower) !== undefined && !hasNewAddress && !isJoined;
+}
+
+function findDroppedAddress(meeting: Meeting): HostWarning | undefined {
+  const { lower, higher } = meeting;
+  const address = findAddress(lower);
+  if (address === undefined || !dropsAddress(meeting)) return undefined;
   const repeated = higher.type === 'plugin' ? '`options: {ansible_host: …}`' : '`host`';
   return {
     code: 'resolve/transport-replaced',
@@ -167,6 +178,7 @@ function findDroppedAddress(meeting: Meeting): HostWarning | undefined {
       higher.type === 'local'
         ? `if its tasks should run on the machine that runs Ansible, ${silencing}`
         : `repeat the address as ${repeated}, or put the transport on a tag, and add that tag in the amendment`,
+    isLikelyMistake: true,
   };
 }
 

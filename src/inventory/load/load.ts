@@ -45,6 +45,7 @@ import { isGlob } from './paths.js';
 import { readDeclarations, peerReader } from './read-declarations.js';
 import type { SnapshotOptions } from '../model/host-source.js';
 import { withPlaceholders } from './record-placeholders.js';
+import { checkGlob } from './check-glob.js';
 
 /** All files of one inventory. */
 export interface Workspace {
@@ -109,6 +110,8 @@ interface Loading {
   readonly serviceFiles: Map<string, Components | undefined>;
   /** Maps the real path of each visited file to the path by which it was first reached. */
   readonly seen: Map<string, string>;
+  /** The items of `include` that are globs. */
+  readonly globs: Spanned<string>[];
   complete: boolean;
 }
 
@@ -173,9 +176,15 @@ function loadFiles(
     diagnostics: [],
     serviceFiles: new Map(),
     seen: new Map(),
+    globs: [],
     complete: true,
   };
   loadFile(loading, 'inventory', { path, from: undefined, chain: [] });
+  // Another item of `include` may name what a glob misses, so all files are loaded first.
+  for (const glob of loading.globs) {
+    const fault = checkGlob(store, glob, (realPath) => loading.seen.has(realPath));
+    if (fault) loading.diagnostics.push(fault.mistake ? fault : withLinkHelp(loading, fault));
+  }
   checkHostsPresent(loading);
   const { files, inclusions, documents, complete, diagnostics, kinds } = loading;
   const members: Workspace['members'] = (sketch) => membersOf(store, kinds, sketch);
@@ -291,14 +300,8 @@ function loadIncludes(loading: Loading, include: Spanned<string>, chain: readonl
     });
     return;
   }
-  const includedPaths = loading.store.expand(include);
-  if (includedPaths.length === 0) {
-    const message = `\`${include.value}\` does not match any file`;
-    loading.diagnostics.push(
-      withLinkHelp(loading, diagnostic('load/include-no-match', include.span, message)),
-    );
-  }
-  for (const includedPath of includedPaths) {
+  loading.globs.push(include);
+  for (const includedPath of loading.store.expand(include)) {
     if (loading.store.realPath(includedPath) !== chain.at(-1))
       loadFile(loading, 'included_file', { path: includedPath, from: include.span, chain });
   }

@@ -10,21 +10,18 @@ import type { ResolvedInventory } from './resolve.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Steps } from '../../base/data/steps.js';
 import {
-  findOddBlanks,
-  warnOfOddBlank,
-  type OddBlank,
-} from '../../formats/yaml/errors/odd-blanks.js';
-import {
   type IgnoreComment,
   findIgnoreComments,
   withoutSilenced,
 } from '../../formats/yaml/ignore-comments.js';
 import { findDifferentReadings } from '../../formats/yaml/readings.js';
-import { findAddressRanges } from '../check/address-ranges.js';
+import { oddBlanksOf } from '../check/slips.js';
 import { findSimilarVariables } from '../check/similar-variables.js';
 import { checkVaultValues } from '../check/vault-values.js';
 import { findIdleMarkers } from './idle-markers.js';
 import { findMergeOverlaps } from './merge-overlaps.js';
+import type { OddBlank } from '../../formats/yaml/errors/odd-blanks.js';
+import { withMistakeAsError } from '../../base/diagnostics/likely-mistakes.js';
 
 /** The ignore comments, and the names in them that suppressed a warning. */
 export interface Silencing {
@@ -35,7 +32,6 @@ export interface Silencing {
 }
 
 /** These checks depend on a single file, so inventories that share the file also share the results. */
-const oddBlanksOf = oncePerObject(findOddBlanks);
 const readingsOf = oncePerObject(findDifferentReadings);
 const commentsOf = oncePerObject(findIgnoreComments);
 
@@ -54,11 +50,10 @@ export function* addWarnings(
   const readings = documents.flatMap(readingsOf);
   yield;
   const sorted = sort([
-    ...addOddBlanks(diagnostics, blanks),
+    ...withoutOddNames(diagnostics, blanks),
     ...readings,
     ...documents.flatMap(findMergeOverlaps),
     ...documents.flatMap(checkVaultValues),
-    ...findAddressRanges(files),
     ...findSimilarVariables(files, declarations?.variables),
     ...(whole === undefined ? [] : findIdleMarkers(files, whole)),
   ]);
@@ -66,13 +61,15 @@ export function* addWarnings(
   const used = new Set<Span>();
   const unfiltered = withoutFollowUps(sorted);
   return {
-    diagnostics: withoutSilenced(unfiltered, (each) => each, comments, used),
+    diagnostics: withoutSilenced(unfiltered, (each) => each, comments, used).map(
+      withMistakeAsError,
+    ),
     silencing: { comments, used, unfiltered },
   };
 }
 
 /** The warning about an unusual space replaces that about the name of a variable which contains it. */
-function addOddBlanks(
+function withoutOddNames(
   diagnostics: readonly Diagnostic[],
   blanks: readonly OddBlank[],
 ): readonly Diagnostic[] {
@@ -80,7 +77,7 @@ function addOddBlanks(
   const scalars = new Set(blanks.map(({ scalar }) => positionKey(scalar)));
   const isReplaced = ({ code, span }: Diagnostic): boolean =>
     code === 'check/variable-name' && scalars.has(positionKey(span));
-  return [...diagnostics.filter((each) => !isReplaced(each)), ...blanks.map(warnOfOddBlank)];
+  return diagnostics.filter((each) => !isReplaced(each));
 }
 
 function positionKey({ source, start }: Span): string {

@@ -17,7 +17,7 @@ import {
   type ParseResult,
   type Unknown,
 } from '../../formats/jinja/expressions.js';
-import type { Inventory, NamedExpression } from '../model/inventory.js';
+import type { FileDefinitions, Inventory, NamedExpression } from '../model/inventory.js';
 import { constructedGroup } from '../model/safe-name.js';
 import { transportNames } from '../model/transport-names.js';
 import { findKey, type Node } from '../../formats/yaml/node.js';
@@ -40,6 +40,7 @@ import type { ComposedVariable, ResolvedHost } from './resolved-host.js';
 import { sensitiveReadFinder } from './sensitive-reads.js';
 import { copyFinder, type IsCopy } from './template-copies.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
+import { findMeantVariable } from './misspelled-reads.js';
 
 export interface Construction {
   /** Host name → its composed variables, sorted by name. Hosts without any are omitted. */
@@ -51,6 +52,7 @@ export interface Construction {
 const nothingComposed: Composed = new Map();
 
 export interface ConstructOptions {
+  readonly files: readonly FileDefinitions[];
   readonly inventory: Inventory;
   /** The names of all merged variables. */
   readonly names: readonly string[];
@@ -72,6 +74,7 @@ export function construct({
   describeHosts,
   mayFollow,
   isStatic,
+  files,
 }: ConstructOptions): Construction {
   const { compose, groups: conditions, keyedGroups, strict } = inventory.ansible;
   const faults = faultCollector(strict, mayFollow, isStatic);
@@ -108,7 +111,13 @@ export function construct({
     addConditional(host.host.name, nextScope);
     for (const add of addKeyed) add(host, nextScope());
   }
-  return { composed, groups, diagnostics: faults.diagnostics(describeHosts, hosts.length) };
+  return {
+    composed,
+    groups,
+    diagnostics: faults.diagnostics(describeHosts, hosts, (name) =>
+      findMeantVariable(name, files, inventory),
+    ),
+  };
 }
 
 /** Parses the expressions and skips invalid ones, which were already reported. */

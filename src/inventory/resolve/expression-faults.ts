@@ -11,6 +11,8 @@ import type {
 import { spanWithin } from '../../base/source/span-within.js';
 import type { Span, Spanned } from '../../base/source/source.js';
 import type { DescribeHosts } from './host-list.js';
+import type { Host } from '../model/inventory.js';
+import { asMistakeOn } from './host-warnings.js';
 
 /** A fault before its hosts are known. */
 export interface ExpressionFault {
@@ -48,9 +50,16 @@ export interface FaultCollector {
     host: string,
     scope: { readonly holdsSecret: boolean },
   ): void;
-  /** Returns all faults, plus a warning for each expression skipped on all `hostCount` hosts. */
-  diagnostics(describeHosts: DescribeHosts, hostCount: number): Diagnostic[];
+  /** Returns all faults, plus a warning for each expression that has a slip, or is skipped on all `hosts`. */
+  diagnostics(
+    describeHosts: DescribeHosts,
+    hosts: readonly { readonly host: Host }[],
+    findMeant?: FindMeant,
+  ): Diagnostic[];
 }
+
+/** Returns the variable that an undefined name is a slip for. */
+type FindMeant = (name: string) => string | undefined;
 
 /**
  * With `isStatic`, upstream states were not read, so unknown values are accepted even with
@@ -74,17 +83,9 @@ export function faultCollector(
     host: string,
   ): void => {
     const recorded = skipped.get(text.span);
-    if (recorded === undefined)
-      skipped.set(text.span, {
-        subject,
-        text,
-        error,
-        last: host,
-        count: 1,
-      });
-    else if (recorded.last !== host) {
-      recorded.last = host;
-      recorded.count++;
+    if (recorded === undefined) skipped.set(text.span, { subject, text, error, hosts: [host] });
+    else if (recorded.hosts.at(-1) !== host) {
+      recorded.hosts.push(host);
       if (isFurther(error, recorded.error)) recorded.error = error;
     }
   };
@@ -105,9 +106,9 @@ export function faultCollector(
       }
       add(notEvaluated(subject, text, error), host);
     },
-    diagnostics: (describeHosts, hostCount) => [
-      ...[...causes.values()].map((cause) => describeCause(cause, describeHosts)),
-      ...[...skipped.values()].filter((record) => record.count === hostCount).map(describeSkip),
+    diagnostics: (describeHosts, hosts, findMeant) => [
+      ...[...causes.values()].map((cause) => describeCause(cause, describeHosts, hosts)),
+      ...[...skipped.values()].flatMap((record) => describeSkip(record, hosts, findMeant)),
     ],
   };
 }
@@ -126,12 +127,22 @@ function addCause(causes: Map<string, FaultCause>, fault: ExpressionFault, host:
   else if (cause.hosts.at(-1) !== host) cause.hosts.push(host);
 }
 
-function describeCause({ fault, hosts }: FaultCause, describeHosts: DescribeHosts): Diagnostic {
+function describeCause(
+  { fault, hosts }: FaultCause,
+  describeHosts: DescribeHosts,
+  allHosts: readonly { readonly host: Host }[],
+): Diagnostic {
   const { code, span, before, after = '', related = [], help } = fault;
-  return diagnostic(code, span, `${before}${describeHosts(hosts)}${after}`, {
+  const finding = diagnostic(code, span, `${before}${describeHosts(hosts)}${after}`, {
     related,
     help,
   });
+  return code === 'resolve/not-a-condition' ? asMistakeOn(finding, pick(allHosts, hosts)) : finding;
+}
+
+function pick(hosts: readonly { readonly host: Host }[], names: readonly string[]): Host[] {
+  const wanted = new Set(names);
+  return hosts.map(({ host }) => host).filter(({ name }) => wanted.has(name));
 }
 
 function notEvaluated(
@@ -171,13 +182,12 @@ function notACondition(
   };
 }
 
-/** An expression that was skipped on `count` hosts, with the error to blame and the `last` host. */
+/** An expression that was skipped on some hosts, with the error to blame. */
 interface Skip {
   readonly subject: string;
   readonly text: Spanned<string>;
   error: ExpressionError;
-  last: string;
-  count: number;
+  readonly hosts: string[];
 }
 
 /**
@@ -199,17 +209,26 @@ export function helpForFailure(expression: string, error: ExpressionError): stri
   return error.help === undefined ? quote : `${quote}; or ${error.help}`;
 }
 
-function describeSkip({ subject, text, error }: Skip): Diagnostic {
-  return diagnostic(
-    'resolve/expression-skipped',
-    spanWithin(text, error),
-    `${subject} fails on every host and has no effect: ${error.message}`,
-    {
-      help:
-        helpForFailure(text.value, error) ??
-        'fix or remove it; with `strict: true` this is an error',
-    },
-  );
+function describeSkip(
+  { subject, text, error, hosts }: Skip,
+  allHosts: readonly { readonly host: Host }[],
+  findMeant: FindMeant | undefined,
+): Diagnostic | [] {
+  const span = spanWithin(text, error);
+  const name = error.kind === 'undefined' ? error.subject : undefined;
+  const meant = name === undefined ? undefined : findMeant?.(name);
+  if (meant !== undefined) {
+    const message = `${subject} reads \`${name ?? ''}\`, which no host has`;
+    const slip = diagnostic('resolve/expression-skipped', span, message, {
+      help: `did you mean \`${meant}\`?`,
+    });
+    return asMistakeOn(slip, pick(allHosts, hosts));
+  }
+  if (hosts.length < allHosts.length) return [];
+  const message = `${subject} fails on every host and has no effect: ${error.message}`;
+  const help =
+    helpForFailure(text.value, error) ?? 'fix or remove it; with `strict: true` this is an error';
+  return diagnostic('resolve/expression-skipped', span, message, { help });
 }
 
 /** Generic messages for errors whose details must stay hidden. */

@@ -13,7 +13,7 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
-import type { Host, HostDefinition, Inventory } from '../model/inventory.js';
+import type { FileDefinitions, Host, HostDefinition, Inventory } from '../model/inventory.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, once } from '../../base/data/memo.js';
@@ -40,6 +40,8 @@ export type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
 
 export interface ResolveOptions {
   readonly selection: Selection;
+  /** The definitions as they are written. */
+  readonly files: readonly FileDefinitions[];
   /** False if no file contains a merge marker. */
   readonly usesMarkers: boolean;
   /** False if a missing file may define more names. */
@@ -130,6 +132,7 @@ function resolveSelected(
   const construction = constructIfNeeded({
     inventory,
     names,
+    files: options.files,
     hosts: mergedHosts,
     describeHosts,
     mayFollow: !options.sound || hasErrors(diagnostics),

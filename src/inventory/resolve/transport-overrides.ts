@@ -26,6 +26,7 @@ import {
 import type { HostWarning, Warn } from './host-warnings.js';
 import type { TransportVariable } from './transport.js';
 import { identical } from './unify.js';
+import type { Node } from '../../formats/yaml/node.js';
 
 /** A variable that Ansible prefers to one of the transport. */
 export interface Alias {
@@ -118,7 +119,11 @@ export function reportLostValues(host: Host, connection: WrittenConnection, warn
       !writtenOptions(lost.value).some(isRoute) &&
       writtenOptions(lost.value).length > 0;
     if (!dropsArguments && !(isDefault && lost.layer !== 'inventory')) continue;
-    const isOfTag = findTransportLayer(definition, value)?.owner === 'tag';
+    const layer = findTransportLayer(definition, value);
+    const isOfTag = layer?.owner === 'tag';
+    // The author has ranked the variable above the transport that beats it.
+    const isAgainstOrder =
+      typeof lost.layer === 'object' && (!isOfTag || lost.layer.order > (layer.order ?? 0));
     const winner = isOfTag ? describeTransportOwner(definition, value) : 'the default transport';
     warn(host, {
       code: 'resolve/transport-wins',
@@ -129,6 +134,7 @@ export function reportLostValues(host: Host, connection: WrittenConnection, warn
       help: dropsArguments
         ? "to keep both, move the arguments to `ansible_ssh_args`, after Ansible's default `-C -o ControlMaster=auto -o ControlPersist=60s`"
         : adviseTagTransport(lost, name, definition),
+      isLikelyMistake: isDefault && isAgainstOrder && !dropsArguments,
     });
     // Another connection replaces the whole transport, and with it the other losses.
     if (name === 'ansible_connection') return;
@@ -182,6 +188,13 @@ export function reportEarlierOptions(host: Host, connection: WrittenConnection, 
         `\`${keyword}\` in \`${args.name}\` of ${describeOwner(args)} wins over the transport on ${hosts}`,
       related: [place(host.definition, beaten.span)],
       help: 'remove one of them: ssh takes the first value of an option, and gets these arguments first',
+      isLikelyMistake: differs(findOption(writtenOptions(args.value), keyword), beaten.value),
     });
   }
+}
+
+/** Whether an option of ssh says something else than the variable of a transport, which may hold that option itself. */
+function differs(option: string | undefined, variable: Node): boolean {
+  const text = 'value' in variable ? String(variable.value) : '';
+  return text !== option && !writtenOptions(variable).some(({ value }) => value === option);
 }

@@ -52,7 +52,7 @@ export function hostsWhere(
   });
   // Drop the collector's warnings: the code below reports skipped hosts itself.
   const diagnostics: Diagnostic[] = faults
-    .diagnostics(describeHosts, hosts.length)
+    .diagnostics(describeHosts, hosts)
     .filter((fault) => fault.severity === 'error');
   if (!strict)
     for (const skipped of skippedByCause(failures, hosts.length)) {

@@ -183,7 +183,7 @@ check/match-cycle:
 check/match-wildcard:
   severity: warning
   cause: >-
-    A wildcard or regular expression in the `match` of a tag matches no host, or matches the name of another tag. Ansible
+    A wildcard or regular expression in the `match` of a tag has a range, matches no host, or matches the name of another tag. Ansible
     would also compare it with the names of groups, but `match` compares it only with the names of hosts.
   example: |
     tags:

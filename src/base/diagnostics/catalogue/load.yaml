@@ -77,7 +77,8 @@ load/include-cycle:
 load/include-no-match:
   severity: warning
   cause: >-
-    A glob in `include` matches no file. That is allowed, since a folder may still be empty, but it is often a typo.
+    A glob in `include` matches no file. That is allowed, since a folder may still be empty, but it is often a typo. It is an error if
+    the glob misses an inventory file only by its extension, `.yml` or `.yaml`.
   example: |
     include: [tags/*.yml]
     hosts: []

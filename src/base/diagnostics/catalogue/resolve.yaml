@@ -221,7 +221,7 @@ resolve/expression:
 resolve/not-a-condition:
   severity: warning
   cause: >-
-    The condition of a group is neither true nor false on some hosts. These hosts are not added to the group.
+    The condition of a group is neither true nor false on some hosts. These hosts would silently be missing from the group.
   example: |
     ansible:
       groups: {large: size}
@@ -238,7 +238,8 @@ resolve/not-a-condition:
 resolve/expression-skipped:
   severity: warning
   cause: >-
-    An expression fails on every host and therefore has no effect. Often a variable in it is misspelled.
+    An expression fails on every host and therefore has no effect. It is an error if it reads a name that nothing sets, and that
+    is one letter away from one that is set.
   example: |
     ansible:
       groups: {large: "memroy > 64"}

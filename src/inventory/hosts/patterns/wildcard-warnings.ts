@@ -1,6 +1,6 @@
 /**
- * Warns of a wildcard in `match` that fits no host, or that fits a tag, whose hosts Ansible would select too.
- * Loads late: only `validate` and the editor print these warnings.
+ * Checks the wildcards in `match`: one may be meant as a range, fit no host, or fit a tag, whose hosts Ansible would select too.
+ * Loads late: only a tag with `match` needs it.
  */
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { withDisabled } from '../../model/disabled-hosts.js';
@@ -8,32 +8,77 @@ import type { Inventory, Tag } from '../../model/inventory.js';
 import { tagGroup } from '../../model/safe-name.js';
 import { compileWildcard, isWildcard, readMatch } from './read-match.js';
 import type { Term } from './terms.js';
+import { asLikelyMistake } from '../../../base/diagnostics/likely-mistakes.js';
 
-/**
- * Checks the wildcards of all tags. `hasAllHosts` is false if a missing file or an unread source may have more hosts.
- */
-export function checkWildcards(inventory: Inventory, hasAllHosts: boolean): readonly Diagnostic[] {
-  const whole = withDisabled(inventory);
-  const tags = [...inventory.tags.values()];
-  const check = (tag: Tag, term: Term): Diagnostic | readonly [] => {
-    const matches = compileWildcard(term);
-    const subject = `\`${term.value}\` in \`match\` of tag \`${tag.name}\``;
-    const other = tags.find(
-      ({ name }) => name !== tag.name && (matches(name) || matches(tagGroup(name, whole.ansible))),
-    );
-    if (other !== undefined)
-      return diagnostic(
-        'check/match-wildcard',
-        term.span,
-        `${subject} fits the name of tag \`${other.name}\`, but matches only the names of hosts`,
-        { help: 'name the tag if you mean its hosts; otherwise write a pattern that fits no tag' },
+/** Finds the likely mistakes. `isFixed` is true if all hosts are known, and are written in the inventory. */
+export function findMistakenWildcards(inventory: Inventory, isFixed: boolean): Diagnostic[] {
+  return checkEach(inventory, (tag, term) => {
+    if (isRange(term))
+      return asLikelyMistake(
+        diagnostic(
+          'check/match-wildcard',
+          term.span,
+          `${describe(tag, term)} has a range, but \`match\` reads the brackets as a set of characters`,
+          { help: 'name the hosts below `hosts` of the tag, which also takes ranges' },
+        ),
       );
-    if (!hasAllHosts || whole.hosts.some(({ name }) => matches(name))) return [];
-    return diagnostic('check/match-wildcard', term.span, `${subject} matches no host`, {
+    const ofTag = isFixed ? findFittingTag(inventory, tag, term) : undefined;
+    return ofTag && !fitsHost(inventory, term) ? asLikelyMistake(ofTag) : undefined;
+  });
+}
+
+/** Finds the other warnings, for `validate`. `hasAllHosts` is false if a missing file or an unread source may have more hosts. */
+export function checkWildcards(
+  inventory: Inventory,
+  hasAllHosts: boolean,
+  hasSources: boolean,
+): Diagnostic[] {
+  return checkEach(inventory, (tag, term) => {
+    if (isRange(term)) return undefined;
+    const ofTag = findFittingTag(inventory, tag, term);
+    if (!hasAllHosts || fitsHost(inventory, term)) return ofTag;
+    if (ofTag !== undefined) return hasSources ? ofTag : undefined;
+    return diagnostic('check/match-wildcard', term.span, `${describe(tag, term)} matches no host`, {
       help: 'it is compared with the names of hosts; correct it, or remove it',
     });
-  };
-  return tags.flatMap((tag) => listWildcards(tag).flatMap((term) => check(tag, term)));
+  });
+}
+
+function checkEach(
+  { tags }: Inventory,
+  check: (tag: Tag, term: Term) => Diagnostic | undefined,
+): Diagnostic[] {
+  return [...tags.values()].flatMap((tag) =>
+    listWildcards(tag).flatMap((term) => check(tag, term) ?? []),
+  );
+}
+
+function describe(tag: Tag, term: Term): string {
+  return `\`${term.value}\` in \`match\` of tag \`${tag.name}\``;
+}
+
+/** In a regular expression, `[1:3]` is plainly a set. */
+function isRange({ value }: Term): boolean {
+  return !value.startsWith('~') && /\[[\da-z]*:[\da-z]+(?::\d+)?\]/i.test(value);
+}
+
+function fitsHost(inventory: Inventory, term: Term): boolean {
+  const matches = compileWildcard(term);
+  return withDisabled(inventory).hosts.some(({ name }) => matches(name));
+}
+
+function findFittingTag(inventory: Inventory, tag: Tag, term: Term): Diagnostic | undefined {
+  const matches = compileWildcard(term);
+  const other = [...inventory.tags.keys()].find(
+    (name) => name !== tag.name && (matches(name) || matches(tagGroup(name, inventory.ansible))),
+  );
+  if (other === undefined) return undefined;
+  return diagnostic(
+    'check/match-wildcard',
+    term.span,
+    `${describe(tag, term)} fits the name of tag \`${other}\`, but matches only the names of hosts`,
+    { help: 'name the tag if you mean its hosts; otherwise write a pattern that fits no tag' },
+  );
 }
 
 /** The wildcards in the patterns of a tag, except `*`, which selects all hosts here as in Ansible. */

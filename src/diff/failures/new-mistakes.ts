@@ -1,0 +1,30 @@
+/** The likely mistakes that a change brings into a typed inventory. Each stops every play, so it fails the gate. */
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { listMistakes, stopsPlays } from '../../base/diagnostics/likely-mistakes.js';
+import { positionAt } from '../../base/source/position.js';
+import { textAt } from '../../base/source/source.js';
+import { mapBoth, type Both } from '../both.js';
+import type { LoadFailure } from '../task-changes.js';
+
+/** The reason quotes no message, which may name values and hosts. */
+export function listNewMistakes(
+  sides: Both<{ readonly diagnostics: readonly Diagnostic[] }>,
+): readonly LoadFailure[] {
+  const mistakes = mapBoth(sides, ({ diagnostics }) =>
+    listMistakes(diagnostics).filter(stopsPlays),
+  );
+  const identify = ({ code, span }: Diagnostic): string => `${code} ${textAt(span)}`;
+  const earlier = new Set(mistakes.old.map(identify));
+  return mistakes.new
+    .filter((mistake) => !earlier.has(identify(mistake)))
+    .map(({ code, span }) => {
+      const { name } = span.source;
+      const { line } = positionAt(span.source, span.start);
+      return {
+        name,
+        span,
+        reason: `\`${name}\` has an error in line ${line} (${code})`,
+        hosts: [],
+      };
+    });
+}

@@ -1,0 +1,240 @@
+/** A likely mistake stops what Ansible gets and the checks, but no command that only reads. Its author can accept it. */
+import { expect } from 'chai';
+import { validatePath } from '../../../src/index.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { createFleet, listedHosts } from '../../support/live-fleet.js';
+import { memorySystem } from '../../support/memory-system.js';
+
+type Files = Readonly<Record<string, string>>;
+const run = (files: Files, line: string) =>
+  runCommandLine(memorySystem(files, { cwd: '/p' }), line.split(' '));
+
+/** `#!` marks the line of the finding, where a comment accepts it. */
+const mistakes: [title: string, code: string, inventory: string, others?: Files][] = [
+  [
+    'a plugin that drops a jump',
+    'resolve/transport-replaced',
+    'tags:\n  in: {order: 1, transport: {proxy_jump: gate}}\n  sw: {order: 2, transport: {type: plugin, connection: network_cli}} #!\nhosts: [{name: web1, tags: [in, sw]}]\n',
+  ],
+  [
+    'an amendment that drops an address',
+    'resolve/transport-replaced',
+    'hosts:\n  - {name: web1, transport: {type: ssh, host: 192.0.2.1}}\n  - {name: web1, amends: true, transport: {type: plugin, connection: winrm}} #!\n',
+  ],
+  [
+    "a tag's variable that the default transport beats",
+    'resolve/transport-wins',
+    'host_defaults: {transport: {port: 22}}\ntags:\n  nat: {vars: {ansible_port: 2201}} #!\nhosts: [{name: web1, tags: [nat]}]\n',
+  ],
+  [
+    'another port in the arguments of ssh',
+    'resolve/transport-alias',
+    'vars: {ansible_ssh_args: -o Port=2201} #!\nhosts: [{name: web1, transport: {port: 22}}]\n',
+  ],
+  [
+    'a condition that gives text',
+    'resolve/not-a-condition',
+    'ansible:\n  groups: {canary: flag} #!\nhosts: [{name: web1, vars: {flag: "no"}}]\n',
+  ],
+  [
+    'a slip in an expression',
+    'resolve/expression-skipped',
+    'ansible:\n  compose: {ansible_host: privat_ip} #!\nhosts: [{name: web1, vars: {private_ip: 192.0.2.1}}]\n',
+  ],
+  [
+    'a slip in a branch that only some hosts take',
+    'resolve/expression-skipped',
+    'ansible:\n  compose: {ansible_host: privat_ip if private_ip is defined else inventory_hostname} #!\nhosts: [{name: web1, vars: {private_ip: 192.0.2.1}}, {name: web2}]\n',
+  ],
+  [
+    'a glob that misses a file by its extension',
+    'load/include-no-match',
+    'include: [hosts/*.yaml] #!\n',
+    {
+      '/p/hosts/web.yaml': 'hosts: [{name: web1}]\n',
+      '/p/hosts/db.yml': 'hosts: [{name: web1, amends: true, disabled: true}]\n',
+    },
+  ],
+  [
+    'a range in `match`',
+    'check/match-wildcard',
+    'tags:\n  first: {match: "web[1:3].org"} #!\nhosts: [{name: web1}, {name: "web[1:3].org"}]\n',
+  ],
+  [
+    'a wildcard in `match` that fits only a tag',
+    'check/match-wildcard',
+    'tags:\n  db_main: {}\n  safe: {match: "all:!db*"} #!\nhosts: [{name: web1, tags: [db_main]}]\n',
+  ],
+  [
+    'a range in `ansible_host`',
+    'check/range-in-variable',
+    'hosts:\n  - {name: "web[1:2]", vars: {ansible_host: "192.0.2.[1:2]"}} #!\n',
+  ],
+  [
+    'a no-break space after a value',
+    'syntax/odd-space',
+    'vars:\n  release: 1.2\u00a0 #!\nhosts: [{name: web1}]\n',
+  ],
+  [
+    'a reference outside an entry',
+    'source/misplaced-reference',
+    'vars: {a: "${t.name}"} #!\nhost_sources: {t: {type: csv, file: t.csv, fields: {name: hostname}}}\nhosts: [{each: t, name: "${t.name}"}]\n',
+    { '/p/t.csv': 'name\nweb1\n' },
+  ],
+  [
+    'a slip in the key of `where`',
+    'source/similar-key',
+    'host_sources:\n  t: {type: json, file: t.json, where: stauts != "retired", fields: {name: hostname}} #!\nhosts: [{each: t, name: "${t.name}"}]\n',
+    { '/p/t.json': '[{"name": "web1", "status": "retired"}]' },
+  ],
+  [
+    'an address that a spreadsheet has turned into a number',
+    'source/numeric-name',
+    'host_sources:\n  t: {type: csv, file: t.csv, fields: {name: string, ip: hostname}} #!\nhosts: [{each: t, name: "${t.name}", vars: {ntp: "${t.ip}"}}]\n',
+    { '/p/t.csv': 'name,ip\nweb1,198051100200\n' },
+  ],
+];
+
+const withLevel = (inventory: string, setting: string): string =>
+  inventory.startsWith('ansible:\n')
+    ? inventory.replace('\n', `\n  lint: {${setting}}\n`)
+    : `${inventory}ansible: {lint: {${setting}}}\n`;
+
+for (const [title, code, inventory, others = {}] of mistakes)
+  describe(`${title}:`, () => {
+    const project = (text = inventory): Files => ({ ...others, '/p/inventory.yaml': text });
+    const error = new RegExp(`: error: .*\\[${code}\\]$`, 'm');
+
+    it('stops Ansible and the checks, whatever ansible.cfg says', async () => {
+      const files = { ...project(), '/p/ansible.cfg': `[inventory_script_lint]\n${code} = off\n` };
+      for (const line of [
+        '--list',
+        '--list --plugin-format 1',
+        '--host web1',
+        'validate',
+        'lint',
+      ]) {
+        const { exitCode, stdout, stderr } = await run(files, line);
+        expect(exitCode, line).to.equal(1);
+        expect(stderr, line).to.match(error).and.include(`ignore ${code}`);
+        if (line.startsWith('--')) expect(stdout).to.equal('');
+      }
+      expect(validatePath(memorySystem(files), '/p/inventory.yaml').valid).to.equal(false);
+    });
+
+    it('is reported once by the commands that read, which go on', async () => {
+      for (const line of ['show', 'hosts', 'explain web1', 'get web1 inventory_tags', 'graph']) {
+        const { exitCode, stdout, stderr } = await run(project(), line);
+        expect([exitCode, stdout !== ''], line).to.deep.equal([0, true]);
+        expect(stderr.match(new RegExp(error, 'gm')), line).to.have.length(1);
+      }
+    });
+
+    it('is accepted by a comment, and by a level', async () => {
+      const commented = inventory.replace('#!', `# inventory-script: ignore ${code}`);
+      for (const text of [commented, withLevel(inventory, `${code}: off`)])
+        for (const line of ['--list', 'validate --strict', 'lint', 'show']) {
+          const { exitCode, stderr } = await run(project(text), line);
+          expect(exitCode, `${line}: ${stderr}`).to.equal(0);
+          expect(stderr).not.to.include(code);
+        }
+      const warned = await run(project(withLevel(inventory, `${code}: warning`)), 'validate');
+      expect(warned.exitCode).to.equal(0);
+      expect(warned.stderr).to.match(new RegExp(`: warning: .*\\[${code}\\]`));
+    });
+
+    it('fails the gate if a change brings it, and only then', async () => {
+      const side = (name: string, text: string): Files =>
+        Object.fromEntries(
+          Object.entries(project(text)).map(([path, content]) => [
+            path.replace('/p/', `/p/${name}/`),
+            content,
+          ]),
+        );
+      const files = {
+        ...side('sound', withLevel(inventory, `${code}: off`)),
+        ...side('broken', inventory),
+      };
+      const brought = await run(files, 'diff sound broken --tasks --fail-on failure');
+      expect(brought.exitCode, brought.stderr).to.equal(1);
+      expect(brought.stdout).to.include(`(${code})`);
+      for (const pair of ['broken sound', 'broken broken'])
+        expect((await run(files, `diff ${pair} --tasks --fail-on failure`)).exitCode).to.equal(0);
+    });
+  });
+
+const sound: [title: string, inventory: string, others?: Files][] = [
+  [
+    'a variable that every host lacks',
+    'ansible: {compose: {a: tunnel}}\nhosts: [{name: web1, vars: {private_ip: x}}]\n',
+  ],
+  [
+    'a declared variable with a similar name',
+    'variables: {ports: list<port> | null}\nansible: {compose: {a: ports}}\nhosts: [{name: web1, vars: {port: 1}}]\n',
+  ],
+  [
+    'a numbered variable',
+    'ansible: {compose: {a: disk2}}\nhosts: [{name: web1, vars: {disk1: x}}]\n',
+  ],
+  [
+    'a variable of another host',
+    'ansible: {compose: {a: ports}}\nhosts: [{name: web1, vars: {port: 1}}, {name: web2, vars: {ports: [1]}}]\n',
+  ],
+  [
+    'other data beside a glob',
+    'include: [hosts/*.yaml]\n',
+    { '/p/hosts/web.yaml': 'hosts: [{name: web1}]\n', '/p/hosts/requirements.yml': 'roles: []\n' },
+  ],
+  [
+    'a file that another glob includes',
+    'include: [hosts/*.yaml, hosts/*.yml]\n',
+    { '/p/hosts/web.yaml': 'hosts: [{name: web1}]\n', '/p/hosts/db.yml': 'hosts: [{name: db1}]\n' },
+  ],
+  [
+    'a set of characters in `match`',
+    'tags: {first: {match: "web[1-3]*"}}\nhosts: [{name: web1}]\n',
+  ],
+  [
+    'the same port in the arguments of ssh',
+    'vars: {ansible_ssh_args: -o Port=22}\nhosts: [{name: web1, transport: {port: 22}}]\n',
+  ],
+  [
+    'a transport of a higher tag',
+    'tags: {a: {order: 1, vars: {ansible_port: 1}}, b: {order: 2, transport: {port: 2}}}\nhosts: [{name: web1, tags: [a, b]}]\n',
+  ],
+];
+
+describe('no likely mistake is', () => {
+  for (const [title, inventory, others] of sound)
+    it(title, async () => {
+      for (const line of ['--list', '--host web1', 'validate']) {
+        const { exitCode, stderr } = await run({ ...others, '/p/inventory.yaml': inventory }, line);
+        expect(exitCode, stderr).to.equal(0);
+      }
+    });
+});
+
+describe('a doubtful record of a live source', () => {
+  const inventory = `host_sources:
+  pool: {type: json, command: [list-pool], max_age: 5m, fields: {name: hostname, canary: boolean | string}}
+hosts: [{each: pool, name: "\${pool.name}", vars: {canary: "\${pool.canary}"}}]
+ansible: {groups: {canaries: canary}}
+`;
+  const list = (records: object[]) =>
+    createFleet(inventory, {
+      run: () => Promise.resolve({ exitCode: 0, stdout: JSON.stringify(records), stderr: '' }),
+    }).run('--list');
+  const doubtful = { name: 'b', canary: 'yes' };
+
+  it('is left out with a warning', async () => {
+    const result = await list([{ name: 'a', canary: false }, doubtful]);
+    expect(listedHosts(result)).to.deep.equal(['a']);
+    expect(result.stderr).to.match(/^[^\n]*warning: .*`b`; Ansible does not get such a host.*\n$/);
+  });
+
+  it('is an error if no host would remain', async () => {
+    const { exitCode, stdout, stderr } = await list([doubtful]);
+    expect({ exitCode, stdout }).to.deep.equal({ exitCode: 1, stdout: '' });
+    expect(stderr).to.match(/error: .*\[resolve\/not-a-condition\]/);
+  });
+});
