@@ -5,7 +5,7 @@
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import { dirname, join } from 'node:path';
 import type { FileDefinitions, Inventory, Service, Tag } from '../inventory/model/inventory.js';
-import { tagGroup } from '../inventory/model/safe-name.js';
+import { listTagGroups } from '../inventory/model/tag-groups.js';
 import type { Resolution } from '../inventory/pipeline.js';
 import { memo } from '../base/data/memo.js';
 import type { Span } from '../base/source/source.js';
@@ -157,10 +157,19 @@ export function findGroupTarget(
   return project?.findTarget(group, resolution);
 }
 
+/** Like `findGroupTarget`, for all names of a tag's group. A certain target comes first. */
+export function findTagTarget(linted: Linted, tag: Tag): GroupTarget | undefined {
+  const targets = listTagGroups(tag.name, inventoryOf(linted)).flatMap(
+    (group) => findGroupTarget(linted, group) ?? [],
+  );
+  return targets.find(({ isCertain }) => isCertain) ?? targets[0];
+}
+
 /** Whether `group_by` or `add_host` may put a host into the group of a tag. */
 export function mayBeJoined({ project, resolution }: Linted, tag: Tag): boolean {
-  const group = tagGroup(tag.name, resolution.loaded.inventory.ansible);
-  return project?.mayFill(group, resolution) === true;
+  return listTagGroups(tag.name, resolution.loaded.inventory).some(
+    (group) => project?.mayFill(group, resolution) === true,
+  );
 }
 
 export function filesOf({ resolution }: Linted): readonly FileDefinitions[] {

@@ -8,12 +8,8 @@ import { builtInVariables } from '../inventory/expr/built-in-variables.js';
 import { comparedNames, type ComparedName } from '../inventory/expr/compared-names.js';
 import { scanJinja } from '../formats/jinja/scan-jinja.js';
 import { definitionPrefix } from '../inventory/model/definition-variable.js';
-import {
-  constructedGroup,
-  serviceGroup,
-  tagGroup,
-  variableName,
-} from '../inventory/model/safe-name.js';
+import { constructedGroup, serviceGroup, variableName } from '../inventory/model/safe-name.js';
+import { indexTagsByGroup } from '../inventory/model/tag-groups.js';
 import { asWord, nearestName, unknownNameHelp } from '../formats/yaml/advice.js';
 import { groupedBy } from '../base/data/grouped-by.js';
 import { memo } from '../base/data/memo.js';
@@ -128,7 +124,7 @@ function collectNames({ resolution: { loaded } }: Linted): NamesByKind {
     service: new Set(services.keys()),
     host: new Set(hosts.map(({ name }) => name)),
     group: new Set([
-      ...[...tags.keys()].map((tag) => tagGroup(tag, ansible)),
+      ...indexTagsByGroup(loaded.inventory).keys(),
       ...[...services.keys()].flatMap((service) => [
         serviceGroup(service),
         serviceGroup(service, 'absent'),

@@ -15,6 +15,7 @@ import { someNames } from '../base/text/some-names.js';
 import { plain, removable, type Finding, type RuleFinding } from './finding.js';
 import {
   findGroupTarget,
+  findTagTarget,
   hasHosts,
   inventoryOf,
   mayBeJoined,
@@ -49,7 +50,7 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
       includers.length === 0
         ? ''
         : `, and it is only included by unused tags: ${includers.map(({ name }) => `\`${name}\``).join(', ')}`;
-    const target = findGroupTarget(linted, tagGroup(tag.name, ansible));
+    const target = findTagTarget(linted, tag);
     if (target?.isCertain === true && tag.vars !== undefined && mayBeJoined(linted, tag))
       return plain(reportJoinedInVain(tag, target));
     if (target !== undefined) return foldByTarget(plain(reportTargeted(tag, target)), tag, target);
@@ -96,7 +97,7 @@ function isUsedByJoins(linted: Linted, tag: Tag): boolean {
   if (inventory.ansible.groupVariables === undefined || !mayBeJoined(linted, tag)) return false;
   return (
     listWithIncluded(inventory, tag).some(({ vars }) => vars !== undefined) ||
-    findGroupTarget(linted, tagGroup(tag.name, inventory.ansible)) !== undefined
+    findTagTarget(linted, tag) !== undefined
   );
 }
 

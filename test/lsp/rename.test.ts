@@ -10,6 +10,11 @@ const plain = 'hosts: [{name: h}]\n';
 /** The text with the cursor, the new name, and the refusal or what the rename does. */
 const cases: readonly (readonly [string, string, string])[] = [
   [tag, 'all', 'there would be a new error'],
+  [
+    `tags: {w|>eb-eu: {}}\nvars: {a: "{{ groups['web-eu'] }} {{ groups.web_eu }}"}\n${plain}`,
+    'web-west',
+    '3 edits;',
+  ],
   [`vars: {a: &d {po|>rt: 1}, b: {<<: *d, port: 2}}\n${plain}`, 'p', '`b` of `h` would change'],
   [
     `vars: {po|>rt: 1, a: "{% for x in l %}{{ x }}{{ port }}{% endfor %}"}\n${plain}`,

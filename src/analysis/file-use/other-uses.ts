@@ -16,6 +16,8 @@ export interface GroupRelations {
 
 export function relateGroups(groups: readonly GroupLinks[], use: FileUse): GroupRelations {
   const children = new Map(groups.map((group) => [group.name, group.children]));
+  const mainNames = new Map(groups.map(({ name, sameAs = name }) => [name, sameAs]));
+  const toMain = (group: string): string => mainNames.get(group) ?? group;
   const [descendants, growing] = [
     new Map<string, ReadonlySet<string>>(),
     new Map<string, boolean>(),
@@ -27,7 +29,8 @@ export function relateGroups(groups: readonly GroupLinks[], use: FileUse): Group
       ? listCreated(use.project).some(({ kind }) => kind === 'host')
       : [...memo(descendants, group, collect)].some((name) => use.findCreator('group_vars', name));
   return {
-    contains: (outer, inner) => outer === 'all' || memo(descendants, outer, collect).has(inner),
+    contains: (outer, inner) =>
+      outer === 'all' || memo(descendants, toMain(outer), collect).has(toMain(inner)),
     mayGrow: (group) => memo(growing, group, mayGrow),
   };
 }

@@ -23,6 +23,7 @@ import { readPlaySettings } from '../vars-files/play-settings.js';
 import { addLinks, rankGroups } from '../vars-files/precedence.js';
 import { openTyped, type OpenInventory } from './open-inventory.js';
 import { viewAsPlay } from './play-view.js';
+import { indexSecondNames } from '../../inventory/model/tag-groups.js';
 
 /** One of the inventories that Ansible reads together. */
 interface Member {
@@ -146,7 +147,9 @@ function* findCrossings(
   const after = valuesByAnsibleName(together, ansible);
   for (const owner of owners) {
     const span = owner.resolution.loaded.inventory.ansible.groupVariables;
+    const secondNames = indexSecondNames(owner.resolution.loaded.inventory);
     for (const group of groups) {
+      if (groups.includes(secondNames.get(group) ?? '')) continue;
       // A value on a group of an inventory loses to every value that the host has already.
       const carried = [...(owner.groupValues.get(group)?.keys() ?? [])];
       const names = carried.filter((name) => !before.has(name));

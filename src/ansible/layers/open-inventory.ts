@@ -30,6 +30,7 @@ import { openGroupLayers, type GroupLayers } from './group-layers.js';
 import { splitLayers } from './split-layers.js';
 import type { UnknownHosts } from './unknown-hosts.js';
 import type { Files } from '../files/files.js';
+import { indexSecondNames } from '../../inventory/model/tag-groups.js';
 
 export interface OpenInventory {
   readonly format: 'typed' | 'ansible';
@@ -107,7 +108,8 @@ export function openTyped(
     () => settings ?? readPlaySettings(system, [inventory.path], undefined, files.config()),
   );
   const withGroupNames = (outcome: Outcome<ResolvedInventory>): Outcome<ResolvedInventory> =>
-    inventory.ansible.groupNames === 'verbatim' && readSettings().renamesGroups
+    (inventory.ansible.groupNames === 'verbatim' || indexSecondNames(inventory).size > 0) &&
+    readSettings().renamesGroups
       ? { ...outcome, value: { ...outcome.value, hasRenamedGroups: true } }
       : outcome;
   const resolveAll = once(() =>

@@ -1,6 +1,6 @@
 /**
  * The groups that Ansible receives (`docs/ansible.md`, "Groups and variables"):
- * - a group for each tag, containing the hosts that the tag lists, and then those that name it;
+ * - a group for each name of a tag, containing the hosts that the tag lists, and then those that name it;
  * - groups for each service, containing the hosts where it is present or absent;
  * - the groups created by expressions;
  * - `all` and `ungrouped`.
@@ -9,6 +9,7 @@ import type { Data } from '../../inventory/model/component-data.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { definitionVariables } from '../../inventory/model/definition-variable.js';
 import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
+import { indexSecondNames, listNamesOfGroup } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import type { Assignment } from '../../inventory/resolve/services.js';
@@ -27,6 +28,8 @@ export interface Group {
   /** The `priority` of its tag. */
   readonly priority?: number | undefined;
   readonly prioritySpan?: Span | undefined;
+  /** For the second name of a tag: the main one. */
+  readonly sameAs?: string;
   /** The variables that it carries for hosts, as they are printed. */
   readonly entries?: readonly string[];
 }
@@ -75,7 +78,11 @@ export function buildGroups({
   }
 
   return [
-    ...groupsByTag.values(),
+    ...[...groupsByTag].flatMap(([tag, group]) =>
+      indexSecondNames(inventory).has(tag)
+        ? [group, { ...group, name: tag, sameAs: group.name }]
+        : group,
+    ),
     ...withoutEmptyAbsent(groupsByService, withDisabled),
     ...constructedGroups,
     ungrouped,
@@ -93,13 +100,13 @@ export function groupOfAll(
     hosts: hosts.map(({ host }) => host.name),
     children: orderChildren(
       inventory,
-      groups.map((group) => group.name).filter((name) => !nested.has(name)),
+      groups.flatMap(({ name, sameAs }) => (sameAs !== undefined || nested.has(name) ? [] : name)),
     ),
     vars: undefined,
   };
 }
 
-/** Maps each tag to its group, which has no hosts yet. */
+/** Maps each tag to its main group, which has no hosts yet. */
 function tagGroups(
   inventory: Inventory,
   expressionGroups: ResolvedInventory['groups'],
@@ -123,7 +130,7 @@ function tagGroups(
   return tags;
 }
 
-/** Maps each tag to its child groups, one for each tag that includes it. */
+/** Maps each tag to the main names of its child groups, one for each tag that includes it. */
 function childGroups({ tags, ansible }: Inventory): ReadonlyMap<string, ReadonlySet<string>> {
   const children = new Map<string, Set<string>>();
   for (const tag of tags.values()) {
@@ -190,8 +197,13 @@ const tagPositions = /* @__PURE__ */ oncePerObject(
     new Map([...tags.keys()].map((tag, position) => [tagGroup(tag, ansible), position])),
 );
 
-/** Sorts child groups by name. With `child_order: written`, the groups of tags come first, in the order of their definitions. */
+/** Sorts the main names of child groups. A second name follows its main one, so that it moves no host. */
 function orderChildren(inventory: Inventory, names: string[]): readonly string[] {
+  return sortChildren(inventory, names).flatMap((name) => listNamesOfGroup(name, inventory));
+}
+
+/** Sorts child groups by name. With `child_order: written`, the groups of tags come first, in the order of their definitions. */
+function sortChildren(inventory: Inventory, names: string[]): readonly string[] {
   names.sort(byCodePoint);
   if (inventory.ansible.childOrder === 'alphabetical') return names;
   const positions = tagPositions(inventory);

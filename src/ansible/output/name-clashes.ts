@@ -6,7 +6,8 @@
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { componentData } from '../../inventory/model/component-data.js';
 import { dataToJson } from '../../inventory/model/json.js';
-import { serviceGroup, tagGroup, variableName } from '../../inventory/model/safe-name.js';
+import { serviceGroup, variableName } from '../../inventory/model/safe-name.js';
+import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import { receivedValues } from '../../inventory/resolve/received-values.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { identical } from '../../inventory/resolve/unify.js';
@@ -101,9 +102,9 @@ function definitionsOf(
           ],
         ]),
     })),
-    ...[...inventory.tags.values()].map((tag): Definition => ({
+    ...[...indexTagsByGroup(inventory)].map(([name, tag]): Definition => ({
       kind: 'group',
-      name: tagGroup(tag.name, inventory.ansible),
+      name,
       span: tag,
       file,
       values: () => new Map(tag.vars?.entries.map(({ key, value }) => labelled(key, value))),

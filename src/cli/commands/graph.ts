@@ -41,6 +41,7 @@ import {
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
+import { withoutRepeatedChildren } from '../../ansible/output/repeated-groups.js';
 
 export const graphCommand = defineCommand({
   name: 'graph',
@@ -154,7 +155,7 @@ async function draw(
 ): Promise<string | Diagnostic | typeof noAddressSpace> {
   const ansibleView =
     resolved.inventory.upstreams.length === 0 ? resolved : knownForAnsible(resolved);
-  const read = readBack(ansibleView);
+  const read = withoutRepeatedChildren(readBack(ansibleView), resolved.inventory);
   const unknown = (message: string, help: string | undefined): Diagnostic =>
     diagnostic('resolve/unknown-selection', nowhere, message, { help });
   const focus: Focus[] = [];

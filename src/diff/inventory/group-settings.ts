@@ -1,8 +1,13 @@
 /** Compares what only groups show: the order of their children, and their variables under `group_variables`. */
 import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
-import { buildGroups } from '../../ansible/output/groups.js';
+import { buildGroups, type Group } from '../../ansible/output/groups.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { tagGroup, variableName } from '../../inventory/model/safe-name.js';
+import { variableName } from '../../inventory/model/safe-name.js';
+import {
+  indexSecondNames,
+  indexTagsByGroup,
+  listTagGroups,
+} from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { jsonValue, nodeValue } from './compared-values.js';
@@ -17,10 +22,12 @@ export function groupRenamer(
   renames: TagRenames,
 ): (group: string) => string {
   const names = new Map(
-    [...renames].map(([oldTag, newTag]) => [
-      tagGroup(oldTag, old.inventory.ansible),
-      tagGroup(newTag, current.inventory.ansible),
-    ]),
+    [...renames].flatMap(([oldTag, newTag]) => {
+      const newNames = listTagGroups(newTag, current.inventory);
+      return listTagGroups(oldTag, old.inventory).map(
+        (name, index) => [name, newNames[index] ?? name] as const,
+      );
+    }),
   );
   return (group) => names.get(group) ?? group;
 }
@@ -31,11 +38,10 @@ export function compareChildOrder(old: Side, current: Side, renames: TagRenames)
   if (!sides.includes('written')) return [];
   const rename = groupRenamer(old.resolved, current.resolved, renames);
   const before = new Map(
-    buildGroups(old.resolved).map(({ name, children }) => [rename(name), children.map(rename)]),
+    listMainGroups(old.resolved).map(({ name, children }) => [rename(name), children.map(rename)]),
   );
-  const { tags, ansible } = current.resolved.inventory;
-  const tagsByGroup = new Map([...tags.values()].map((tag) => [tagGroup(tag.name, ansible), tag]));
-  return buildGroups(current.resolved).flatMap(({ name, children }): Change[] => {
+  const tagsByGroup = indexTagsByGroup(current.resolved.inventory);
+  return listMainGroups(current.resolved).flatMap(({ name, children }): Change[] => {
     const oldChildren = before.get(name) ?? [];
     const [oldSet, newSet] = [new Set(oldChildren), new Set(children)];
     const oldOrder = oldChildren.filter((child) => newSet.has(child));
@@ -70,9 +76,9 @@ export function compareGroupVariables(
   if (sides.includes(undefined)) return [];
   const rename = groupRenamer(old.resolved, current.resolved, renames);
   const before = new Map(
-    [...findGroupVariables(old.resolved)].map(([group, values]) => [rename(group), values]),
+    [...findMainVariables(old.resolved)].map(([group, values]) => [rename(group), values]),
   );
-  const after = findGroupVariables(current.resolved);
+  const after = findMainVariables(current.resolved);
   const shown = { old: locateAll(hostChanges, 'old'), new: locateAll(hostChanges, 'new') };
   const { ansible } = current.resolved.inventory;
   const changedNames = new Set(hostChanges.map(({ keys }) => variableName(keys[0] ?? '', ansible)));
@@ -101,6 +107,19 @@ export function compareGroupVariables(
         })),
     );
   });
+}
+
+/** The groups without the second names of tags, which would repeat each change. */
+function listMainGroups(resolved: ResolvedInventory): readonly Group[] {
+  const isMain = (name: string): boolean => !indexSecondNames(resolved.inventory).has(name);
+  return buildGroups(resolved)
+    .filter(({ name }) => isMain(name))
+    .map((group) => ({ ...group, children: group.children.filter(isMain) }));
+}
+
+function findMainVariables(resolved: ResolvedInventory): ReturnType<typeof findGroupVariables> {
+  const secondNames = indexSecondNames(resolved.inventory);
+  return new Map([...findGroupVariables(resolved)].filter(([name]) => !secondNames.has(name)));
 }
 
 function locateAll(changes: readonly Change[], side: 'old' | 'new'): ReadonlySet<string> {

@@ -12,6 +12,7 @@ import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { locateGroups } from './memberships.js';
 import type { Change } from '../model.js';
+import { findRepeatedGroups } from '../../ansible/output/repeated-groups.js';
 
 /**
  * Names the groups in which a new order begins, but not their parents. A typed inventory in which no tag
@@ -56,8 +57,9 @@ export function compareMemberOrder(
     );
   };
   const locate = locateGroups(sides.new);
+  const repeated = findRepeatedGroups(read.new, sides.new.inventory);
   return [...reordered]
-    .filter(([name]) => beginsIn(name))
+    .filter(([name]) => !reordered.has(repeated.get(name) ?? '') && beginsIn(name))
     .sort(([left], [right]) => byCodePoint(left, right))
     .map(([name, order]) => {
       const values = mapBoth(order, (hosts) => jsonValue(hosts));

@@ -7,7 +7,7 @@ import { readBack, type ReadInventory } from '../../ansible/output/read-back.js'
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { startOf, type Span } from '../../base/source/source.js';
-import { tagGroup } from '../../inventory/model/safe-name.js';
+import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { HostPair } from './match-hosts.js';
@@ -75,8 +75,7 @@ export function compareMemberships(
 export function locateGroups(resolved: ResolvedInventory): (group: string) => Span {
   const spans = new Map<string, Span>();
   for (const { inventory } of [resolved, resolved.merged?.whole ?? resolved])
-    for (const tag of inventory.tags.values())
-      memo(spans, tagGroup(tag.name, inventory.ansible), () => tag);
+    for (const [group, tag] of indexTagsByGroup(inventory)) memo(spans, group, () => tag);
   const { path } = resolved.inventory;
   return (group) => spans.get(group) ?? startOf({ path, name: basename(path), text: '' });
 }

@@ -27,7 +27,7 @@ export function checkTags(inventory: Inventory, complete: boolean): Diagnostic[]
   ];
 }
 
-/** Rejects dots in a tag name: the group's safe name would not match the name that plays use. */
+/** Only `verbatim` allows dots in a tag name, for the groups that an ordinary inventory had. */
 function checkDots(tag: Tag): Diagnostic[] {
   if (!/^[A-Za-z0-9][\w-]*(?:\.[\w-]+)+$/.test(tag.name)) return [];
   return [

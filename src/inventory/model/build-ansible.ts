@@ -24,17 +24,20 @@ export function buildAnsible(map: MapNode | undefined): AnsibleOptions {
       map !== undefined && textOf(findEntry(map, 'child_order')?.value) === 'written'
         ? 'written'
         : 'alphabetical',
-    groupNames: nameStyle(map, 'group_names'),
-    variableNames: nameStyle(map, 'variable_names'),
+    groupNames: nameStyle(map, 'group_names', 'both'),
+    variableNames: nameStyle(map, 'variable_names', 'safe'),
     unknown:
       map !== undefined && textOf(findEntry(map, 'unknown')?.value) === 'error' ? 'error' : 'undef',
   };
 }
 
-function nameStyle(map: MapNode | undefined, key: string): 'safe' | 'verbatim' {
-  return map !== undefined && textOf(findEntry(map, key)?.value) === 'verbatim'
-    ? 'verbatim'
-    : 'safe';
+function nameStyle<Default>(
+  map: MapNode | undefined,
+  key: string,
+  byDefault: Default,
+): 'safe' | 'verbatim' | Default {
+  const style = map && textOf(findEntry(map, key)?.value);
+  return style === 'safe' || style === 'verbatim' ? style : byDefault;
 }
 
 function buildCache(node: Node | undefined): CacheOptions | undefined {

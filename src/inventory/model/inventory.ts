@@ -257,8 +257,8 @@ export interface AnsibleOptions {
   readonly groups: readonly NamedExpression[];
   readonly keyedGroups: readonly KeyedGroup[];
   readonly leadingSeparator: boolean;
-  /** Whether tag groups keep the names of their tags or get safe names. */
-  readonly groupNames: 'safe' | 'verbatim';
+  /** Whether tag groups get safe names, the names of their tags, or both. */
+  readonly groupNames: 'both' | 'safe' | 'verbatim';
   /** Whether shared values are set on hosts or on groups. */
   readonly variables: 'hosts' | 'groups';
   /** The span of `group_variables`, if it is true: `all` and the groups of tags then carry variables too. */

@@ -29,10 +29,10 @@ export function variableName(
   return variableNames === 'verbatim' ? name : safeName(name);
 }
 
-/** The group of a tag's hosts. */
+/** The main name of the group of a tag's hosts. `tag-groups.ts` has all its names. */
 export function tagGroup(
   tag: string,
-  { groupNames }: { readonly groupNames: 'safe' | 'verbatim' },
+  { groupNames }: { readonly groupNames: 'both' | 'safe' | 'verbatim' },
 ): string {
   return groupNames === 'verbatim' ? tag : safeName(tag);
 }

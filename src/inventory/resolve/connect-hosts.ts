@@ -145,7 +145,7 @@ function prepare(
   readonly diagnostics: () => Diagnostic[];
 } {
   const setOf = tagSetsOf(inventory);
-  const isSelected = hostSelector(selection);
+  const isSelected = hostSelector(selection, inventory);
   const { warn, diagnostics } = warningCollector((host) =>
     isSelected(host, setOf(host.definition)),
   );

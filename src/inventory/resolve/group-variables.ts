@@ -9,6 +9,7 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { withDisabled } from '../model/disabled-hosts.js';
 import type { Inventory, Tag } from '../model/inventory.js';
 import { tagGroup, variableName } from '../model/safe-name.js';
+import { listTagGroups } from '../model/tag-groups.js';
 import { settle } from './overlay.js';
 import type { ResolvedInventory } from './resolve.js';
 import { unify } from './unify.js';
@@ -40,9 +41,10 @@ export function findGroupVariables(
     ['all', collect(vars)] as const,
     ...[...tags.values()]
       .filter((tag) => !mixed.has(tag))
-      .map(
-        (tag) => [tagGroup(tag.name, ansible), collect([withWholeLists(inventory, tag)])] as const,
-      ),
+      .flatMap((tag) => {
+        const values = collect([withWholeLists(inventory, tag)]);
+        return listTagGroups(tag.name, inventory).map((group) => [group, values] as const);
+      }),
   ];
   return new Map(groups.filter(([, values]) => values.size > 0));
 }

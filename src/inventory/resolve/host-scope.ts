@@ -8,7 +8,8 @@ import { sharedWork, type Raw, type Scope } from '../../formats/jinja/expression
 import { componentData } from '../model/component-data.js';
 import { definitionPrefix, definitionVariables } from '../model/definition-variable.js';
 import type { Inventory } from '../model/inventory.js';
-import { serviceGroup, tagGroup } from '../model/safe-name.js';
+import { serviceGroup } from '../model/safe-name.js';
+import { listTagGroups } from '../model/tag-groups.js';
 import { secretSourceData } from '../model/secret-source-data.js';
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -161,7 +162,7 @@ function toolValues(inventory: Inventory, isPublic: boolean): Lookup {
       case 'inventory_file':
         return path;
       case 'group_names':
-        return rawOfData(groupNames(host, ansible));
+        return rawOfData(groupNames(host, inventory));
       case 'inventory_tags':
         return rawOfData(host.tags.map((tag) => tag.name));
       case 'inventory_services':
@@ -177,10 +178,10 @@ function toolValues(inventory: Inventory, isPublic: boolean): Lookup {
 /** The groups of a host in code point order, excluding those that expressions create. */
 export function groupNames(
   { tags, services }: ResolvedHost,
-  ansible: Inventory['ansible'],
+  inventory: Inventory,
 ): readonly string[] {
-  const groups = tags.map((tag) => tagGroup(tag.name, ansible));
-  if (ansible.serviceGroups)
+  const groups = tags.flatMap((tag) => listTagGroups(tag.name, inventory));
+  if (inventory.ansible.serviceGroups)
     pushAll(
       groups,
       services.map(({ service, tagService }) => serviceGroup(service.name, tagService.state)),

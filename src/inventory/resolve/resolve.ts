@@ -180,7 +180,7 @@ function selectHosts(
   selection: Selection,
 ): ReadonlyMap<TagSet, SelectedHosts> {
   const setOf = tagSetsOf(inventory);
-  const isSelected = hostSelector(selection);
+  const isSelected = hostSelector(selection, inventory);
   const members = new Map<TagSet, SelectedHosts>();
   let count = 0;
   for (const host of inventory.hosts) {

@@ -10,6 +10,7 @@ import { suggestion } from '../../base/text/suggest.js';
 import { groupNamer, helpForPattern } from './pattern-help.js';
 import type { TagSet } from './tag-sets.js';
 import { shellWord } from '../../base/text/shell-word.js';
+import { indexTagsByGroup } from '../model/tag-groups.js';
 
 /** The names passed to `--host`, `--tag` and `--service`. Without names, nothing is filtered. */
 export interface Selection {
@@ -50,7 +51,7 @@ export function checkSelection(selection: Selection, inventory: Inventory): Diag
   return [
     ...disabled.filter(({ name }) => named.has(name)).map(reportDisabled),
     ...unknown('host', selection.hosts, hosts),
-    ...unknown('tag', selection.tags, new Set(inventory.tags.keys())),
+    ...unknown('tag', listSelectedTags(selection, inventory), new Set(inventory.tags.keys())),
     ...unknown('service', selection.services, new Set(inventory.services.keys())),
   ];
 }
@@ -61,17 +62,26 @@ function reportDisabled(host: Host): Diagnostic {
   });
 }
 
+/** `--tag` also accepts the name of a tag's group. */
+function listSelectedTags({ tags }: Selection, inventory: Inventory): readonly string[] {
+  return tags.map((name) => indexTagsByGroup(inventory).get(name)?.name ?? name);
+}
+
 /** Checks whether a host is selected, given its tags. */
-export function hostSelector(selection: Selection): (host: Host, set: TagSet) => boolean {
+export function hostSelector(
+  selection: Selection,
+  inventory: Inventory,
+): (host: Host, set: TagSet) => boolean {
   if (selection.hosts.length === 0 && selection.tags.length === 0) return () => true;
   const hosts = new Set(selection.hosts);
-  const tags = new Set(selection.tags);
+  const tags = new Set(listSelectedTags(selection, inventory));
   return (host, set) => hosts.has(host.name) || set.tags.some((tag) => tags.has(tag.name));
 }
 
 /** Help for a name that is no host. */
-export function suggestHost(name: string, { hosts, tags }: Inventory): string | undefined {
-  return name === 'all' || tags.has(name)
+export function suggestHost(name: string, inventory: Inventory): string | undefined {
+  const { hosts, tags } = inventory;
+  return name === 'all' || tags.has(name) || indexTagsByGroup(inventory).has(name)
     ? describeGroup(name)
     : suggestion(
         name,

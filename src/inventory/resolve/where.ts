@@ -21,6 +21,7 @@ import { faultCollector, helpForFailure, isFurther, withoutValues } from './expr
 import { hostDescriber } from './host-list.js';
 import { composedOf, groupNames, scopeMaker, type HostScope } from './host-scope.js';
 import type { ResolvedHost, ResolvedInventory } from './resolve.js';
+import { listNamesOfGroup } from '../model/tag-groups.js';
 
 /** Returns the hosts for which the condition is true, in order; none if it does not parse. */
 export function hostsWhere(
@@ -140,14 +141,11 @@ function withAllGroups(
   const inAllSources = merged && indexHosts(merged.whole).get(host.host.name);
   const added =
     inAllSources?.tags.map(({ name }) => name) ??
-    host.constructedGroups().map(({ group }) => group);
+    host.constructedGroups().flatMap(({ group }) => listNamesOfGroup(group, inventory));
   if (added.length === 0) return scope;
   const groups: Raw = rawOfData(
     [
-      ...new Set([
-        ...groupNames(host, inventory.ansible).filter((name) => name !== 'ungrouped'),
-        ...added,
-      ]),
+      ...new Set([...groupNames(host, inventory).filter((name) => name !== 'ungrouped'), ...added]),
     ].sort(byCodePoint),
   );
   return {

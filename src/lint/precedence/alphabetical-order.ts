@@ -14,13 +14,14 @@ import { isTypedLayer } from './typed-layers.js';
 
 export function checkAlphabet(
   override: Override,
-  { use, doubts, isTyped }: OverrideContext,
+  { use, doubts, groups, isTyped }: OverrideContext,
 ): readonly Foldable[] {
   const { keys, winner, loser, high, low, hosts } = override;
   if (isTypedLayer(high.layer) || isTypedLayer(low.layer)) return [];
   if (findAnsibleRule(high.layer, low.layer).rule !== 'alphabet') return [];
   if (isSameData(winner.node, loser.node)) return [];
   const [first, second] = [low.layer.name ?? '', high.layer.name ?? ''];
+  const isOneTag = groups.contains(first, second) && groups.contains(second, first);
   const name = isSensitive(high.entry.value) ? high.entry.key : pathText(keys);
   const describe = (names: readonly string[], on: readonly string[]): string =>
     `${someNames(names)} of group \`${second}\` ${agreeing(names, 'overrides the value', 'override the values')} from \`${first}\` on ${someNames(on)} only because of alphabetical order`;
@@ -30,9 +31,9 @@ export function checkAlphabet(
     describe([name], hosts),
     {
       related: [{ span: spanOf(low.entry), message: `\`${first}\` sets it here` }],
-      help: isTyped
-        ? 'set `priority` on the tag that should win, or move the values to tags, whose `order` decides'
-        : 'set `ansible_group_priority` on the group that should win, in the inventory file',
+      help: isOneTag
+        ? 'both are names of one tag, so keep its values in one file'
+        : adviseRank(isTyped),
     },
   );
   // Two encrypted values may be equal.
@@ -45,4 +46,10 @@ export function checkAlphabet(
       doubts.ofWinner(override),
     ),
   ];
+}
+
+function adviseRank(isTyped: boolean): string {
+  return isTyped
+    ? 'set `priority` on the tag that should win, or move the values to tags, whose `order` decides'
+    : 'set `ansible_group_priority` on the group that should win, in the inventory file';
 }

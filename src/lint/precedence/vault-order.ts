@@ -11,7 +11,7 @@ import type { Foldable } from '../../base/diagnostics/folding.js';
 import { someNames } from '../../base/text/some-names.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { Tag } from '../../inventory/model/inventory.js';
-import { tagGroup } from '../../inventory/model/safe-name.js';
+import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 
@@ -34,8 +34,7 @@ export function findReversedVaults(
   { inventory, views }: LintedHosts,
 ): readonly Foldable[] {
   if (inventory.loaded === undefined || folders.length === 0) return [];
-  const { tags, ansible } = inventory.loaded.inventory;
-  const tagsByGroup = new Map([...tags.values()].map((tag) => [tagGroup(tag.name, ansible), tag]));
+  const tagsByGroup = indexTagsByGroup(inventory.loaded.inventory);
   const reversalsByFiles = new Map<string, readonly Reversal[]>();
   const byTags = new Map<string, Reversal & { readonly hosts: Set<string> }>();
   for (const { name, layers } of views.all.flatMap((view) => view.listHosts())) {

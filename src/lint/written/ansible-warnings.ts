@@ -8,6 +8,7 @@ import { agreeing, someNames } from '../../base/text/some-names.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { outlineInventories } from './scanned-file.js';
+import { indexSecondNames } from '../../inventory/model/tag-groups.js';
 
 const aboutNames: readonly Code[] = ['lint/replaced-by-ansible', 'lint/missing-prefix'];
 
@@ -61,7 +62,9 @@ function nameInvalidGroups(
     `${agreeing(names, 'the group', 'the groups')} ${someNames(names)} ${agreeing(names, 'has', 'have')} invalid characters, which Ansible ${renamesGroups ? 'replaces with `_`' : 'warns of on every run'}`;
   const help = `use only letters, digits and \`_\`, with no digit first, or set \`force_valid_group_names = ${renamesGroups ? 'silently' : 'ignore'}\` in ansible.cfg`;
   const forGate = { cause: 'The name of a group has characters that Ansible calls invalid.' };
+  const secondNames = inventory.loaded && indexSecondNames(inventory.loaded.inventory);
   const findings = [...groups].flatMap((group) => {
+    if (secondNames?.has(group) === true) return [];
     const { mentions } = outline.of({ kind: 'group', name: group });
     const item = (mentions.find(({ role }) => role !== 'member') ?? mentions[0])?.item;
     const name = (item?.form === 'ini' ? item.key?.split(':')[0] : item?.key) ?? group;

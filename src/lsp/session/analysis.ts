@@ -223,10 +223,13 @@ function withGroups(
   definitions: readonly FileDefinitions[],
 ): readonly Mention[] {
   if (!mentions.some((mention) => mention.compared === 'group')) return mentions;
-  const groupNames = definitions[0]?.ansible.groupNames ?? 'safe';
+  const groupNames = definitions[0]?.ansible.groupNames ?? 'both';
   const tags = new Map(
     definitions.flatMap((file) =>
-      file.tags.map(({ name }) => [tagGroup(name, { groupNames }), name]),
+      file.tags.flatMap(({ name }) => [
+        [tagGroup(name, { groupNames }), name] as const,
+        ...(groupNames === 'both' ? [[name, name] as const] : []),
+      ]),
     ),
   );
   return mentions.flatMap((mention) => {
@@ -234,7 +237,8 @@ function withGroups(
     return name === undefined
       ? []
       : [
-          mention.compared === 'group' && groupNames === 'verbatim'
+          mention.compared === 'group' &&
+          (groupNames === 'verbatim' || mention.name !== tagGroup(name, { groupNames }))
             ? { ...mention, name, compared: 'name' }
             : { ...mention, name },
         ];

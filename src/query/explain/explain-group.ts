@@ -3,6 +3,7 @@
  */
 import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
 import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
+import { indexSecondNames } from '../../inventory/model/tag-groups.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
@@ -64,8 +65,9 @@ export function explainGroup(
 function reasonOf(
   host: ResolvedHost,
   { inventory, ordinaryGroups }: ResolvedInventory,
-  group: string,
+  groupName: string,
 ): GroupReason {
+  const group = indexSecondNames(inventory).get(groupName) ?? groupName;
   const membership =
     membershipsOf('tags', host, inventory).find(
       ({ name }) => tagGroup(name, inventory.ansible) === group,

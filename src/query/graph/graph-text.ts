@@ -6,7 +6,8 @@
 import type { ReadGroup, ReadInventory } from '../../ansible/output/read-back.js';
 import { pythonText, pythonTextOfData } from '../../ansible/output/python-text.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
-import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
+import { serviceGroup } from '../../inventory/model/safe-name.js';
+import { listTagGroups } from '../../inventory/model/tag-groups.js';
 import { secretSourceData } from '../../inventory/model/secret-source-data.js';
 import { redactTemplates } from '../../inventory/model/sensitive-templates.js';
 import { servicesData } from '../../inventory/resolve/service-data.js';
@@ -134,13 +135,13 @@ function visibleParts(
  */
 export function branchesOf(
   focus: readonly Focus[],
-  { ansible }: Inventory,
+  inventory: Inventory,
   read: ReadInventory,
 ): Branches {
   const hosts = new Set(focus.filter(({ kind }) => kind === 'host').map(({ name }) => name));
   const focusedGroups = focus.flatMap(({ kind, name }) => {
     if (kind === 'group') return [name];
-    if (kind === 'tag') return [tagGroup(name, ansible)];
+    if (kind === 'tag') return listTagGroups(name, inventory);
     return kind === 'service' ? [serviceGroup(name), serviceGroup(name, 'absent')] : [];
   });
   const wholeGroups = new Set(focusedGroups.filter((name) => read.groups.has(name)));

@@ -4,7 +4,8 @@
  * their hosts).
  */
 import type { ReadInventory } from '../../ansible/output/read-back.js';
-import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
+import { serviceGroup } from '../../inventory/model/safe-name.js';
+import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { suggestion } from '../../base/text/suggest.js';
 import type { Picture } from './picture.js';
@@ -31,8 +32,8 @@ export function findFocus(
   const [, requestedKind, rest] = /^(host|tag|service|upstream|group):(.*)$/s.exec(argument) ?? [];
   const name = rest ?? argument;
   const owners = new Map<string, Focus>();
-  for (const tag of inventory.tags.keys())
-    owners.set(tagGroup(tag, inventory.ansible), { kind: 'tag', name: tag });
+  for (const [group, tag] of indexTagsByGroup(inventory))
+    owners.set(group, { kind: 'tag', name: tag.name });
   if (inventory.ansible.serviceGroups)
     for (const service of inventory.services.keys())
       for (const state of ['present', 'absent'] as const)

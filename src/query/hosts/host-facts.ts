@@ -8,6 +8,7 @@ import type { HostValue } from '../../inventory/resolve/host-values.js';
 import { evaluatedConnections } from './evaluate-connection.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { groupsByHost } from '../../analysis/templates/magic-variables.js';
+import { indexSecondNames } from '../../inventory/model/tag-groups.js';
 
 export interface HostFacts {
   readonly resolved: ResolvedHost;
@@ -15,7 +16,7 @@ export interface HostFacts {
   readonly tags: readonly string[];
   /** Services in order. Text output marks absent ones with `!`. */
   readonly services: readonly { readonly name: string; readonly state: string }[];
-  /** Returns its groups except `all`, sorted by code point. */
+  /** Returns its groups except `all`, sorted by code point. A tag with two names counts once. */
   groups(): readonly string[];
   plugin(): PluginName;
   /** A setting of the connection, or `connection` for the value of `ansible_connection`. */
@@ -28,6 +29,7 @@ export function factsReader(
   read: () => ReadInventory,
 ): (host: ResolvedHost) => HostFacts {
   const connect = evaluatedConnections(resolved);
+  const secondNames = indexSecondNames(resolved.inventory);
   return (host) => ({
     resolved: host,
     name: host.host.name,
@@ -36,7 +38,10 @@ export function factsReader(
       name: service.name,
       state: tagService.state,
     })),
-    groups: () => groupsByHost(read()).get(host.host.name) ?? [],
+    groups: () =>
+      (groupsByHost(read()).get(host.host.name) ?? []).filter(
+        (group, _, all) => !all.includes(secondNames.get(group) ?? ''),
+      ),
     plugin: () => connect(host).plugin,
     connection: (part) =>
       (part === 'connection' ? connect(host).chosenBy : connect(host).get(part)) ?? {

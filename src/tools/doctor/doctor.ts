@@ -30,6 +30,7 @@ import { inspectSlowPlays } from './slow-plays.js';
 import { inspectSocketPaths } from './socket-paths.js';
 import { openFiles, type Decrypter, type Files } from '../../ansible/files/files.js';
 import { inspectInventorySetting } from './inventory-setting.js';
+import { inspectRenamedGroups } from './renamed-groups.js';
 
 export interface DoctorRequest {
   /**
@@ -138,6 +139,7 @@ export async function examineInventory(
     ...(inPlay ? inspectSocketPaths(files, inPlay.view) : []),
     ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
     ...inspectInventorySetting(inventory, path),
+    ...inspectRenamedGroups(loaded.inventory, settings),
     ...inspectHostSources(system, resolution),
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),

@@ -12,7 +12,7 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js
 import { identical } from '../../inventory/resolve/unify.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import type { GroupRelations } from '../../analysis/file-use/other-uses.js';
-import { tagGroup } from '../../inventory/model/safe-name.js';
+import { listTagGroups } from '../../inventory/model/tag-groups.js';
 import { listVaultTexts } from '../../analysis/file-use/vault-copies.js';
 
 export interface FileValue {
@@ -139,8 +139,8 @@ function rivalTester(
     if (fileKind === 'host_vars' || owner === 'ungrouped')
       return isOfHost || fileKind === 'group_vars';
     if (kind !== 'tag' && kind !== 'tag_transport') return !isOfHost;
-    const group = tagGroup(name, inventory.ansible);
-    return group === owner || !contains(owner, group);
+    const groups = listTagGroups(name, inventory);
+    return groups.includes(owner) || !groups.some((group) => contains(owner, group));
   };
 }
 

@@ -84,7 +84,9 @@ export function placeValues(input: PlacementInput): Placement {
   const moved: Placement['moved'][number][] = [];
   for (const contest of listContests(input)) {
     const { variable, settings } = contest;
-    const setters = [...settings].filter(([, { written }]) => written !== undefined);
+    const setters = [...settings].filter(
+      ([group, { written }]) => written !== undefined && !isSecondName(input, group),
+    );
     const { ofGroups, ofHosts } = placeVariable(contest);
     for (const [group, value] of ofGroups)
       memo(groups, group, () => new Map()).set(variable, value);
@@ -96,6 +98,11 @@ export function placeValues(input: PlacementInput): Placement {
     );
   }
   return { groups, hosts, moved };
+}
+
+/** Notes and comments name a tag once. */
+function isSecondName({ typed }: PlacementInput, group: string): boolean {
+  return typed.groups.get(group)?.sameAs !== undefined;
 }
 
 /** Maps each variable to the groups that set it. In a group that only a play fills, a copied file wins as it does today. */
@@ -209,7 +216,9 @@ function chooseGroupValues(contest: Contest): ChosenValues {
     if (value === undefined) continue;
     const { written } = setting;
     const isAsWritten = !written?.value || isSameInOrder(value, settle(written.value));
-    const mergedFrom = isAsWritten ? [] : vote?.groups.filter((name) => settings.has(name));
+    const mergedFrom = isAsWritten
+      ? []
+      : vote?.groups.filter((name) => settings.has(name) && !isSecondName(contest.input, name));
     chosen.set(group, { value, setting, mergedFrom: mergedFrom ?? [] });
   }
   return chosen;

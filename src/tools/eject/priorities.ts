@@ -41,7 +41,7 @@ export function addPriorities(
   }
   return groups.map((group) => ({
     ...group,
-    priority: group.priority ?? priorities.get(group.name),
+    priority: group.priority ?? priorities.get(group.sameAs ?? group.name),
   }));
 }
 

@@ -13,7 +13,8 @@ import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { isWrittenBy } from '../../inventory/model/host-owner.js';
 import type { Host, Inventory, Name, Tag } from '../../inventory/model/inventory.js';
 import { ownJump } from '../../inventory/model/jumps.js';
-import { constructedGroup, tagGroup, variableName } from '../../inventory/model/safe-name.js';
+import { constructedGroup, variableName } from '../../inventory/model/safe-name.js';
+import { listTagGroups } from '../../inventory/model/tag-groups.js';
 import { hasFields, type TransportLayer } from '../../inventory/model/transport.js';
 import { derivedControlPath } from '../../inventory/resolve/control-path.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
@@ -36,8 +37,10 @@ export interface GroupSetting {
 }
 
 export interface TypedGroup {
-  /** Undefined for `all`. */
+  /** Undefined for `all`, and for the second name of a tag. */
   readonly tag: Tag | undefined;
+  /** For the second name of a tag: the main one. */
+  readonly sameAs?: string;
   /** In written order. */
   readonly settings: ReadonlyMap<string, GroupSetting>;
 }
@@ -94,15 +97,23 @@ export function readTypedValues(
       ...varsSettings(tag.vars ? [tag.vars] : [], merged, inventory),
       ...[...ownNames].filter((name) => changesOwnVariable(tag, name)).map(ownSetting),
     ]);
-    groups.set(groupOfTag(tag, resolved), { tag, settings });
+    const [main = tag.name, second] = listGroupsWithValues(tag, resolved);
+    groups.set(main, { tag, settings });
+    if (second !== undefined) groups.set(second, { tag: undefined, sameAs: main, settings });
   }
   return { groups, hosts: typedHosts, directArguments };
 }
 
-/** The name of a tag's group in a play, after `force_valid_group_names`. */
-function groupOfTag({ name }: Tag, { inventory, hasRenamedGroups }: ResolvedInventory): string {
-  const group = tagGroup(name, inventory.ansible);
-  return hasRenamedGroups === true ? constructedGroup(group) : group;
+/**
+ * The names of a tag's group in a play, after `force_valid_group_names`. The main name gives the values to all listed
+ * hosts, so the second one needs them only for hosts that a play adds.
+ */
+function listGroupsWithValues(
+  { name }: Tag,
+  { inventory, hasRenamedGroups }: ResolvedInventory,
+): readonly string[] {
+  const groups = listTagGroups(name, inventory).slice(0, inventory.ansible.groupVariables ? 2 : 1);
+  return hasRenamedGroups === true ? [...new Set(groups.map(constructedGroup))] : groups;
 }
 
 function isDefault({ owner }: TransportLayer): boolean {

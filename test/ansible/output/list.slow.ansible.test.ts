@@ -13,6 +13,7 @@ import { listOf, runTool, writeInventory } from '../../support/tool.js';
 const versions = await ansibleVersions();
 const fixtures = join(projectRoot, 'test', 'fixtures', 'ansible');
 const manyHosts = 1000;
+const allowingDashes = { env: { ANSIBLE_TRANSFORM_INVALID_GROUP_CHARS: 'ignore' } };
 
 /** Fixture or generated inventory → its path. */
 const inventories = new Map<string, string>([
@@ -30,10 +31,11 @@ for (const ansible of versions) {
   describe(`${ansible.label}, reading the inventory,`, () => {
     for (const [name, inventory] of inventories) {
       it(`returns the same data without any warning: ${name}`, async () => {
+        const options = name === 'names' ? allowingDashes : {};
         const [emitted, exported, listed] = await Promise.all([
           listOf(inventory),
-          quietly(ansible, 'ansible-inventory', ['-i', inventory, '--list', '--export']),
-          quietly(ansible, 'ansible-inventory', ['-i', inventory, '--list']),
+          quietly(ansible, 'ansible-inventory', ['-i', inventory, '--list', '--export'], options),
+          quietly(ansible, 'ansible-inventory', ['-i', inventory, '--list'], options),
         ]);
         expect(asExported(parseInventory(exported))).to.deep.equal(
           asExported(parseInventory(emitted)),
@@ -100,12 +102,12 @@ for (const ansible of versions) {
       const plays = groups.map((name) => ({ hosts: [name], gather_facts: false }));
       const playbook = join(temporaryFolder('names'), 'names.yml');
       writeFileSync(playbook, JSON.stringify(plays));
-      const listed = await quietly(ansible, 'ansible-playbook', [
-        '-i',
-        fixture('names'),
-        '--list-hosts',
-        playbook,
-      ]);
+      const listed = await quietly(
+        ansible,
+        'ansible-playbook',
+        ['-i', fixture('names'), '--list-hosts', playbook],
+        allowingDashes,
+      );
       const counts = [...listed.matchAll(/hosts \((\d+)\)/g)].map((match) => Number(match[1]));
       expect(counts).to.deep.equal([1, 1, 1, 1, 1, 1, 1, 0, 1, 1, 1]);
     });

@@ -260,7 +260,10 @@ async function stacked(ansible: Ansible): Promise<readonly Answer[]> {
 function comparable(answer: Answer, ansible: Ansible): unknown {
   if ('error' in answer) return answer;
   const asText = !isAtLeast(ansible, 2, 19);
-  const groups = Object.entries(answer.groups).filter(([name]) => name !== 'all');
+  // The plugin gives a child only to `web_front`, and we give it to the tag's second name too.
+  const groups = Object.entries(answer.groups).filter(
+    ([name]) => !/^(?:all|web-front)$/.test(name),
+  );
   return {
     groups: Object.fromEntries(
       groups.map(([name, { hosts, children }]) => [

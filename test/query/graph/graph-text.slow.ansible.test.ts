@@ -1,4 +1,4 @@
-/** `graph` matches `ansible-inventory --graph` byte for byte, with `--vars` too, except that secrets are redacted. */
+/** `graph` matches `ansible-inventory --graph` byte for byte, with `--vars` too, except that secrets are redacted and a tag has one name. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { readdirSync, writeFileSync } from 'node:fs';
@@ -35,7 +35,11 @@ const inventories: readonly string[] = [
 async function printed(inventory: string): Promise<string> {
   const folder = temporaryFolder('printed');
   const { resolved } = await resolveApplied(systemIn('/'), inventory);
-  writeFileSync(join(folder, 'list.json'), [...emitList(resolved, true)].join(''));
+  const { ansible } = resolved.inventory;
+  const groupNames = ansible.groupNames === 'both' ? 'safe' : ansible.groupNames;
+  const withOneName = { ...resolved.inventory, ansible: { ...ansible, groupNames } };
+  const chunks = emitList({ ...resolved, inventory: withOneName }, true);
+  writeFileSync(join(folder, 'list.json'), [...chunks].join(''));
   const program = join(folder, 'inventory');
   writeFileSync(program, `#!/bin/sh\nexec cat '${folder}/list.json'\n`, { mode: 0o755 });
   return program;

@@ -53,6 +53,24 @@ hosts: [{name: web1}]
     expect(written['hosts.yml']).to.match(/# More workers here\.\n +web:/);
   });
 
+  for (const [carries, files] of [
+    [false, ['group_vars/a_b.yml', 'group_vars/z.yml']],
+    [true, ['group_vars/a-b.yml', 'group_vars/a_b.yml', 'group_vars/z.yml']],
+  ] as const)
+    it(`writes both names of a tag, with one priority and group_variables: ${carries}`, async () => {
+      const written = await ejected(
+        fleet(`ansible: {group_variables: ${carries}}
+tags: {a-b: {order: 5, vars: {x: 1}}, z: {order: 1, vars: {x: 2}}}
+hosts: [{name: h, tags: [a-b, z]}]
+`),
+      );
+      const group = { vars: { ansible_group_priority: 5 }, hosts: { h: null } };
+      expect(parse(written['hosts.yml'] ?? ''))
+        .to.have.nested.property('all.children')
+        .that.deep.includes({ a_b: group, 'a-b': group });
+      expect(written).to.have.all.keys('hosts.yml', ...files);
+    });
+
   it('writes each value where it was set, with its comment and notation', async () => {
     const written = await ejected(
       fleet(`# The shop

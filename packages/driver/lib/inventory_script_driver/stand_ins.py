@@ -9,10 +9,13 @@ from __future__ import annotations
 import json
 from typing import Any
 
+from ansible import constants
 from ansible.inventory.manager import InventoryManager
 
 from .log import attempt
 from .patch import wraps
+
+WITHOUT_WARNING = {"never": "ignore", "always": "silently"}
 
 
 def install_stand_ins(stand_ins: dict[str, Any], copy_root: str) -> None:
@@ -24,7 +27,13 @@ def install_stand_ins(stand_ins: dict[str, Any], copy_root: str) -> None:
             return parse(manager, source, cache=cache)
         # Without a source, nothing that is set here counts as an assignment.
         attempt.clear()
-        add(manager._inventory, **by_path[source])
+        # A tag may have a dash, so only the names in other sources are worth Ansible's warning.
+        setting = constants.TRANSFORM_INVALID_GROUP_CHARS
+        constants.TRANSFORM_INVALID_GROUP_CHARS = WITHOUT_WARNING.get(setting, setting)
+        try:
+            add(manager._inventory, **by_path[source])
+        finally:
+            constants.TRANSFORM_INVALID_GROUP_CHARS = setting
         return True
 
 

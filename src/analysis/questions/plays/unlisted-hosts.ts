@@ -7,6 +7,7 @@ import { controllerNames } from '../../../base/text/ansible-names.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Tag } from '../../../inventory/model/inventory.js';
 import { tagGroup, variableName } from '../../../inventory/model/safe-name.js';
+import { indexTagsByGroup } from '../../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { foldValue } from '../../../ansible/layers/fold.js';
 import { listSharedLayers } from '../../../ansible/layers/host-layers.js';
@@ -92,8 +93,7 @@ function listAdded(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
 ): readonly Unlisted[] {
-  const { tags, ansible } = resolved.inventory;
-  const byGroup = new Map([...tags.values()].map((tag) => [tagGroup(tag.name, ansible), tag]));
+  const byGroup = indexTagsByGroup(resolved.inventory);
   const adds = (text: string): boolean => text.includes('add_host');
   return listDistinctScopes(project).flatMap((scope) =>
     listTasks(project, scope, adds).flatMap((task) => {

@@ -3,7 +3,8 @@ import { oncePerObject } from '../../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { asWord, nearestName, writeName } from '../../../formats/yaml/advice.js';
 import type { Inventory, Tag } from '../../model/inventory.js';
-import { constructedGroup, serviceGroup, tagGroup } from '../../model/safe-name.js';
+import { constructedGroup, serviceGroup } from '../../model/safe-name.js';
+import { indexTagsByGroup } from '../../model/tag-groups.js';
 import { adviseOnLostHost } from '../named-hosts.js';
 import type { Term } from './terms.js';
 
@@ -22,7 +23,7 @@ export function reportUnknownTerm(tag: Tag, term: Term, context: NameContext): D
   const { value: name, sign, span } = term;
   const { inventory, names, hasSources } = context;
   const message = `unknown tag or host \`${name}\` in \`match\` of tag \`${tag.name}\``;
-  const tagOfGroup = indexTagGroups(inventory).get(name);
+  const tagOfGroup = indexTagsByGroup(inventory).get(name)?.name;
   if (tagOfGroup !== undefined)
     return diagnostic('check/listed-host', span, message, {
       help: writeName(name, tagOfGroup, { style: asWord, suffix: ', the name of the tag' }),
@@ -42,11 +43,6 @@ export function reportUnknownTerm(tag: Tag, term: Term, context: NameContext): D
       'correct the name, or define it below the top-level `tags` or `hosts`',
   });
 }
-
-const indexTagGroups = /* @__PURE__ */ oncePerObject(
-  ({ tags, ansible }: Inventory) =>
-    new Map([...tags.keys()].map((name) => [tagGroup(name, ansible), name])),
-);
 
 /** Says which group the name stands for, if that group belongs to no tag. */
 function describeOtherGroup(name: string, inventory: Inventory): string | undefined {

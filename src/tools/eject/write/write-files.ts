@@ -107,11 +107,15 @@ function groupFile(context: Context, layout: Layout, group: string): EjectedFile
 function groupFields(context: Context, writer: VariableWriter, group: string): OutputField[] {
   const { typed, placement, definitions, comments } = context;
   const placed = placement.groups.get(group);
+  const sameAs = typed.groups.get(group)?.sameAs;
   const variables = [...(typed.groups.get(group)?.settings.keys() ?? [])].flatMap(
     (name): OutputVariable[] => {
       const entry = placed?.get(name);
       if (entry === undefined) return [];
-      const remarks = describeValue(context, name, entry);
+      const remarks =
+        sameAs === undefined
+          ? describeValue(context, name, entry)
+          : [`# Only for hosts that a play adds. The others get it from the group ${sameAs}.`];
       const sources = context.listHiddenSources(name, undefined);
       return [{ name, value: entry.value, span: entry.setting.written?.span, sources, remarks }];
     },
