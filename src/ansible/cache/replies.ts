@@ -8,18 +8,27 @@ import type { ReplyStore } from '../ordinary/reply-store.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { build } from './build.js';
-import { planCache } from './cache.js';
+import { cacheFolder, planCache } from './cache.js';
 import { isUsableFolder, nodeDisk, type Disk, type FileInFolder } from './disk.js';
-import { entriesIn, entryFile, maxReplyBytes, tidyFolder } from './tidy.js';
+import { mayStoreUnasked } from './may-store-unasked.js';
+import { clearFolder, entriesIn, entryFile, maxReplyBytes, tidyFolder } from './tidy.js';
 
 const maxAgeMilliseconds = 7 * 24 * 60 * 60 * 1000;
 
 export function replyFolder(cache: string): string {
-  return join(cache, 'ansible');
+  return join(cache, 'replies');
+}
+
+/** The replies in the folder `ansible` were stored without `mayStoreUnasked`, and may have the plain text of encrypted files. */
+export function removeUncheckedReplies(system: System, disk: Disk): void {
+  const cache = cacheFolder(system);
+  if (cache !== undefined && isUsableFolder(disk, join(cache, 'ansible')))
+    clearFolder(disk, join(cache, 'ansible'));
 }
 
 /** Undefined if the cache is off. */
 export function openReplies(system: System, disk: Disk = nodeDisk): ReplyStore | undefined {
+  removeUncheckedReplies(system, disk);
   const cache = planCache(system, undefined)?.folder;
   if (cache === undefined) return undefined;
   const folder = replyFolder(cache);
@@ -32,6 +41,7 @@ export function openReplies(system: System, disk: Disk = nodeDisk): ReplyStore |
       const text = entry?.slice(entry.indexOf('\n') + 1) ?? '';
       return entry?.startsWith(`${digest(key + text)}\n`) === true ? text : undefined;
     },
+    accepts: (provenance) => mayStoreUnasked(system, provenance),
     write(key, text) {
       const bytes = Buffer.from(`${digest(key + text)}\n${text}`);
       if (bytes.length > maxReplyBytes / 4 || !prepare(system, disk, cache)) return;

@@ -16,8 +16,8 @@ import { isWithin } from '../../base/source/relative-path.js';
 export interface Inputs {
   /** Covers the files, the settings and the request, except its host and passwords. */
   readonly digest: string;
-  /** The files and folders among them that exist. */
-  readonly paths: readonly string[];
+  /** The files whose content can reach the reply, with their links resolved. */
+  readonly readFiles: readonly string[];
 }
 
 /** Undefined if an input cannot be read, or can be read only once, like a pipe. */
@@ -44,10 +44,13 @@ export function digestInputs(files: Files, request: OrdinaryRequest): Inputs | u
     variables,
     entries,
   ];
-  const existing = paths.filter((path) => system.kindOf(path) !== undefined);
+  // In a folder, Ansible skips hidden files, such as those of an editor.
+  const isSkipped = (path: string): boolean =>
+    basename(path).startsWith('.') && !sources.includes(path);
+  const readFiles = paths.filter((path) => system.kindOf(path) === 'file' && !isSkipped(path));
   return {
     digest: machine.machine().sha256(JSON.stringify(all)),
-    paths: config.file ? [...existing, config.file.path] : existing,
+    readFiles: readFiles.map((path) => system.realPath(path)),
   };
 }
 

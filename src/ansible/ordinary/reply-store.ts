@@ -6,6 +6,12 @@ export interface ReplyStore {
   /** This machine, without the files that an analysis remembers. */
   readonly system: System;
   read(key: string): string | undefined;
+  /** Whether a reply may be written: `mayStoreUnasked`, which explains the fields. */
+  accepts(provenance: {
+    readonly files: readonly string[];
+    readonly hasSecrets: boolean;
+    readonly isVolatile: boolean;
+  }): boolean;
   write(key: string, text: string): void;
 }
 

@@ -2,18 +2,12 @@
  * Saves starting Ansible if it has answered about the same inputs: for the other side of a `diff`, or for an earlier
  * command. Only the driver's reply is reused. All our own checks run again on it.
  */
-import { dirname } from 'node:path';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
-import { mayBeIgnored } from '../../base/git/may-be-ignored.js';
-import type { System } from '../../base/platform/system.js';
 import { openFiles, type Files } from '../files/files.js';
 import { askAnsible, type AnsibleAnswer, type Reply, type OrdinaryRequest } from './ask-ansible.js';
 import { digestInputs, digestInstallation, type Inputs } from './digest-inputs.js';
 import { openReplyStore, type ReplyStore } from './reply-store.js';
-import { isWithin } from '../../base/source/relative-path.js';
-import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { workTreeOf } from '../../base/git/work-tree.js';
 
 type Asked = Promise<Outcome<AnsibleAnswer>>;
 
@@ -50,7 +44,7 @@ async function askUnlessStored(files: Files, request: OrdinaryRequest, inputs: I
   }
   const answer = await askAnsible(files, request, { spareSeconds });
   const { reply } = answer.value;
-  if (reply !== undefined && (await mayStore(store, files, request, inputs))) {
+  if (reply !== undefined && mayStore(store, files, request, inputs)) {
     const { spare, hosts } = reply.result;
     const servesOthers = spare !== undefined || hosts.every(([, json]) => json !== null);
     store.write(keyOf(servesOthers ? '' : host), JSON.stringify(reply));
@@ -75,33 +69,19 @@ function narrow(reply: Reply, host: string): Reply | undefined {
   return { ...reply, result };
 }
 
-/** What its owner keeps from Git or from other users must not be copied elsewhere. */
-async function mayStore(
-  { system }: ReplyStore,
+function mayStore(
+  store: ReplyStore,
   files: Files,
   request: OrdinaryRequest,
-  { digest, paths }: Inputs,
-): Promise<boolean> {
-  if (Object.values(request.standIns ?? {}).some(({ values }) => values !== undefined))
-    return false;
-  if (hasPrivate(system, paths)) return false;
-  if (await mayBeIgnored(system, paths)) return false;
+  { digest, readFiles }: Inputs,
+): boolean {
+  const hasSecrets = Object.values(request.standIns ?? {}).some(
+    ({ values }) => values !== undefined,
+  );
+  if (!store.accepts({ files: readFiles, hasSecrets, isVolatile: false })) return false;
   if (files.revision !== undefined) return true;
   // A file may have changed while Ansible was reading.
-  const now = openFiles(system);
+  const now = openFiles(store.system);
   const config = files.config().file?.path;
   return digestInputs(now.withConfig(config), request)?.digest === digest;
-}
-
-/** Whether only its owner can read one of the paths, or a folder of the project that holds one. */
-function hasPrivate(system: System, paths: readonly string[]): boolean {
-  const root = workTreeOf(system, system.cwd) ?? system.cwd;
-  const folders = new Set(paths.map((path) => dirname(system.realPath(path))));
-  const parents = [...folders]
-    .flatMap(pathAndParents)
-    .filter((path) => path !== root && isWithin(root, path));
-  const machine = system.machine();
-  return [...paths, ...new Set(parents)].some(
-    (path) => ((machine.modeOf(path) ?? 0o044) & 0o044) === 0,
-  );
 }

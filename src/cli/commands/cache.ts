@@ -23,7 +23,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { formatFlag, printsByFormat } from '../flags.js';
 import { escapeControls, escapeJson } from '../../base/text/terminal.js';
 import { counted } from '../../base/text/counted.js';
-import { listReplies, replyFolder } from '../../ansible/cache/replies.js';
+import { listReplies, removeUncheckedReplies, replyFolder } from '../../ansible/cache/replies.js';
 
 export const cacheCommand = defineCommand({
   name: 'cache',
@@ -71,6 +71,7 @@ function runCache(
       stdout: '',
       stderr: 'inventory-script: cannot locate the cache folder: HOME is not set\n',
     };
+  removeUncheckedReplies(system, disk);
   const files = listCacheFiles(disk, folder, located?.value);
   if (action === 'clear') {
     const snapshots = findLiveFolder(system, located?.value);

@@ -28,7 +28,7 @@ const create = (more: Files = {}) =>
 type Project = ReturnType<typeof create>;
 
 function listEntries({ cache }: Project): readonly string[] {
-  const folder = join(cache, 'ansible');
+  const folder = join(cache, 'replies');
   return existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
 }
 
@@ -102,6 +102,8 @@ describe("Ansible's reply", () => {
       { '.gitignore': 'own\n', own: 'a: 1\n', 'host_vars/web2.yml': { linkTo: '../own' } },
       '',
     ],
+    ['a file of git-crypt', { '.gitattributes': 'web.yml filter=git-crypt\n' }, ''],
+    ['a file of transcrypt', { 'group_vars/.gitattributes': '* filter=crypt\n' }, ''],
     ['a private file', {}, '', 'group_vars/web.yml'],
     ['a private folder', {}, '', 'group_vars'],
     ['a private folder around a source', { 'own/hosts': 'web1\n' }, ' -i own/hosts', 'own'],
@@ -113,6 +115,33 @@ describe("Ansible's reply", () => {
       expect((await project.run(question + flags)).starts).to.equal(1);
       expect(listEntries(project)).to.deep.equal([]);
     });
+
+  const additions: readonly (readonly [string, Files, number])[] = [
+    ['a file that Git does not track', { 'host_vars/web2.yml': 'a: 1\n' }, 0],
+    ['an edit of a tracked file', { 'group_vars/web.yml': 'size: 3\n' }, 1],
+    ['the swap file of an editor', { 'group_vars/.web.yml.swp': '' }, 1],
+    [
+      'a filter for other files',
+      { '.gitattributes': '* filter=lfs\n*.yml -filter\n*.ini !filter\n' },
+      1,
+    ],
+  ];
+  for (const [title, files, count] of additions)
+    it(`is ${count === 0 ? 'not ' : ''}stored with ${title}`, async () => {
+      const project = create();
+      project.write(files);
+      expect((await project.run(question)).output.exitCode).to.equal(0);
+      expect(listEntries(project)).to.have.length(count);
+    });
+
+  it('is removed if it was stored without a look at the filters', async () => {
+    const project = create({ '.gitattributes': 'web.yml filter=git-crypt\n' });
+    const folder = join(project.cache, 'ansible');
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    writeFileSync(join(folder, 'a.entry'), 'size: 1');
+    await project.run(question);
+    expect(readdirSync(folder)).to.deep.equal([]);
+  });
 
   for (const [versions, starts] of [
     [['3.12'], 0],

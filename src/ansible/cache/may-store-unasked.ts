@@ -1,0 +1,57 @@
+/**
+ * Decides what a cache may hold although nobody has asked for it. What its owner keeps from Git, from the readers of the
+ * repository or from other users must not be copied elsewhere. Ask this when an entry is written, and not when it is read.
+ * Loads late: it starts Git, and only a run that is about to write an entry needs it.
+ */
+import { dirname, join } from 'node:path';
+import { memo } from '../../base/data/memo.js';
+import { runGitNow } from '../../base/git/run-git.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
+import type { System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
+
+/** Where the content of an entry comes from. */
+export interface Provenance {
+  /** The absolute paths of the files that were read, without folders and missing files. */
+  readonly files: readonly string[];
+  /** Whether it has a secret from elsewhere, such as a sensitive export. */
+  readonly hasSecrets: boolean;
+  /** Whether a remote state or a live source may change it. */
+  readonly isVolatile: boolean;
+}
+
+/**
+ * True only if Git tracks each file, none has a `filter` attribute, as git-crypt and transcrypt set, and others may read
+ * them all. A link counts as its target. If Git cannot answer, nothing may be stored.
+ */
+export function mayStoreUnasked(system: System, provenance: Provenance): boolean {
+  if (provenance.hasSecrets || provenance.isVolatile) return false;
+  const project = workTreeOf(system, system.realPath(system.cwd));
+  const machine = system.machine();
+  const trees = new Map<string, string | undefined>();
+  const listings = new Map<string, ReadonlySet<string>>();
+  const verdicts = new Map<string, boolean>();
+  const treeAround = (path: string): string | undefined =>
+    memo(trees, dirname(path), (folder) => workTreeOf(system, folder));
+  const isReadable = (path: string): boolean =>
+    memo(verdicts, path, () => ((machine.modeOf(path) ?? 0) & 0o004) !== 0);
+  const isShared = (path: string): boolean => {
+    const tree = treeAround(path);
+    if (tree === undefined) return false;
+    // The top folder does not count, because many people close their whole project.
+    const inTree = pathAndParents(path).filter((each) => each !== tree && isWithin(tree, each));
+    if (!inTree.every(isReadable)) return false;
+    if (!memo(listings, tree, () => listUnfiltered(system, tree)).has(path)) return false;
+    // A repository inside another one must be its submodule.
+    return tree === project || treeAround(tree) === undefined || isShared(tree);
+  };
+  return provenance.files.every((path) => isShared(system.realPath(path)));
+}
+
+/** The tracked files and submodules whose attribute `filter` is unspecified or unset. */
+function listUnfiltered(system: System, tree: string): ReadonlySet<string> {
+  const args = ['ls-files', '-z', '--', ':(attr:!filter)', ':(attr:-filter)'];
+  const names = Buffer.from(runGitNow(system, tree, args)).toString();
+  return new Set(names.split('\0').map((name) => join(tree, name)));
+}
