@@ -10,6 +10,7 @@ import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
 import { writeFiles } from '../support/repository.js';
 
 const program = '/usr/local/bin/inventory-script';
+const ignored = 'added /inventory-script to .gitignore\n';
 
 describe('init --link', () => {
   const init = async (files: Record<string, MemoryEntry>, scriptPath = program) => {
@@ -26,12 +27,12 @@ describe('init --link', () => {
     const { exitCode, stdout, stderr, files } = await init(existingFiles);
     expect({ exitCode, stdout, stderr }).to.deep.equal({
       exitCode: 0,
-      stdout: `linked inventory-script to ${program}\n\nnext:\n  ansible-playbook -i inventory-script site.yml\n`,
+      stdout: `linked inventory-script to ${program}\n${ignored}\nnext:\n  ansible-playbook -i inventory-script site.yml\n`,
       stderr: '',
     });
     expect(files.get(link)).to.deep.equal({ linkTo: program });
     expect([...files.keys()].sort()).to.deep.equal(
-      ['/fleet', link, '/fleet/inventory.yaml', program].sort(),
+      ['/fleet', link, '/fleet/.gitignore', '/fleet/inventory.yaml', program].sort(),
     );
   });
 
@@ -41,7 +42,7 @@ describe('init --link', () => {
     expect(stdout)
       .to.match(/^wrote inventory\.yaml\nwrote ansible\.cfg\n/)
       .and.to.include(
-        `linked inventory-script to ${program}\n\nnext:\n  ./inventory.yaml validate\n`,
+        `linked inventory-script to ${program}\n${ignored}\nnext:\n  ./inventory.yaml validate\n`,
       );
     expect(files.get(link)).to.deep.equal({ linkTo: program });
   });
@@ -54,7 +55,6 @@ describe('init --link', () => {
   const obstacles: [what: string, entry: MemoryEntry, description: string][] = [
     ['a file', 'mine', 'is not a link to this program'],
     ['a folder', { folder: true }, 'is a folder'],
-    ['a broken link', { linkTo: '/gone' }, 'links to `/gone`, which does not exist'],
     [
       'a link elsewhere',
       { linkTo: 'inventory.yaml' },
@@ -72,11 +72,11 @@ describe('init --link', () => {
       expect(files.get(link)).to.equal(entry);
     });
 
-  it('does nothing if the link exists', async () => {
+  it('keeps a link that exists', async () => {
     const { exitCode, stdout } = await init({ ...existingFiles, [link]: { linkTo: program } });
     expect({ exitCode, stdout }).to.deep.equal({
       exitCode: 0,
-      stdout: 'inventory-script already links to the program\n',
+      stdout: `inventory-script already links to the program\n${ignored}`,
     });
   });
 });
@@ -88,9 +88,14 @@ describe('init --link in a project with its inventory in a subfolder', () => {
   const other = { '/fleet/other.yaml': typed, '/fleet/hosts.ini': '[web]\nweb1\n' };
 
   for (const [line, more, created, advice] of [
-    ['init --link', config, ['/fleet/inventory-script'], /^$/],
-    ['init --link -i staging', config, ['/fleet/inventory-script'], /^$/],
-    ['init --link staging', {}, ['/fleet/staging/inventory-script'], /^$/],
+    ['init --link', config, ['/fleet/inventory-script', '/fleet/.gitignore'], /^$/],
+    ['init --link -i staging', config, ['/fleet/inventory-script', '/fleet/.gitignore'], /^$/],
+    [
+      'init --link staging',
+      {},
+      ['/fleet/staging/inventory-script', '/fleet/staging/.gitignore'],
+      /^$/,
+    ],
     ['init --link', {}, [], /run `inventory-script init --link staging`/],
     ['init --link -i staging/inventory.yaml', {}, [], /run `inventory-script init --link staging`/],
     [

@@ -1,10 +1,10 @@
 /**
- * `init [DIR]`: creates an inventory, an `ansible.cfg` that makes plays stop if the inventory
- * fails, and a `.gitignore`. It never asks questions or replaces files: existing files are kept
+ * `init [DIR]`: creates an inventory, an `ansible.cfg` unless that would hide the settings of the user
+ * or of the machine, and a `.gitignore`. It never asks questions or replaces files: existing files are kept
  * and reported. If a `.gitignore` already exists next to a new inventory, the lines that it lacks
  * are printed, which does not count as a failure. If ansible-lint is configured, the inventory is
- * added to its `exclude_paths`. The exit code is 0 only if the inventory was created and all
- * settings are in place.
+ * added to its `exclude_paths`. The exit code is 0 only if the inventory was created and an
+ * `ansible.cfg` in its folder lacks no setting.
  */
 import { join, resolve } from 'node:path';
 import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
@@ -23,8 +23,10 @@ import { setUpPlugin } from '../init/set-up-plugin.js';
 import { excludeFromLint } from '../init/exclude-from-lint.js';
 import { defineCommand } from '../arguments/define-command.js';
 import {
+  adviseOnHidden,
   choosePlayFolder,
   chooseSettings,
+  findHiddenConfig,
   warnOfNewConfig,
   warnOfOtherInventory,
 } from '../init/choose-config.js';
@@ -34,8 +36,7 @@ import { joinReports, type Report } from '../init/report.js';
 
 export const initCommand = defineCommand({
   name: 'init',
-  summary:
-    'create a commented inventory.yaml, an ansible.cfg that makes plays stop if the inventory fails, and a .gitignore',
+  summary: 'create a commented inventory.yaml, an ansible.cfg, and a .gitignore',
   operands: {
     DIR: {
       description: 'the folder to write to; defaults to the working directory',
@@ -68,12 +69,16 @@ export const initCommand = defineCommand({
     const plan = link ? planLink(system, folder, file) : 'sample';
     if (typeof plan === 'object') return plan.refusal;
     const init = async (): Promise<TextResult> => {
-      if (plan === 'link') return joinReports(linkProgram(system, folder, scriptPath));
+      if (plan === 'link') return joinReports(await linkProgram(system, folder, scriptPath));
       return await (link
         ? runInitWithLink(system, scriptPath, directory)
         : runInit(system, directory));
     };
-    if (!plugin || system.makeFolder(folder) !== undefined) return await init();
+    if (!plugin || system.makeFolder(folder) !== undefined) {
+      const hidden = plan === 'link' ? undefined : findHiddenConfig(system, folder);
+      const result = await init();
+      return { ...result, stderr: result.stderr + (hidden ? adviseOnHidden(system, hidden) : '') };
+    }
     const existing = findExistingInventories(system, folder);
     const setUp = await setUpPlugin(
       system,
@@ -81,7 +86,7 @@ export const initCommand = defineCommand({
       existing === undefined ? chooseSettings(system, folder) : starterConfig,
     );
     if (existing === undefined) return joinReports(setUp, await init());
-    const linked = link ? [linkProgram(system, folder, scriptPath)] : [];
+    const linked = link ? [await linkProgram(system, folder, scriptPath)] : [];
     return joinReports(setUp, ...linked, adviseOnExisting(system, existing));
   },
 });
@@ -104,7 +109,7 @@ export async function runInitWithLink(
 ): Promise<TextResult> {
   const folder = resolve(system.cwd, directory);
   const start = findExisting(system, folder) ? [] : [await writeStarters(system, directory)];
-  const link = findExisting(system, folder) ? [linkProgram(system, folder, scriptPath)] : [];
+  const link = findExisting(system, folder) ? [await linkProgram(system, folder, scriptPath)] : [];
   return joinReports(...start, ...link);
 }
 
@@ -139,20 +144,17 @@ async function writeStarters(system: System, directory: string): Promise<Report>
       `folder \`${escapeControls(directory)}\` cannot be created: ${failure.detail}`,
     );
   const existing = findExisting(system, folder);
-  const isNewConfig = system.kindOf(join(folder, configName)) === undefined;
-  const configText = isNewConfig ? chooseSettings(system, folder) : starterConfig;
+  const { result: config, isComplete, warnings } = writeConfig(system, folder);
   const inventory =
     existing === undefined
       ? write(system, join(folder, inventoryNames[0]), starterInventory, 0o755)
       : 'kept';
-  const warnings = isNewConfig ? warnOfNewConfig(system, folder) : '';
-  const config = write(system, join(folder, configName), configText, 0o644);
   const ignore = write(system, join(folder, ignoreName), starterIgnore, 0o644);
   const nameOf = (name: string): string => escapeControls(displayName(system, join(folder, name)));
   const inventoryName = nameOf(existing ?? inventoryNames[0]);
   const notes = [
     ...describe(inventoryName, inventory, 'it was not changed'),
-    ...(isConfigComplete(system, folder, config)
+    ...(isComplete
       ? []
       : describe(
           nameOf(configName),
@@ -211,11 +213,21 @@ function describe(name: string, result: StarterResult, advice: string): string[]
   ];
 }
 
-/** True if an existing `ansible.cfg` already contains the setting. */
-function isConfigComplete(system: System, folder: string, result: StarterResult): boolean {
-  if (result !== 'kept') return false;
-  const config = readSettingsFile(system, join(folder, configName));
-  return config.get(settings.INVENTORY_ANY_UNPARSED_IS_FAILED)?.value === true;
+/** Call it before the inventory is written. `isComplete` is true if there is nothing to add to a file in `folder`. */
+function writeConfig(
+  system: System,
+  folder: string,
+): { result: StarterResult; isComplete: boolean; warnings: string } {
+  const path = join(folder, configName);
+  if (findHiddenConfig(system, folder) !== undefined)
+    return { result: 'kept', isComplete: true, warnings: '' };
+  if (system.kindOf(path) !== undefined) {
+    const setting = readSettingsFile(system, path).get(settings.INVENTORY_ANY_UNPARSED_IS_FAILED);
+    return { result: 'kept', isComplete: setting?.value === true, warnings: '' };
+  }
+  const warnings = warnOfNewConfig(system, folder);
+  const result = write(system, path, chooseSettings(system, folder), 0o644);
+  return { result, isComplete: result === 'written', warnings };
 }
 
 /** The lines to add to an existing `.gitignore`, so that states are not committed by accident. */

@@ -1,7 +1,12 @@
 /** Which `ansible.cfg` gets new settings, and what could keep Ansible from using them. */
 import { dirname, join } from 'node:path';
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
-import { isWorldWritable, readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import {
+  isWorldWritable,
+  readAnsibleConfig,
+  readSettingsFile,
+} from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -36,22 +41,41 @@ export function chooseConfig(system: System, folder: string): string {
   return file !== undefined && system.kindOf(file) !== undefined ? file : join(folder, configName);
 }
 
-/** The warnings for a new `ansible.cfg` in `folder`. Call it before the file is written. */
+/** Settings of the user or of the machine. Ansible reads only one file, so a new `ansible.cfg` would hide them. */
+export interface HiddenConfig {
+  readonly path: string;
+  /** The names of the settings. Their values may be secret. */
+  readonly keys: readonly string[];
+}
+
+/** Undefined if `folder` has an `ansible.cfg`, or if a new one would hide no setting. */
+export function findHiddenConfig(system: System, folder: string): HiddenConfig | undefined {
+  const own = join(folder, configName);
+  if (system.kindOf(own) !== undefined || chooseConfig(system, folder) !== own) return undefined;
+  const path = readAnsibleConfig(overlay(system, { cwd: folder })).file?.path;
+  const keys = path === undefined ? [] : listKeys(system, path);
+  return path === undefined || keys.length === 0 ? undefined : { path, keys };
+}
+
+/** Says why no `ansible.cfg` is written, with the lines of `[inventory]` that the hidden file lacks; '' if there are none. */
+export function adviseOnHidden(
+  system: System,
+  { path, keys }: HiddenConfig,
+  pluginLines: readonly string[] = [],
+): string {
+  const isSet = readSettingsFile(system, path).get(settings.INVENTORY_ANY_UNPARSED_IS_FAILED);
+  const lines = [...(isSet ? [] : ['any_unparsed_is_failed = true']), ...pluginLines];
+  if (lines.length === 0) return '';
+  const cause = `wrote no \`${configName}\`, because it would hide \`${path}\`, which sets ${keys.join(', ')}`;
+  return `inventory-script: ${escapeControls(cause)}; add to the section \`[inventory]\` of that file:\n${lines.map((line) => `  ${line}\n`).join('')}`;
+}
+
+/** The warning for a new `ansible.cfg` in `folder`, if a folder above has one. Call it before the file is written. */
 export function warnOfNewConfig(system: System, folder: string): string {
   const show = (path: string): string => escapeControls(displayName(system, path));
-  const name = show(join(folder, configName));
-  const current = readAnsibleConfig(overlay(system, { cwd: folder })).file?.path;
-  const keys = current === undefined ? [] : listKeys(system, current);
   const above = findNearestConfig(system, folder);
-  const warnings = [
-    current !== undefined &&
-      keys.length > 0 &&
-      chooseConfig(system, folder) === join(folder, configName) &&
-      `Ansible reads only one file of settings, so \`${name}\` hides \`${escapeControls(current)}\`, which sets ${escapeControls(keys.join(', '))}; copy the settings that you need into \`${name}\``,
-    above !== undefined &&
-      `plays that run in \`${show(dirname(above))}\` read \`${show(above)}\` instead of \`${name}\``,
-  ];
-  return warnings.map((text) => (text ? `inventory-script: warning: ${text}\n` : '')).join('');
+  if (above === undefined) return '';
+  return `inventory-script: warning: plays that run in \`${show(dirname(above))}\` read \`${show(above)}\` instead of \`${show(join(folder, configName))}\`\n`;
 }
 
 /** The warning for a new inventory at `path`, if the settings in its folder name another. */

@@ -19,7 +19,14 @@ import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { runInstall } from '../commands/collection.js';
 import type { TextResult } from '../terminal/output.js';
-import { chooseConfig, warnOfNewConfig, explainIgnored } from './choose-config.js';
+import {
+  adviseOnHidden,
+  chooseConfig,
+  findHiddenConfig,
+  warnOfNewConfig,
+  explainIgnored,
+  type HiddenConfig,
+} from './choose-config.js';
 
 const enablingLine = `enable_plugins = ${pluginName}, host_list, script, auto, yaml, ini, toml`;
 
@@ -29,6 +36,8 @@ export async function setUpPlugin(
   folder: string,
   base: string,
 ): Promise<TextResult> {
+  const hidden = findHiddenConfig(system, folder);
+  if (hidden !== undefined) return installWithoutSettings(system, folder, hidden);
   const path = chooseConfig(system, folder);
   const name = escapeControls(displayName(system, path));
   const isNew = system.kindOf(path) === undefined;
@@ -45,6 +54,22 @@ export async function setUpPlugin(
     exitCode: problem === undefined ? installed.exitCode : 1,
     stdout: (written.ok ? written.value : '') + installed.stdout,
     stderr: `${problem ? `inventory-script: ${problem}\n` : warnings}${installed.stderr}`,
+  };
+}
+
+/** Fails unless the settings that stay in effect already enable the plugin. */
+function installWithoutSettings(system: System, folder: string, hidden: HiddenConfig): TextResult {
+  const config = readAnsibleConfig(overlay(system, { cwd: folder }));
+  const installed = runInstall(system, config, { keepsNewer: true });
+  const isEnabled = enablesPlugin(config);
+  const listed = config.get(settings.INVENTORY_ENABLED)?.value;
+  const line = listed
+    ? `enable_plugins = ${escapeControls([pluginName, ...listed].join(', '))}`
+    : enablingLine;
+  return {
+    exitCode: isEnabled ? installed.exitCode : 1,
+    stdout: installed.stdout,
+    stderr: adviseOnHidden(system, hidden, isEnabled ? [] : [line]) + installed.stderr,
   };
 }
 

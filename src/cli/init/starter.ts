@@ -87,7 +87,7 @@ hosts:
 `;
 
 export const starterConfig = `[inventory]
-# Stop if the inventory fails. By default, Ansible only prints a warning and continues without hosts.
+# Stop if inventory-script cannot be started. By default, Ansible only warns and continues without hosts.
 any_unparsed_is_failed = true
 `;
 

@@ -56,13 +56,13 @@ function inspectUnparsed(config: AnsibleConfig): CheckResult {
   if (setting?.value === true)
     return ok(
       'ansible-settings',
-      `plays stop if the inventory fails (\`any_unparsed_is_failed\`, set in \`${setting.origin}\`)`,
+      `plays stop if Ansible cannot start or read an inventory (\`any_unparsed_is_failed\`, set in \`${setting.origin}\`)`,
     );
   return {
     subject: 'ansible-settings',
     level: 'warning',
     message:
-      '`any_unparsed_is_failed` is not set: if the inventory fails, Ansible continues without hosts and exits with code 0',
+      '`any_unparsed_is_failed` is not set: if Ansible cannot start or read an inventory, it continues without those hosts and exits with code 0',
     remedy:
       'add the line `any_unparsed_is_failed = true` to the section `[inventory]` of ansible.cfg',
   };

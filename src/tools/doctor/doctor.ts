@@ -2,7 +2,7 @@
  * Finds problems with how Ansible uses an inventory, and returns them with their fixes in the order
  * of `subjects`. Reads files, but does not change anything.
  */
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { cacheFolder, planCache } from '../../ansible/cache/cache.js';
 import type { Disk } from '../../ansible/cache/disk.js';
 import { validatePath, type Resolution } from '../../inventory/pipeline.js';
@@ -14,6 +14,7 @@ import { inspectAnsible } from './ansible-settings.js';
 import { ok, subjects, type CheckResult } from './finding.js';
 import { inspectInventoryFolders } from './inventory-folder.js';
 import { inspectOwnState } from './own-state.js';
+import { inspectProgramLink } from './program-link.js';
 import { inspectFile } from './source-file.js';
 import { inspectSources } from './shared-hosts.js';
 import { inspectUpstreams } from './upstream-states.js';
@@ -68,6 +69,10 @@ export async function examine(
           } as const,
           ...inspectInventoryFolders(system, findNamedFolder(system, request.named), undefined),
         ]),
+    // A link in the working directory serves the inventory that `ansible.cfg` names, wherever that is.
+    ...('path' in inventory && dirname(inventory.path) === system.cwd
+      ? []
+      : await inspectProgramLink(system, system.cwd)),
     ...examineMachine(system, request),
   ];
   return bySubject(findings);
@@ -131,6 +136,7 @@ export async function examineInventory(
           namedFolder,
           playbookFolder: settings.playbookFolder,
         })),
+    ...(await inspectProgramLink(system, dirname(path))),
     ...inspectInventoryFolders(system, namedFolder, loaded),
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
     ...inspectVarsFiles(system, settings, inPlay),

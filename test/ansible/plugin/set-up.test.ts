@@ -11,6 +11,7 @@ const core = 'ansible_collections/inventory_script/core';
 const plugin = `${core}/plugins/inventory/inventory.py`;
 const inventory = 'plugin: inventory-script\nhosts: [{name: gena}]\n';
 const enabling = `enable_plugins = ${enabledPlugins.join(', ')}`;
+const stops = 'any_unparsed_is_failed = true';
 const enabled = `[inventory]\n${enabling}\n`;
 
 describe('collection install', () => {
@@ -115,7 +116,6 @@ describe('init --plugin', () => {
     expect(findings.filter(({ subject }) => subject === 'plugin')).to.have.length(3);
   });
 
-  const stops = 'any_unparsed_is_failed = true';
   for (const [before, after] of [
     ['[defaults]\nforks = 9', `[defaults]\nforks = 9\n\n[inventory]\n${enabling}\n${stops}\n`],
     [`[inventory]\r\n  ${stops}\r\n`, `[inventory]\r\n  ${enabling}\r\n  ${stops}\r\n`],
@@ -206,12 +206,19 @@ describe('init --plugin in an existing project', () => {
       expect(readFileSync(join(folder, config), 'utf8')).to.include(enabling);
     });
 
-  for (const line of ['init', 'init --plugin'])
-    it(`names the settings that \`${line}\` hides, without their values`, async () => {
-      const folder = writeFolder({ 'home/.ansible.cfg': '[defaults]\n#a = 1\nremote_user = me\n' });
+  for (const [line, code, lines] of [
+    ['init', 0, [stops]],
+    ['init --plugin', 1, [stops, enabling]],
+  ] as const)
+    it(`hides no settings of the user with \`${line}\`, and prints the lines to add`, async () => {
+      const own = '[defaults]\n#a = 1\nremote_user = me\n';
+      const folder = writeFolder({ 'home/.ansible.cfg': own });
       const { exitCode, stderr } = await runIn(folder, line);
-      expect(exitCode).to.equal(0);
-      expect(stderr).to.match(/^[^\n]*hides `\S+home\/.ansible.cfg`, which sets remote_user;.*\n$/);
+      const [cause, ...advice] = stderr.trim().split(/\n */);
+      expect(cause).to.match(/would hide `\S+home\/.ansible.cfg`, which sets remote_user;/);
+      expect([exitCode, advice]).to.deep.equal([code, lines]);
+      expect(readdirSync(folder)).to.include('inventory.yaml').and.not.include('ansible.cfg');
+      expect(readFileSync(join(folder, 'home/.ansible.cfg'), 'utf8')).to.equal(own);
     });
 
   it('reports that Ansible ignores a world-writable folder', async () => {
