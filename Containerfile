@@ -11,6 +11,6 @@ ADD inventory-script-*-linux-${ARCH}.tar.gz /opt/
 RUN ln -s /opt/inventory-script/inventory-script /usr/local/bin/inventory-script \
   && inventory-script collection install /usr/share/ansible/collections
 
-# Without this setting, a job with an invalid inventory succeeds on no hosts.
+# Without this setting, a job whose inventory cannot be started succeeds on no hosts.
 ENV ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED=true
 USER ${RUN_AS}

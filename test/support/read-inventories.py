@@ -16,6 +16,7 @@ from unittest import mock
 import ansible.plugins.loader
 import ansible.template
 from ansible import constants
+from ansible.errors import AnsibleError
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.display import Display
@@ -91,12 +92,18 @@ def describe_inventory(manager: InventoryManager) -> dict[str, Any]:
 def read(request: dict[str, Any]) -> dict[str, Any]:
     messages = io.StringIO()
     Display()._warns.clear()
+    Display()._errors.clear()
     with contextlib.ExitStack() as stack:
         stack.enter_context(contextlib.redirect_stderr(messages))
         stack.enter_context(mock.patch.dict(os.environ, request.get("env", {})))
         for name, value in request.get("settings", {}).items():
             stack.enter_context(mock.patch.object(constants, name, value))
-        manager = InventoryManager(DataLoader(), request["sources"])
+        try:
+            manager = InventoryManager(DataLoader(), request["sources"])
+        except AnsibleError as error:
+            messages.write(f"STOPPED: {error}")
+            manager = InventoryManager(DataLoader(), parse=False)
+            manager.get_host("localhost")
     return {**describe_inventory(manager), "messages": " ".join(messages.getvalue().split())}
 
 

@@ -39,6 +39,7 @@ import {
   type WriteFailure,
 } from './machine-files.js';
 import { secretInput, type SecretInput } from './machine-secrets.js';
+import { describeParent, type ParentProcess } from './parent-process.js';
 import { runNow, type RunNowOptions } from './run-now.js';
 import { holdSignals, type SignalHold } from './signals.js';
 import { refuseUndecodable } from './undecodable.js';
@@ -111,6 +112,8 @@ export interface Machine {
   holdSignals?(): SignalHold;
   /** Runs a program to its end, and returns its standard output, whatever its exit code. */
   runNow?(program: string, args: readonly string[], options: RunNowOptions): Uint8Array;
+  /** The process that has started this one; undefined if the system does not tell. */
+  describeParent?(): ParentProcess | undefined;
 }
 
 /** The machine that this process runs on. */
@@ -146,6 +149,7 @@ export function nodeMachine(): Machine {
     readInput,
     holdSignals,
     runNow,
+    describeParent,
     secrets: secretInput,
     host,
     user: userName(),

@@ -13,7 +13,6 @@ import { answerHost } from './answer-host.js';
 import { answerList } from './answer-list.js';
 import type { HotRequest } from './hot-arguments.js';
 import { loadWithLiveSources } from './load-for-ansible.js';
-import { afterPluginFailure, hasPluginFailed } from './plugin-failure.js';
 
 /** Answers one call by Ansible. `scriptPath` is the path by which the program was started, and `disk` holds the cache. */
 export async function answerAnsible(
@@ -28,17 +27,14 @@ export async function answerAnsible(
   if (!located.ok) return failure(system, [located.error]);
   const path = located.value;
 
-  // 2. Give up if the inventory plugin has just failed on it.
-  if (hasPluginFailed(system, path)) return afterPluginFailure;
-
-  // 3. Load and check it. Live sources whose snapshots are too old are fetched on the way.
+  // 2. Load and check it. Live sources whose snapshots are too old are fetched on the way.
   const includeDisabled = request.includeDisabled ?? includesDisabled(system);
   const call = { system, request, path, disk, includeDisabled };
   const loading = await loadWithLiveSources(call);
   if (!loading.ok) return loading.error;
   const { inventory, fetchWarnings } = loading.value;
 
-  // 4. Resolve the hosts, and print them. The output of `--list` also goes to the cache.
+  // 3. Resolve the hosts, and print them. The output of `--list` also goes to the cache.
   const answer =
     request.kind === 'host'
       ? answerHost(system, request, inventory.loaded)

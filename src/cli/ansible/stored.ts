@@ -8,7 +8,6 @@ import type { Delivery } from '../../ansible/cache/record-entry.js';
 import { includesDisabled } from '../../base/platform/include-disabled.js';
 import type { System } from '../../base/platform/system.js';
 import type { HotRequest } from './hot-arguments.js';
-import { failureVariable } from './plugin-failure.js';
 import { findInventory } from '../../ansible/environments/find-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 
@@ -24,8 +23,6 @@ export function answerFromCache(
 ): CommandResult | undefined {
   const plan = planCache(system, request.cache);
   if (plan?.reads !== true) return undefined;
-  // After a failure of the inventory plugin, `hot.ts` decides whether there may be an answer.
-  if (system.env[failureVariable] !== undefined) return undefined;
   const located = findInventory(system, { file: request.file, scriptPath });
   if (!('path' in located)) return undefined;
 

@@ -30,7 +30,7 @@ const harmlessVariables = [
   // The login.
   /^(?:SSH_(?:CLIENT|CONNECTION|TTY)|XDG_(?:SESSION_\w+|SEAT|VTNR)|(?:WAYLAND_)?DISPLAY|MAIL|MOTD_SHOWN)$/,
   // Our own, and the inventory of the running Ansible, which a source does not see.
-  /^INVENTORY_SCRIPT_(?:CACHE|CACHE_DIR|CALLED_AS|DEBUG|EXECUTABLE|FETCHING|FILE|PLUGIN_FAILED)$/,
+  /^INVENTORY_SCRIPT_(?:CACHE|CACHE_DIR|CALLED_AS|DEBUG|EXECUTABLE|FETCHING|FILE)$/,
   /^ANSIBLE_INVENTORY$/,
 ];
 

@@ -188,8 +188,10 @@ describe('the parts of the program', () => {
       './fetch-environment.cjs',
       './limit-process.cjs',
       './machine.cjs',
+      './stop-ansible.cjs',
       'node:fs',
       'node:path',
+      'node:util',
     ]);
   });
 

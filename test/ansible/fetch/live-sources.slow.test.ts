@@ -219,18 +219,6 @@ describe('a live source', function () {
     expect((await fleet.run('--list')).stderr).to.match(/lost 3 .* in another environment/);
   });
 
-  it('fails at once, without a fetch or a cached output, after the plugin has failed', async () => {
-    const { pool, fleet, list } = createPool();
-    fleet.env.INVENTORY_SCRIPT_CACHE = '1';
-    await list();
-    fleet.env.INVENTORY_SCRIPT_PLUGIN_FAILED = join(fleet.folder, 'other.yaml');
-    expect(await list()).to.deep.equal(['a', 'b']);
-    fleet.env.INVENTORY_SCRIPT_PLUGIN_FAILED = join(fleet.folder, 'inventory.yaml');
-    for (const line of ['--list', '--host a', '--list --no-cache'])
-      expect(await fleet.run(line)).to.include({ exitCode: 1, stdout: '' });
-    expect(pool.fetches).to.equal(1);
-  });
-
   it('is never fetched by other commands, which print the age of the snapshot', async () => {
     const { pool, fleet } = createPool();
     expect((await fleet.run('hosts')).stderr).to.include('refresh pool');

@@ -143,9 +143,7 @@ describe('a live source', function () {
       }
       await ec2.stop();
       expect(await play(plugin, 'staging'), 'from the snapshot').to.equal(staging);
-      expect(await play(plugin, 'staging', '--flush-cache')).to.match(
-        /fetch-failed|has just failed/,
-      );
+      expect(await play(plugin, 'staging', '--flush-cache')).to.match(/fetch-failed/);
       expect(await play(script, 'prod')).to.include('fetch-failed');
     } finally {
       await ec2.stop();

@@ -107,16 +107,15 @@ for (const ansible of versions)
       ).to.have.length(1);
     });
 
-    it('forgets a failure for the tasks, and for `refresh_inventory`', async () => {
+    it('stops the play if `refresh_inventory` fails', async () => {
       const tasks = [
-        { assert: { that: "'a' not in groups.all" } },
-        { shell: `touch up && '${tool}' inventory.yaml --list` },
+        { shell: 'touch down' },
         { meta: 'refresh_inventory' },
-        { assert: { that: "'a' in groups.all" } },
+        { debug: { msg: 'went on' } },
       ];
       const cwd = writeFolder({
         'inventory.yaml*': `${head}hosts: [{name: a}]\n`,
-        'program*': `#!/bin/sh\ntest -e up && exec '${tool}' "$@"\n`,
+        'program*': `#!/bin/sh\ntest ! -e down && exec '${tool}' "$@"\n`,
         'play.json': JSON.stringify([{ hosts: 'localhost', gather_facts: false, tasks }]),
       });
       const env = {
@@ -126,8 +125,8 @@ for (const ansible of versions)
       };
       const args = ['-i', 'inventory.yaml', 'play.json'];
       const { code, stdout, stderr } = await ansible.run('ansible-playbook', args, { cwd, env });
-      expect(code, stdout + stderr).to.equal(0);
-      expect(stdout).to.include('ok=3');
+      expect(code, stdout + stderr).to.equal(1);
+      expect(stdout).to.include('changed: [localhost]').and.not.include('went on');
     });
 
     it('is built and installed by ansible-galaxy, and shown by ansible-doc', async () => {

@@ -101,16 +101,22 @@ const rows: Readonly<Record<string, Row>> = {
     hosts: all,
     prints: misfit,
   },
+  'stops if the program does not fit, and the inventory is no script': {
+    files: { 'a.yaml': shebang + key + body },
+    env: { INVENTORY_SCRIPT_EXECUTABLE: '/bin/true' },
+    hosts: '',
+    prints: /does not fit.*STOPPED/,
+  },
   'does not let the script hide a failure': {
     files: { 'a.yaml*': shebang + key + body },
     env: { INVENTORY_SCRIPT_EXECUTABLE: '/bin/false' },
     hosts: '',
-    prints: /ended with exit code 1.*plugin has just failed/,
+    prints: /ended with exit code 1.*STOPPED/,
   },
   'does not let `auto` try a configuration file again': {
     files: withProgram(`#!/bin/sh\nif mkdir "$0.ran" 2>/dev/null; then exit 3; fi\n${echoing}`),
     hosts: '',
-    prints: /ended with exit code 3.*plugin has just failed/,
+    prints: /ended with exit code 3.*STOPPED/,
   },
   'runs the program of the shebang': {
     files: { 'a.yaml': `#!${tool} --tag=b\n${key}${body}` },
@@ -153,12 +159,12 @@ const rows: Readonly<Record<string, Row>> = {
     hosts: '',
     prints: /ended with exit code 3 and no message/,
   },
-  'says once what to do about a missing program, although the script takes over': {
+  'stops if the program is missing, and says what to do': {
     files: { 'a.yaml*': shebang + key + body },
     env: { INVENTORY_SCRIPT_EXECUTABLE: '/missing/program' },
-    hosts: all,
+    hosts: '',
     prints:
-      /^\[WARNING\]: cannot run `\/missing\/program` \(No such file or directory\); install what is missing, or set INVENTORY_SCRIPT_EXECUTABLE to the path of the program$/,
+      /cannot run `\/missing\/program` \(No such file or directory\); install what is missing, or set INVENTORY_SCRIPT_EXECUTABLE to the path of the program.*STOPPED/,
   },
   'recognizes a program with another format': {
     files: withProgram(`#!/bin/sh\nexec '${tool}' "$1" --list --plugin-format=0\n`),

@@ -10,7 +10,7 @@ import { testRepository } from '../../support/repository.js';
 const inventory = { 'inventory.yaml': 'plugin: inventory-script\nhosts: []\n' };
 const init = (cwd: string) => runInitWithLink(overlay(nodeSystem, { cwd }), tool);
 const remediesIn = async (cwd: string) =>
-  (await findingsIn(cwd, { env: { PATH: process.env.PATH ?? '' } }))
+  (await findingsIn(cwd, { env: { PATH: process.env.PATH ?? '', HOME: '/nowhere' } }))
     .filter(({ subject }) => subject === 'symlink')
     .map(({ level, remedy }) => `${level}: ${remedy}`);
 

@@ -96,6 +96,7 @@ cache_timeout: 600
 import os
 from typing import Any
 
+from ansible import constants
 from ansible.errors import AnsibleParserError
 from ansible.inventory.data import InventoryData
 from ansible.parsing.dataloader import DataLoader
@@ -103,11 +104,11 @@ from ansible.plugins.inventory import BaseInventoryPlugin
 
 from ..plugin_utils.choose_program import choose_program
 from ..plugin_utils.collector import collector
-from ..plugin_utils.failure import last_failure
 from ..plugin_utils.fill import fill_inventory
 from ..plugin_utils.inventory_file import read_plugin_key
-from ..plugin_utils.program import MissingProgram, UnusableProgram, run_program
+from ..plugin_utils.program import UnfitProgram, run_program
 from ..plugin_utils.shebang import PROGRAM, read_shebang, replace_flag
+from ..plugin_utils.stop_ansible import is_own_command, stop_ansible
 
 CONFIG_FILE_KEYS = "plugin", "inventory", "executable", "tags", "services", "cache", "cache_timeout"
 
@@ -122,18 +123,24 @@ class InventoryModule(BaseInventoryPlugin):
         self, inventory: InventoryData, loader: DataLoader, path: str, cache: bool = True
     ) -> None:
         super().parse(inventory, loader, path, cache)
-        last_failure.refuse_repetition(inventory, path)
         try:
             self._read(inventory, loader, path, renew=not cache)
-        except UnusableProgram as problem:
-            # Ansible drops the exception if the script takes over, which cannot see `--flush-cache`.
-            self.display.warning(f"{problem}; {problem.remedy}")
-            if isinstance(problem, MissingProgram) and not cache:
-                last_failure.remember(inventory, path)
-            raise
-        except Exception:
-            last_failure.remember(inventory, path)
-            raise
+        except Exception as problem:
+            if isinstance(problem, UnfitProgram) and self._is_script_next(path):
+                # Ansible drops the exception if the script takes over.
+                self.display.warning(str(problem))
+                raise
+            if is_own_command():
+                raise
+            stop_ansible(inventory, str(problem))
+
+    def _is_script_next(self, path: str) -> bool:
+        """Whether Ansible runs the source as a script after an exception of this plugin."""
+        enabled = [name.rpartition(".")[2] for name in constants.INVENTORY_ENABLED]
+        if "script" not in enabled or not os.access(path, os.X_OK):
+            return False
+        with open(path, "rb") as file:
+            return file.read(2) == b"#!" and read_plugin_key(path) == PROGRAM
 
     def _read(self, inventory: InventoryData, loader: DataLoader, path: str, renew: bool) -> None:
         if read_plugin_key(path) == PROGRAM:

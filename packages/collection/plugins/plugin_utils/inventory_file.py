@@ -8,10 +8,14 @@ from collections.abc import Iterator
 
 import yaml
 
+from .shebang import PROGRAM
+
 PLUGIN_LINE = re.compile(
     rb"""^(?:\xef\xbb\xbf)?["']?plugin["']?[ \t]*:[ \t]+["']?([\w.-]+)["']?(?:[ \t]+#.*)?[ \t\r]*$""",
     re.MULTILINE,
 )
+OUR_SHEBANG = re.compile(rb"#!.*\binventory-script\b")
+CONTENT_LINE = re.compile(rb"^[ \t]*[^#\s]", re.MULTILINE)
 
 
 def read_plugin_key(path: str) -> str | None:
@@ -22,6 +26,9 @@ def read_plugin_key(path: str) -> str | None:
         text = file.read()
     if b"inventory-script" not in text and b"inventory_script" not in text:
         return None
+    if OUR_SHEBANG.match(text) and not CONTENT_LINE.search(text):
+        # A bad merge has taken the key too, and Ansible would read the rest as an empty INI file.
+        return PROGRAM
     try:
         return find_plugin_key(yaml.parse(text, getattr(yaml, "CBaseLoader", yaml.BaseLoader)))
     except yaml.YAMLError:

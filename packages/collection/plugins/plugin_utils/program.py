@@ -22,20 +22,16 @@ EXIT_MISUSE = 2
 EXIT_NOT_FOUND = 127
 
 
-class UnusableProgram(AnsibleParserError):
-    """The program is missing, or does not fit this collection."""
-
-    def __init__(self, cause: str, remedy: str) -> None:
-        super().__init__(cause)
-        self.remedy = remedy
+class UnfitProgram(AnsibleParserError):
+    """The version of the program does not fit this collection."""
 
 
-class MissingProgram(UnusableProgram):
+class MissingProgram(AnsibleParserError):
     def __init__(self, name: str, reason: str) -> None:
         step = f"install {PROGRAM} on the PATH" if name == PROGRAM else "install what is missing"
         super().__init__(
-            f"cannot run `{name}` ({reason})",
-            f"{step}, or set INVENTORY_SCRIPT_EXECUTABLE to the path of the program",
+            f"cannot run `{name}` ({reason});"
+            f" {step}, or set INVENTORY_SCRIPT_EXECUTABLE to the path of the program"
         )
 
 
@@ -61,9 +57,9 @@ def run_program(program: list[str], arguments: list[str], loader: DataLoader) ->
         raise AnsibleParserError(messages or f"`{name}` ended with {ending} and no message")
     if listing is None:
         own = program[-1] if program[0] == "env" else name
-        raise UnusableProgram(
-            f"the version of `{name}` does not fit the collection inventory_script.core",
-            f"update {PROGRAM}, then run `{own} collection install`",
+        raise UnfitProgram(
+            f"the version of `{name}` does not fit the collection inventory_script.core;"
+            f" update {PROGRAM}, then run `{own} collection install`"
         )
     if messages:
         Display().warning(messages)
