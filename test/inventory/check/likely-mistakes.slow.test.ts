@@ -229,7 +229,7 @@ ansible: {groups: {canaries: canary}}
   it('is left out with a warning', async () => {
     const result = await list([{ name: 'a', canary: false }, doubtful]);
     expect(listedHosts(result)).to.deep.equal(['a']);
-    expect(result.stderr).to.match(/^[^\n]*warning: .*`b`; Ansible does not get such a host.*\n$/);
+    expect(result.stderr).to.match(/^[^\n]*warning: .*`b`.*; Ansible does not get such a host.*\n$/);
   });
 
   it('is an error if no host would remain', async () => {
