@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
-import { namesIn } from '../../../src/cli/completion/names.js';
+import { loadNames } from '../../../src/cli/completion/load-names.js';
 import { definitionsAt, linksIn } from '../../../src/lsp/navigate/navigate.js';
 import { createSession, type Session } from '../../../src/lsp/session/session.js';
 import type { System } from '../../../src/base/platform/system.js';
@@ -205,7 +205,7 @@ describe('an inventory that is a link', () => {
 
   it('provides its names for completion', () => {
     const root = linked();
-    const names = namesIn(systemIn(root), join(root, 'links/inventory.yaml'));
+    const names = loadNames(systemIn(root), join(root, 'links/inventory.yaml'));
     expect(names.tags).to.have.members(['base', 'web']);
   });
 

@@ -220,7 +220,7 @@ describe('a state survives', () => {
       ...machine,
       createDurably: (target, text, mode) => {
         const result = machine.createDurably(target, text, mode);
-        if (target.endsWith('.lock')) files.set(target, text.replace('anna@', 'berta@'));
+        if (target.endsWith('.lock')) files.set(target, String(text).replace('anna@', 'berta@'));
         return result;
       },
     };
