@@ -1,6 +1,6 @@
 /**
  * Runs the phases in order (load → host sources → check → resolve) and combines their diagnostics.
- * Only the first two read files. After an error, only the parts that could not be built are
+ * Only the first two read its files. After an error, only the parts that could not be built are
  * skipped, so that one run reports all independent errors. Everything that needs hosts or
  * diagnostics goes through this module. Completion reads its names from the loaded files.
  *
@@ -20,6 +20,8 @@ import { loadWorkspace, startLoading, type LoadOptions, type Workspace } from '.
 import type { FileDefinitions, Inventory } from './model/inventory.js';
 import { layersLackedBy, type LacksLayer } from './resolve/broken-layers.js';
 import { resolveInventory, type ResolvedInventory } from './resolve/resolve.js';
+import type { FindSocketFolder } from './resolve/route-sockets.js';
+import { findSocketFolder } from '../formats/ansible-config/socket-folder.js';
 import { everything, type Selection } from './resolve/select.js';
 import type { System } from '../base/platform/system.js';
 import type { StateRead } from './state/state.js';
@@ -52,6 +54,8 @@ export interface LoadedInventory {
   readonly sound: boolean;
   /** Identifies the hosts that lack a layer because loading or checking found an error. */
   readonly lacksLayer: LacksLayer;
+  /** Reads Ansible's settings, and so is called only for a host with a route. */
+  readonly findSocketFolder: FindSocketFolder;
 }
 
 /**
@@ -100,6 +104,7 @@ interface Definitions {
   readonly sourced: SourcedDefinitions | undefined;
   /** Whether disabled hosts stay. It is a function because it may read the environment, which keeps an output from being cached. */
   readonly keepsDisabled: () => boolean;
+  readonly findSocketFolder: FindSocketFolder;
 }
 
 /** Reads the records of host sources. Their fields can have declared types, so those come first. */
@@ -119,7 +124,13 @@ function readHostSources(
     : undefined;
   const keepsDisabled = (): boolean => includeDisabled ?? includesDisabled(system);
   return {
-    value: { workspace, declarations: declared?.value, sourced: sourced?.value, keepsDisabled },
+    value: {
+      workspace,
+      declarations: declared?.value,
+      sourced: sourced?.value,
+      keepsDisabled,
+      findSocketFolder: (variable) => findSocketFolder(snapshots?.outside ?? system, variable),
+    },
     diagnostics: [loaded, sourced, declared].flatMap((step) => step?.diagnostics ?? []),
   };
 }
@@ -171,6 +182,7 @@ function check({
       exports: exports.value,
       sound: !hasErrors(allDiagnostics),
       lacksLayer: layersLackedBy(documents, allDiagnostics, complete),
+      findSocketFolder: definitions.findSocketFolder,
     },
     diagnostics: finish(allDiagnostics, workspace),
   };
@@ -190,9 +202,10 @@ const noExports: Outcome<readonly OwnExport[]> = { value: [], diagnostics: [] };
  * them with those from loading, and use the value only if neither contains an error.
  */
 export function resolveHosts(
-  { workspace, inventory, declarations, hostSources, sound, lacksLayer }: LoadedInventory,
+  loaded: LoadedInventory,
   selection: Selection,
 ): Outcome<ResolvedInventory> {
+  const { workspace, inventory, declarations, hostSources, sound, lacksLayer } = loaded;
   const { value, diagnostics } = resolveInventory(inventory, {
     selection,
     files: workspace.files,
@@ -206,6 +219,7 @@ export function resolveHosts(
     declared: declarations?.variables.variables ?? [],
     referenceTypeOf: workspace.upstreams?.referenceTypeOf,
     isStatic: workspace.upstreams?.isStatic ?? false,
+    findSocketFolder: loaded.findSocketFolder,
   });
   return { value, diagnostics: finish(diagnostics, workspace) };
 }

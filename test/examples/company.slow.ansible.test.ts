@@ -144,7 +144,7 @@ describe('examples/company', () => {
             expect(lineAt(place), path).to.match(/\S/);
             const isReference =
               /^(?:db_url|database|resolvers|inventory_secret_platform)/.test(path) ||
-              (/^ansible_(?:ssh_common_args|control_path)$/.test(path) &&
+              (/^ansible_(?:ssh_common_args|control_path(?:_dir)?)$/.test(path) &&
                 !inventory.startsWith('network'));
             expect(origins.length > 0, `${host} ${path}`).to.equal(isReference);
             for (const origin of origins)

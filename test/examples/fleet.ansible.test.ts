@@ -84,7 +84,7 @@ for (const ansible of versions)
         const hosts = Object.entries(listed._meta?.hostvars ?? {}).map(([name, variables]) => [
           name,
           Object.fromEntries(
-            Object.entries(variables).filter(([key]) => !/^inventory_|_control_path$/.test(key)),
+            Object.entries(variables).filter(([key]) => !/^inventory_|_control_path/.test(key)),
           ),
         ]);
         expect(Object.fromEntries(hosts)).to.deep.equal(expectedHosts);

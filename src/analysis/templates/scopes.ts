@@ -7,7 +7,7 @@ import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { lazyDict, list, stopAt, type Raw, type Value } from '../../formats/jinja/expressions.js';
 import { anything, decisive } from '../../formats/jinja/template-files.js';
 import { isConnectionVariable } from '../../inventory/model/connection.js';
-import { controlPathVariable, isDerivedPath } from '../../inventory/resolve/control-path.js';
+import { isDerivedPath, isSocketVariable } from '../../inventory/resolve/control-path.js';
 import { isOwnName, isSetOnTop } from '../../ansible/layers/own-names.js';
 import {
   isTemplate,
@@ -216,9 +216,8 @@ function noteReplacements(scope: TemplateScope, name: string, frame: Frame): voi
 
 function findUnset(scope: TemplateScope, name: string, frame: Frame): string | undefined {
   // The path of a socket is for the connection, which Ansible sets up before it fills in the settings that a host lacks.
-  const isForSocket =
-    frame.path[0] === controlPathVariable &&
-    isDerivedPath(scope.variables.get(controlPathVariable));
+  const variable = String(frame.path[0]);
+  const isForSocket = isSocketVariable(variable) && isDerivedPath(scope.variables.get(variable));
   if (isForSocket && isConnectionVariable(name)) return undefined;
   const value = describeUnset(scope, name);
   if (typeof value === 'object') stopAt(unknownBecause(value));

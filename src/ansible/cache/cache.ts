@@ -14,6 +14,7 @@
  * is not recorded: it only affects file names in messages, and a successful run prints none.
  *
  * Live sources add a third: the environment, because it decides whether their snapshots may be used.
+ * Jump hosts add Ansible's folder for ssh sockets, which a hit looks up again.
  *
  * If the key matches and every call still has the same result, a new run would therefore print the
  * same bytes.
@@ -37,6 +38,7 @@ import { cacheFolder } from '../../base/platform/cache-folder.js';
 import type { System } from '../../base/platform/system.js';
 import { shortHash } from '../../base/data/short-hash.js';
 import { parseYesNo } from '../../base/text/parse-yes-no.js';
+import { findSocketFolder } from '../../formats/ansible-config/socket-folder.js';
 import { build } from './build.js';
 import { isUsableFolder, type Disk } from './disk.js';
 import { readEntry, writeEntry, type CacheEntry, type Header, type ListOptions } from './entry.js';
@@ -136,6 +138,7 @@ export function recordList(
     /** When the output becomes too old, whatever the settings say. */
     readonly expiresAt?: number | undefined;
     readonly environments?: Header['environments'];
+    readonly socketFolders?: Header['socketFolders'];
   },
 ): Delivery | undefined {
   const { setting, observations, chunks, environments, expiresAt = Infinity } = run;
@@ -157,6 +160,7 @@ export function recordList(
     enabledBy: setting === 'none' ? 'environment' : 'inventory',
     observations,
     environments,
+    socketFolders: run.socketFolders,
   };
   return recordEntry(disk, entryPath(plan, key), chunks, header);
 }
@@ -242,9 +246,18 @@ function mayBeUsed(
   return isUnexpired(timeout, createdAt, currentTime);
 }
 
-/** Whether the variables of the environment that live sources depend on are the same as when the entry was written. */
-function fitsEnvironment(system: System, { environments = [] }: Header): boolean {
-  return environments.every((each) => each.digest === digestEnvironment(system, each));
+/** Whether the variables of the environment that live sources depend on, and the folders for sockets, are the same as when the entry was written. */
+function fitsEnvironment(
+  system: System,
+  { environments = [], socketFolders = [] }: Header,
+): boolean {
+  return (
+    environments.every((each) => each.digest === digestEnvironment(system, each)) &&
+    socketFolders.every(({ variable, path, room }) => {
+      const current = findSocketFolder(system, variable);
+      return current.path === path && current.room === room;
+    })
+  );
 }
 
 function isUnexpired(timeout: number | null, createdAt: number, currentTime: number): boolean {

@@ -57,7 +57,12 @@ export function findConnectionChanges(
 }
 
 /** A jump uses none of these, wherever they are set. */
-const notForJumps: ReadonlySet<Setting> = new Set(['password', 'key', 'controlPath']);
+const notForJumps: ReadonlySet<Setting> = new Set([
+  'password',
+  'key',
+  'controlPath',
+  'controlPathDir',
+]);
 
 /**
  * The changes on jump hosts that a jump through them does not follow. `listInPlay` gives the hosts with

@@ -1,7 +1,7 @@
 /**
  * Finds an address that two typed inventories reach by different routes, but with one ssh control socket.
- * A play on the second then reuses the open connection to the first. A `proxy_jump` brings a socket of its
- * own, so this concerns jumps in variables such as `ansible_ssh_common_args`.
+ * A play on the second then reuses the open connection to the first. A route in the inventory brings a
+ * socket of its own, so this concerns jumps in `group_vars` and `host_vars`, and sockets that a user chooses.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -57,7 +57,8 @@ export function findSharedSockets(
 
 /** False if every route is a `proxy_jump` with the socket that it brings. */
 function mayShareRoutes({ names, hosts }: ResolvedInventory): boolean {
-  const isForSsh = (name: string): boolean => /^ansible_(?:ssh_\w*args|control_path)$/.test(name);
+  const isForSsh = (name: string): boolean =>
+    /^ansible_(?:ssh_\w*args|control_path(?:_dir)?)$/.test(name);
   return (
     names.some(isForSsh) ||
     hosts.some(
@@ -105,8 +106,8 @@ function report(
         { span: earlier.host.definition.name, message: `\`${earlier.host.name}\` is defined here` },
       ],
       help:
-        later.socket === undefined
-          ? 'write the jump as `proxy_jump` in a transport, or give each inventory its own `ansible_control_path`, such as `"%(directory)s/staging-%%C"`'
+        (later.socket ?? '') === ''
+          ? 'move the jump into the inventory, as `proxy_jump` in a transport, or give each inventory its own `ansible_control_path`, such as `"%(directory)s/staging-%%C"`'
           : 'give each inventory its own path for the socket',
     },
   );

@@ -18,6 +18,11 @@ export function transportLayersOf(host: Host): readonly Layer[] {
   const received = transportVariables(host);
   if (received.length === 0) return [];
   const written = listTransportLayers(host.definition);
+  // A jump in `vars` brings a socket to a host that has no transport.
+  if (written.length === 0) {
+    const derived = new Map(received.map(({ name, value }) => [name, value]));
+    return [toLayer(host, { owner: 'host', name: host.name }, derived)];
+  }
   const values = written.map(() => new Map<string, Node>());
   for (const { name, value } of received) {
     // A value that the program derives may have no place in a layer. It then counts as the highest.

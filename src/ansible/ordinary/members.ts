@@ -106,4 +106,6 @@ const withoutOwnFormat: Omit<ResolveOptions, 'selection' | 'complete'> = {
   declared: [],
   referenceTypeOf: undefined,
   isStatic: false,
+  // These hosts have no transports or `vars`, and so no routes.
+  findSocketFolder: () => ({ path: '', room: 0 }),
 };

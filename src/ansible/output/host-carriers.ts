@@ -29,6 +29,8 @@ export function carriersOf(
   const { hosts, inventory } = resolved;
   const entries = entriesOfHosts(resolved, style, indent);
   const variables = new Set([priority]);
+  // On a group, the socket of a route would lose to `group_vars`.
+  if (inventory.socketFolders?.length) variables.add('ansible_control_path');
   if (inventory.upstreams.length > 0) for (const name of sensitiveNames(hosts)) variables.add(name);
   const names = new Set([...groups.map(({ name }) => name), ...entries.names]);
   const { carriers, ownEntries } = resolved.resolveAll

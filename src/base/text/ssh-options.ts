@@ -67,6 +67,11 @@ export function isRoute({ keyword = '' }: SshOption): boolean {
   return /^Proxy(?:Jump|Command)$/i.test(keyword);
 }
 
+/** Like `isRoute`, for a text that cannot be split into options, such as a template. It may find too many. */
+export function mentionsRoute(text: string): boolean {
+  return /(?:^|[\s"'}])-J|Proxy(?:Jump|Command)/i.test(text);
+}
+
 /** The value of the first option with a keyword, which is the one that ssh takes. */
 export function findOption(options: readonly SshOption[], keyword: string): string | undefined {
   return options.find((option) => option.keyword?.toLowerCase() === keyword.toLowerCase())?.value;

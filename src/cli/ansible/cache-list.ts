@@ -24,6 +24,7 @@ export function cacheList(
     observations: observer?.observations(),
     chunks,
     expiresAt: findExpiry(live),
+    socketFolders: resolved.inventory.socketFolders,
     environments: live.map(({ hostSource: { type, source }, environment }) => ({
       type,
       source: { path: source.path },

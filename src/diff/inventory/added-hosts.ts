@@ -27,7 +27,7 @@ const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_
 const hostKinds = new Set<Layer['kind']>(['host', ...transportKinds, 'host_vars']);
 
 /** An address and a socket belong to one host, and the path of a key file to one folder. */
-const incomparable = /^ansible_(?:(?:ssh_)?host|control_path|ssh_private_key_file)$/;
+const incomparable = /^ansible_(?:(?:ssh_)?host|control_path(?:_dir)?|ssh_private_key_file)$/;
 
 /** What the old side gives a host with certain tags. */
 interface Baseline {

@@ -8,7 +8,8 @@ import type { HostPair } from './match-hosts.js';
 /** A conservative check: it may return false for transports that are in fact equal. */
 export function sameTransport({ old, new: current }: HostPair): boolean {
   const [before, after] = [old.host.definition.transport, current.host.definition.transport];
-  if (before === undefined || after === undefined) return before === after;
+  if (before === undefined || after === undefined)
+    return before === after && sameImplied(old.host, current.host);
   // The path of a key file is relative to the file that declares it, which may be a file with host
   // defaults.
   return (

@@ -11,7 +11,7 @@ import { safeName } from '../../inventory/model/safe-name.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
-import { derivedControlPath } from '../../inventory/resolve/control-path.js';
+import { derivedSocketValue } from '../../inventory/resolve/control-path.js';
 import { ownValues } from '../../inventory/resolve/received-values.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
 import { listTagEntries } from '../../inventory/model/tag-entries.js';
@@ -186,7 +186,7 @@ function setsItself({ host, composed, files }: ResolvedHost, variable: string): 
   const { vars, transport } = host.definition;
   return (
     (vars !== undefined && safeNamesOf(vars).has(variable)) ||
-    (transport !== undefined && variable.startsWith('ansible_')) ||
+    ((transport ?? host.implied) !== undefined && variable.startsWith('ansible_')) ||
     composed.some(({ name }) => name === variable) ||
     (files !== undefined && namesInAnsible(files.names).has(variable))
   );
@@ -250,7 +250,10 @@ function withHostValues(
     const oldValue = valueOf(before, old);
     const newValue = valueOf(after, current);
     // The socket for a jump follows the name and the route, whose changes are reported themselves.
-    if (oldValue === derivedControlPath(old.host) && newValue === derivedControlPath(current.host))
+    if (
+      oldValue === derivedSocketValue(old.host, name) &&
+      newValue === derivedSocketValue(current.host, name)
+    )
       continue;
     const ownDifferences = compareValues(oldValue, newValue, [name]).filter(
       (difference) => !isEquivalent(name, difference),

@@ -84,3 +84,10 @@ export const settings = {
     ini: ['defaults.yaml_valid_extensions'],
   },
 } as const satisfies Record<string, SettingDefinition>;
+
+/** A setting of the connection plugin `ssh`. */
+export const socketFolderSetting = {
+  type: 'string',
+  env: ['ANSIBLE_SSH_CONTROL_PATH_DIR'],
+  ini: ['ssh_connection.control_path_dir'],
+} as const;

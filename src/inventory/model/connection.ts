@@ -19,7 +19,8 @@ export type Setting =
   | 'sshArgs'
   | 'commonArgs'
   | 'extraArgs'
-  | 'controlPath';
+  | 'controlPath'
+  | 'controlPathDir';
 
 /** The variables of each setting, in Ansible's order: the last one that is not null wins. */
 export type PluginVariables = Readonly<Partial<Record<Setting, readonly string[]>>>;
@@ -38,6 +39,7 @@ const ssh = {
   commonArgs: ['ansible_ssh_common_args'],
   extraArgs: ['ansible_ssh_extra_args'],
   controlPath: ['ansible_control_path'],
+  controlPathDir: ['ansible_control_path_dir'],
 } as const satisfies PluginVariables;
 
 const windowsPassword = ['ansible_password', 'ansible_winrm_pass', 'ansible_winrm_password'];

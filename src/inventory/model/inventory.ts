@@ -3,6 +3,7 @@
  * `build.ts` creates them without validation: a field of the wrong type is absent, since `inventory/schema/`
  * has reported it. Nothing here is resolved per host.
  */
+import type { UsedSocketFolder } from '../../formats/ansible-config/socket-folder.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import type { Span, Spanned } from '../../base/source/source.js';
 import type { HostRecord, SourceEntry } from './host-source.js';
@@ -66,8 +67,8 @@ export interface Host {
   readonly definition: HostDefinition;
   /** This host's `ansible_host`, if the definition's address is a range. */
   readonly address: string | undefined;
-  /** The ssh arguments for `proxy_jump: {host: NAME}`, set during resolution. */
-  readonly jump?: Node | undefined;
+  /** The ssh arguments for `proxy_jump: {host: NAME}`, set during resolution. `withoutKeys` lacks the paths of key files, which differ between clones. */
+  readonly jump?: (Node & { readonly withoutKeys?: string | undefined }) | undefined;
   /** Further variables that the transport needs, such as aliases; set during resolution. */
   readonly implied?: readonly { readonly name: string; readonly value: Node }[] | undefined;
 }
@@ -345,6 +346,8 @@ export interface Inventory {
   readonly hosts: readonly Host[];
   /** Set if disabled hosts are left out of `hosts`: all hosts in file order, including those. */
   readonly allHosts?: readonly Host[] | undefined;
+  /** What the sockets of its routes depend on; set during resolution. */
+  readonly socketFolders?: readonly UsedSocketFolder[] | undefined;
   readonly tags: ReadonlyMap<string, Tag>;
   /** Maps each tag with `hosts` to the hosts that it lists: in that order, each once, also disabled ones. */
   readonly listedHosts?: ReadonlyMap<string, readonly string[]> | undefined;

@@ -6,26 +6,24 @@
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isConnectionVariable } from '../model/connection.js';
 import type { Host, Inventory } from '../model/inventory.js';
-import type { Node } from '../../formats/yaml/node.js';
+import { memo } from '../../base/data/memo.js';
+import type { SocketFolder } from '../../formats/ansible-config/socket-folder.js';
 import {
   connectionReader,
   type ReadConnection,
   type WrittenConnection,
 } from './connection-settings.js';
-import { controlPathVariable } from './control-path.js';
 import {
   findWrittenEndpoint,
   reportSharedSockets,
-  separateSocket,
   sharedAddressTester,
-  socketSeparator,
   type Endpoint,
 } from './control-sockets.js';
 import { hostDescriber } from './host-list.js';
 import { warningCollector, type Warn } from './host-warnings.js';
 import { addJumpArguments } from './jump-hosts.js';
 import type { ResolvedHost } from './resolved-host.js';
-import { secretTester } from './secret-arguments.js';
+import { socketPlanner, socketSeparator, type FindSocketFolder } from './route-sockets.js';
 import { hostSelector, type Selection } from './select.js';
 import { tagSetsOf } from './tag-sets.js';
 import {
@@ -44,12 +42,13 @@ interface ConnectOptions {
   readonly names: readonly string[];
   /** True if Ansible does not get the disabled hosts. */
   readonly omitsDisabled: boolean;
+  readonly findSocketFolder: FindSocketFolder;
 }
 
 /** Returns the inventory with complete transports. Only the selected hosts get messages. */
 export function connectHosts(
   inventory: Inventory,
-  { selection, names, omitsDisabled }: ConnectOptions,
+  { selection, names, omitsDisabled, findSocketFolder }: ConnectOptions,
 ): Outcome<Inventory> {
   const { read, warn, diagnostics } = prepare(inventory, selection);
   const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
@@ -68,8 +67,11 @@ export function connectHosts(
   const withJumps = addJumpArguments(withAliases, read, { composed, omitsDisabled }, warn);
   const readEndpoint = (host: Host): Endpoint | undefined =>
     findWrittenEndpoint(host, read(host), composed);
-  const isSecret = secretTester({ ...inventory, hosts: withJumps });
-  const separateUnread = socketSeparator(readEndpoint, isSecret);
+  const folders = new Map<string | undefined, SocketFolder>();
+  const plan = socketPlanner({ ...inventory, hosts: withJumps }, (variable) =>
+    memo(folders, variable, findSocketFolder),
+  );
+  const separateUnread = socketSeparator(readEndpoint, plan);
   const sharing: Endpoint[] = [];
   const unread: Host[] = [];
   const hosts = withJumps.map((host) => {
@@ -79,15 +81,16 @@ export function connectHosts(
       return withSocket(host, socket);
     }
     const endpoint = findWrittenEndpoint(host, readAndCheck(host, read, warn), composed);
-    const socket = endpoint && separateSocket(endpoint, isSecret);
+    const socket = endpoint && plan(endpoint)?.(host, endpoint.get('user'));
     if (endpoint !== undefined && socket === undefined) sharing.push(endpoint);
-    return composed.has(controlPathVariable) ? host : withSocket(host, socket);
+    return withSocket(host, socket);
   });
   const withoutSocket = unread.length === 0 ? [] : [...unread, ...sharing.map(({ host }) => host)];
   const mayShareSocket = sharedAddressTester(withoutSocket);
   const others = unread.filter(mayShareSocket).flatMap((host) => readEndpoint(host) ?? []);
   reportSharedSockets([...sharing, ...others], warn);
-  return { value: { ...inventory, hosts }, diagnostics: diagnostics() };
+  const socketFolders = [...folders].map(([variable, folder]) => ({ variable, ...folder }));
+  return { value: { ...inventory, hosts, socketFolders }, diagnostics: diagnostics() };
 }
 
 /** Reads a connection whose transport has the arguments of its jump, and warns of what is lost. */
@@ -100,11 +103,10 @@ function readAndCheck(host: Host, read: ReadConnection, warn: Warn): WrittenConn
 }
 
 /** Names each field, because a copy with `...` makes large inventories noticeably slower. */
-function withSocket(host: Host, value: Node | undefined): Host {
-  if (value === undefined) return host;
+function withSocket(host: Host, socket: readonly TransportVariable[] | undefined): Host {
+  if (socket === undefined) return host;
   const { name, definition, address, jump, implied } = host;
-  const socket = { name: controlPathVariable, value };
-  return { name, definition, address, jump, implied: implied ? [...implied, socket] : [socket] };
+  return { name, definition, address, jump, implied: implied ? [...implied, ...socket] : socket };
 }
 
 /** Gives the value of the transport to aliases that `compose` has set. */

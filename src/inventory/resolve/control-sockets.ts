@@ -1,24 +1,21 @@
 /**
- * Keeps apart machines that have the same address behind different jump hosts. Ansible names the
- * socket of a shared ssh connection after address, port and user, so the second machine would get
- * the connection to the first. A host with `proxy_jump` gets a socket of its own; for others, and
- * where the inventory chooses the socket, there is a warning.
+ * Finds machines that have the same address behind different jump hosts, but one socket for their shared
+ * ssh connection. A route brings a socket of its own (`route-sockets.ts`), so this concerns sockets that
+ * the inventory chooses.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { identifyPlugin, type Connection } from '../model/connection.js';
 import { findField } from '../model/transport.js';
-import { ownJump } from '../model/jumps.js';
 import type { Host } from '../model/inventory.js';
 import { textOf } from '../model/read.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { findOption, isRoute } from '../../base/text/ssh-options.js';
+import { findOption, isRoute, mentionsRoute } from '../../base/text/ssh-options.js';
 import { publicText, writtenOptions, type WrittenConnection } from './connection-settings.js';
-import { argumentSettings, controlPathFor, type ArgumentSetting } from './control-path.js';
+import { argumentSettings } from './control-path.js';
 import type { Warn } from './host-warnings.js';
-import type { SecretTest } from './secret-arguments.js';
 
 /** The way to a machine, as far as the inventory tells it. */
 interface Route {
@@ -33,12 +30,10 @@ export interface Endpoint {
   readonly host: Host;
   /** Undefined if only a play can tell it. */
   readonly address: string | undefined;
-  /** Undefined if only a play can tell it. */
-  readonly user: string | undefined;
   readonly port: string;
   readonly route: Route;
-  readonly getArguments: (setting: ArgumentSetting) => Node | undefined;
-  /** The path that the inventory chooses, if any. Empty if only a play can read it. */
+  readonly get: Connection<Node>['get'];
+  /** The path that the inventory chooses, if any. */
   readonly socket: string | undefined;
 }
 
@@ -72,13 +67,17 @@ export function findEndpoint(
   return {
     host,
     address: readAddress(host, get('address')),
-    user: publicText(get('user')),
     port: publicText(get('port')) ?? '22',
     // An encrypted argument may have a route too.
     route: args.some(isSensitive) ? { ...route, isRelative: true } : route,
-    getArguments: get,
-    socket: options.find(({ path }) => path)?.path ?? (controlPath && (textOf(controlPath) ?? '')),
+    get,
+    socket: options.find(({ path }) => path)?.path ?? (controlPath && readPath(controlPath)),
   };
+}
+
+/** A value that only a play can read counts as a template. */
+function readPath(value: Node): string {
+  return textOf(value) ?? '{{ }}';
 }
 
 function readAddress({ name }: Host, written: Node | undefined): string | undefined {
@@ -93,7 +92,7 @@ const readSharing = oncePerObject((args: Node) => {
   const options = writtenOptions(args);
   const isTemplate = args.kind === 'string' && holdsTemplate(text);
   // The spaces and quotes in a template would cut an option short, so the whole text counts.
-  const inTemplate = isTemplate && /(?:^|[\s"'}])-J|Proxy(?:Jump|Command)/i.test(text);
+  const inTemplate = isTemplate && mentionsRoute(text);
   const written = options.find(isRoute)?.value;
   const jumps = inTemplate && written !== 'none' ? text : (written ?? 'none');
   const route: Route = { text: jumps, isRelative: isTemplate };
@@ -103,54 +102,6 @@ const readSharing = oncePerObject((args: Node) => {
     master: findOption(options, 'ControlMaster'),
   };
 });
-
-/** `ansible_control_path` for a host with `proxy_jump`, unless the inventory chooses the socket. */
-export function separateSocket(endpoint: Endpoint, isSecret: SecretTest): Node | undefined {
-  return socketNode(endpoint.host, endpoint.user, endpoint, isSecret);
-}
-
-function socketNode(
-  host: Host,
-  user: string | undefined,
-  { route, socket, getArguments }: Pick<Endpoint, 'route' | 'socket' | 'getArguments'>,
-  isSecret: SecretTest,
-): Node | undefined {
-  const jump = ownJump(host.definition);
-  if (jump === undefined || socket !== undefined || route.text === '') return undefined;
-  const { source, start, end } = jump.value;
-  const secretArguments = argumentSettings.filter((setting) => {
-    const args = getArguments(setting);
-    return args !== undefined && isSecret(args);
-  });
-  const value = controlPathFor(host.name, user, secretArguments);
-  return { kind: 'string', value, source, start, end };
-}
-
-/**
- * Like `separateSocket`, for hosts whose variables have no connection setting. It reads the connection
- * only once for all hosts with the same `proxy_jump` and `extra_args`.
- */
-export function socketSeparator(
-  read: (host: Host) => Endpoint | undefined,
-  isSecret: SecretTest,
-): (host: Host) => Node | undefined {
-  const byJump = new Map<unknown, Map<unknown, { readonly sample: Endpoint | undefined }>>();
-  const keyOf = (value: Node | undefined): unknown =>
-    value?.kind === 'string' && !isSensitive(value) ? value.value : value;
-  return (host) => {
-    const { transport } = host.definition;
-    const jump = host.jump ?? ownJump(host.definition)?.value;
-    if (jump === undefined) return undefined;
-    const { sample } = memo(
-      memo(byJump, keyOf(jump), () => new Map()),
-      keyOf(findField(transport, 'extra_args')?.value),
-      () => ({ sample: read(host) }),
-    );
-    return (
-      sample && socketNode(host, publicText(findField(transport, 'user')?.value), sample, isSecret)
-    );
-  };
-}
 
 /**
  * Returns a function that says whether a host may have the address of another, for hosts whose
@@ -177,12 +128,14 @@ export function sharedAddressTester(hosts: readonly Host[]): (host: Host) => boo
 }
 
 /** Equal for endpoints that get the same socket. Undefined if no other is known to get it. */
-export function socketKey({ host, address, port, socket }: Endpoint): string | undefined {
-  const path = socket?.replace(/\{\{ *inventory_hostname *\}\}/g, () => host.name);
+export function socketKey({ host, address, port, socket = '', get }: Endpoint): string | undefined {
+  const folder = get('controlPathDir');
+  const path = (socket === '' ? '%(directory)s' : socket)
+    .replace('%(directory)s', (byDefault) => (folder ? readPath(folder) : byDefault))
+    .replace(/\{\{ *inventory_hostname *\}\}/g, () => host.name);
   // Such a path turns sharing off, or differs by jump host or by a template.
-  if (address === undefined || (path !== undefined && /^(?:none)?$|%j|\{\{/.test(path)))
-    return undefined;
-  return `${address} ${port} ${path ?? ''}`;
+  if (address === undefined || /^none$|%j|\{\{/.test(path)) return undefined;
+  return `${address} ${port} ${path}`;
 }
 
 /** Warns about the hosts of one inventory that share a socket, but not their route. */
@@ -214,6 +167,6 @@ function reportSharing(sharing: readonly Endpoint[], warn: Warn): void {
       related: [
         { span: first.host.definition.name, message: `\`${first.host.name}\` is defined here` },
       ],
-      help: `set \`ansible_control_path: "%(directory)s/{{ inventory_hostname }}-%%r"\` for them${first.socket === undefined ? '' : ', and remove any `ControlPath` from their ssh arguments'}`,
+      help: 'remove `ansible_control_path` and any `ControlPath` in their ssh arguments, so that each route gets its own socket',
     });
 }

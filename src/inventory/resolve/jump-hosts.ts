@@ -105,6 +105,7 @@ export function addJumpArguments(
 /** The arguments for a route, and the unknown or sensitive values that they use. */
 interface Route {
   readonly args: ReturnType<typeof sshArguments>;
+  readonly withoutKeys: string | undefined;
   readonly special: readonly Node[];
   /** A disabled host on the route, if the play must read one of its settings from `hostvars`. */
   readonly disabledHop: Host | undefined;
@@ -130,7 +131,8 @@ function findRoute(
       return forPlay;
     };
   });
-  return { args: sshArguments(hops), special, disabledHop };
+  const withoutKeys = sshArguments(hops.map((hop) => ({ ...hop, keyFile: undefined })))?.text;
+  return { args: sshArguments(hops), withoutKeys, special, disabledHop };
 }
 
 /** A setting of a jump host. Composed variables that could win over it are tried during the play. */
@@ -173,13 +175,17 @@ function literalText(value: Node, setting: Setting): string | undefined {
 }
 
 /** Wraps the arguments in a node with the span of the jump. It is unknown if any part is unknown. */
-function argumentNode({ args, special }: Route, { source, start, end }: Node): Node | undefined {
+function argumentNode(
+  { args, withoutKeys, special }: Route,
+  { source, start, end }: Node,
+): Host['jump'] {
   const unknown = special.find(({ kind }) => kind === 'unknown');
   if (unknown !== undefined) return { ...unknown, source, start, end };
   if (args === undefined) return undefined;
   return {
     kind: !args.isTemplate && mayBecomeTemplate(args.text) ? 'unsafe' : 'string',
     value: args.text,
+    withoutKeys,
     source,
     start,
     end,

@@ -1,12 +1,13 @@
 /**
  * Resolves the tags, merged variables and services of each selected host. Takes a checked inventory
- * and reads no files. All errors on the selected hosts are reported in one run, once per cause.
+ * and reads none of its files. All errors on the selected hosts are reported in one run, once per cause.
  * Hosts with the same tags share everything derived from those tags.
  */
 import { isConnectionVariable, isHttpapi } from '../model/connection.js';
 import { textOf } from '../model/read.js';
 import { withDisabled } from '../model/disabled-hosts.js';
 import { ownJump } from '../model/jumps.js';
+import { findField } from '../model/transport.js';
 import {
   diagnostic,
   hasErrors,
@@ -31,6 +32,7 @@ import { connectHosts, overrideComposedAliases } from './connect-hosts.js';
 import type { Path } from './overlay.js';
 import { variablePath } from './path-text.js';
 import type { ComposedVariable, ResolvedHost, ResolvedInventory } from './resolved-host.js';
+import type { FindSocketFolder } from './route-sockets.js';
 import { checkSelection, hostSelector, type Selection, everything } from './select.js';
 import { assignServices, checkAssignments, type Members } from './services.js';
 import { tagSetsOf, type TagSet } from './tag-sets.js';
@@ -58,6 +60,7 @@ export interface ResolveOptions {
   readonly referenceTypeOf: ReferenceTypeOf | undefined;
   /** True if the states of upstreams were not read. */
   readonly isStatic: boolean;
+  readonly findSocketFolder: FindSocketFolder;
 }
 
 /** Resolves the selected hosts of `inventory`. Disabled hosts are checked like the others, and then left out. */
@@ -92,7 +95,7 @@ function resolveSelected(
   options: ResolveOptions,
   omitsDisabled: boolean,
 ): Outcome<ResolvedInventory> {
-  const { selection, usesMarkers } = options;
+  const { selection, usesMarkers, findSocketFolder } = options;
   const diagnostics: Diagnostic[] = [];
   const collect = <T>(outcome: Outcome<T>): T => {
     pushAll(diagnostics, outcome.diagnostics);
@@ -110,7 +113,7 @@ function resolveSelected(
 
   // 1. Complete the transports, as with the arguments for jump hosts.
   const inventory = needsConnecting(original, names)
-    ? collect(connectHosts(original, { selection, names, omitsDisabled }))
+    ? collect(connectHosts(original, { selection, names, omitsDisabled, findSocketFolder }))
     : original;
 
   // 2. Give each selected host its tags, services and variables. The variables are merged on demand,
@@ -152,18 +155,24 @@ function resolveSelected(
 }
 
 /** Whether any host may have a jump host, `httpapi`, or a transport that meets one of the variables `names`. */
-function needsConnecting({ hosts }: Inventory, names: readonly string[]): boolean {
+function needsConnecting({ hosts, ansible }: Inventory, names: readonly string[]): boolean {
   const ansibleNames = names.filter((name) => name.startsWith('ansible_'));
   const connectionNames = ansibleNames.filter(isConnectionVariable);
-  if (connectionNames.some((name) => name.endsWith('_args'))) return true;
+  const composed = ansible.compose.map(({ name }) => name).filter(isConnectionVariable);
+  if ([...connectionNames, ...composed].some(holdsArguments)) return true;
   return hosts.some(({ definition }) => {
     const { transport } = definition;
     if (transport === undefined) return false;
     const isPlugin = transport.type === 'plugin';
     if ((isPlugin ? ansibleNames : connectionNames).length > 0) return true;
     if (isPlugin && isHttpapi(textOf(transport.connection))) return true;
-    return ownJump(definition) !== undefined;
+    if (isPlugin && transport.options?.entries.some(({ key }) => holdsArguments(key))) return true;
+    return (ownJump(definition) ?? findField(transport, 'extra_args')) !== undefined;
   });
+}
+
+function holdsArguments(variable: string): boolean {
+  return variable.endsWith('_args');
 }
 
 /** The selected hosts that have one tag set. */

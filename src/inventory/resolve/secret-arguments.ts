@@ -1,5 +1,5 @@
 /**
- * Finds the arguments for ssh that may have a secret in a play, before the variables are merged. It goes by
+ * Finds the arguments for ssh that may have a secret, or a route, in a play, before the variables are merged. It goes by
  * the words in templates, for all hosts at once, and so may find too many. It does not see `group_vars`.
  *
  *     vars: {gate: !vault …, route: "admin@{{ gate }}"}
@@ -13,22 +13,29 @@ import type { Inventory } from '../model/inventory.js';
 import { variableName } from '../model/safe-name.js';
 import { transportVariables } from './transport.js';
 
-export type SecretTest = (value: Node) => boolean;
+type ValueTest = (value: Node) => boolean;
 
-export function secretTester(inventory: Inventory): SecretTest {
-  const secretNames = once(() => findSecretNames(inventory));
+export function secretTester(inventory: Inventory): ValueTest {
+  return reachTester(inventory, holdsRedacted);
+}
+
+/** Returns a test that a value passes if it `holds` something, or if its templates lead to a value that does. */
+export function reachTester(inventory: Inventory, holds: ValueTest): ValueTest {
+  const holders = once(() => findHolders(inventory, holds));
   return oncePerObject(
-    (value: Node) =>
-      holdsRedacted(value) || listWords(value).some((word) => secretNames().has(word)),
+    (value: Node) => holds(value) || listWords(value).some((word) => holders().has(word)),
   );
 }
 
-/** The variables that hold a secret on some host, or whose templates lead to one. */
-function findSecretNames({ vars, tags, hosts, ansible }: Inventory): ReadonlySet<string> {
-  const secretNames = new Set<string>();
+/** The variables that pass such a test on some host. */
+function findHolders(
+  { vars, tags, hosts, ansible }: Inventory,
+  holds: ValueTest,
+): ReadonlySet<string> {
+  const holders = new Set<string>();
   const readersOf = new Map<string, Set<string>>();
   const add = (name: string, value: Node): void => {
-    if (holdsRedacted(value)) secretNames.add(name);
+    if (holds(value)) holders.add(name);
     for (const word of listWords(value)) memo(readersOf, word, () => new Set<string>()).add(name);
   };
   const layers = new Set([
@@ -41,9 +48,8 @@ function findSecretNames({ vars, tags, hosts, ansible }: Inventory): ReadonlySet
   for (const host of hosts)
     for (const { name, value } of transportVariables(host)) add(name, value);
   // Iterating over a set includes the names that are added meanwhile.
-  for (const name of secretNames)
-    for (const reader of readersOf.get(name) ?? []) secretNames.add(reader);
-  return secretNames;
+  for (const name of holders) for (const reader of readersOf.get(name) ?? []) holders.add(reader);
+  return holders;
 }
 
 /** The words of all templates in a value. They include the variables that the templates read. */

@@ -30,7 +30,9 @@ export function transportVariables(host: Host): readonly TransportVariable[] {
   for (const entry of host.implied) {
     const index = countBefore(all, ({ name }) => byCodePoint(name, entry.name) < 0);
     if (all[index]?.name !== entry.name) all.splice(index, 0, entry);
-    else if (!variables.includes(all[index])) all[index] = entry;
+    // The folder of a route lies in the one that the transport names.
+    else if (entry.name === 'ansible_control_path_dir' || !variables.includes(all[index]))
+      all[index] = entry;
   }
   return all;
 }

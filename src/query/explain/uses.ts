@@ -279,7 +279,8 @@ function sharingKey(
   variable: string | undefined,
 ): unknown {
   if (maySet(files, variable)) return undefined;
-  const { vars, transport } = host.definition;
+  const { vars } = host.definition;
+  const transport = host.definition.transport ?? host.implied;
   if (variable === undefined)
     return vars === undefined && transport === undefined && composed.length === 0
       ? tags

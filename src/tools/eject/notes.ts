@@ -4,7 +4,7 @@ import { agreeing, someNames } from '../../base/text/some-names.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
-import { controlPathVariable } from '../../inventory/resolve/control-path.js';
+import { controlPathVariable, folderVariable } from '../../inventory/resolve/control-path.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { EjectPlan } from './plan.js';
 import { jumpVariable } from './typed-values.js';
@@ -156,7 +156,7 @@ function listChanges(
       'jumps',
       withPath,
       () =>
-        `each host behind a jump has its own ${controlPathVariable}; give a new one a copy with its name, if its address exists elsewhere too`,
+        `each host behind a jump has its own ssh socket; give a new one its own ${folderVariable}, if its address exists elsewhere too`,
     ],
   ];
 }

@@ -16,7 +16,7 @@ import { ownJump } from '../../inventory/model/jumps.js';
 import { constructedGroup, variableName } from '../../inventory/model/safe-name.js';
 import { listTagGroups } from '../../inventory/model/tag-groups.js';
 import { hasFields, type TransportLayer } from '../../inventory/model/transport.js';
-import { derivedControlPath } from '../../inventory/resolve/control-path.js';
+import { derivedSocketValue } from '../../inventory/resolve/control-path.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { transportVariables, writtenVariables } from '../../inventory/resolve/transport.js';
@@ -225,7 +225,7 @@ function readHost(
   const isComposed = (name: string): boolean => composed.some((each) => each.name === name);
   const transport = transportVariables(host).filter(({ name }) => !isComposed(name));
   for (const { name, value } of transport)
-    if (value !== derivedControlPath(host)) {
+    if (value !== derivedSocketValue(host, name)) {
       received.set(name, shareWithinEntry(host, value));
       add(name, { origin: isWrittenBy(host.definition, value) ? 'transport' : 'inherited' });
     }

@@ -6,9 +6,12 @@
  * - the order of hosts and of keys, which `play-proof.ts` compares.
  */
 import { carrierPrefix } from '../../ansible/output/carriers.js';
-import { textOf } from '../../inventory/model/read.js';
 import { nodeToJson } from '../../inventory/model/json.js';
-import { controlPathVariable, looksLikeDerivedPath } from '../../inventory/resolve/control-path.js';
+import {
+  folderVariable,
+  isSocketVariable,
+  looksLikeRouteSocket,
+} from '../../inventory/resolve/control-path.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { holdsRedacted } from '../../base/secrecy/secrecy.js';
@@ -105,20 +108,22 @@ function variableDifferences(
   const differences: ImportDifference[] = [];
   const add = (variable: string, text: string, onlyIn?: ImportSide): number =>
     differences.push({ owner: { kind: 'host', name: host }, variable, text, onlyIn });
+  // The socket of a route is meant to replace a path of `group_vars`, and to lie in the folder of the sources.
+  const hasRouteFolder = looksLikeRouteSocket(folderVariable, after.get(folderVariable));
   for (const [name, expected] of before) {
     const actual = after.get(name);
+    if (hasRouteFolder && isSocketVariable(name) && looksLikeRouteSocket(name, actual)) continue;
     if (actual === undefined) add(name, `\`${name}\` is only set in the sources`, 'sources');
     else if (!identical(expected, actual)) add(name, valueDifference(name, expected, actual));
   }
   for (const name of after.keys())
-    if (!before.has(name) && !ownVariable.test(name) && !isOwnSocket(name, after.get(name)))
+    if (
+      !before.has(name) &&
+      !ownVariable.test(name) &&
+      !looksLikeRouteSocket(name, after.get(name))
+    )
       add(name, `\`${name}\` is only set in the inventory`, 'inventory');
   return differences;
-}
-
-/** Whether this is the socket that a host gets for its `proxy_jump`. */
-function isOwnSocket(name: string, value: Node | undefined): boolean {
-  return name === controlPathVariable && looksLikeDerivedPath(textOf(value) ?? '');
 }
 
 /**

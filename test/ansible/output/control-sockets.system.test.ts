@@ -20,7 +20,8 @@ const ssh = join(await findOpenSsh(), 'usr/bin/ssh');
 const longUser = 'first.middle.lastname@department.example.org';
 
 const hostsWith = (secretGate: string) => `
-host_defaults: {transport: {type: ssh, proxy_jump: gate.test}}
+vars: {gate: gate.test}
+host_defaults: {transport: {type: ssh, proxy_jump: "{{ gate }}"}}
 hosts:
   - {name: web, transport: {host: ${'w'.repeat(60)}.test}}
   - {name: "bare[1:2]"}
@@ -99,7 +100,7 @@ function writePlay(folder: string, hosts: string, tasks = '{raw: x}'): string {
 const plugin = { ...withCollection, ANSIBLE_INVENTORY_ENABLED: enabledPlugins[0] ?? '' };
 
 for (const ansible of await ansibleVersions())
-  describe(`the socket of a host behind a jump, with ${ansible.label},`, () => {
+  describe(`the socket of a host behind a jump with a template, with ${ansible.label},`, () => {
     for (const [reader, env] of Object.entries({ script: {}, plugin }))
       it(`is short, and differs for each route, address, port and user, through the ${reader}`, async () => {
         const folder = createProject();

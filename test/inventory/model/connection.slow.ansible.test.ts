@@ -23,6 +23,7 @@ const settings = new Map(
     ssh_common_args: 'commonArgs',
     ssh_extra_args: 'extraArgs',
     control_path: 'controlPath',
+    control_path_dir: 'controlPathDir',
   }),
 );
 

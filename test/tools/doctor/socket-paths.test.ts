@@ -7,7 +7,7 @@ import { writeFolder } from '../../support/plugin.js';
 const inventory = `plugin: inventory-script
 hosts:
   - {name: gw}
-  - {name: web1, transport: {port: 60022, proxy_jump: {host: gw}}}
+  - {name: web1, transport: {port: 60022, proxy_jump: "{{ 'gw' }}"}}
 `;
 
 /** The characters that the home folder and the user may have together. */
@@ -37,6 +37,23 @@ describe('doctor, about the socket of a host behind a jump,', () => {
         remedy: `set ${inConfig} to a private folder whose whole path has at most ${maxSocketPath - 43} characters`,
       },
     ]);
+  });
+
+  const fixed = { 'inventory.yaml': inventory.replace(`"{{ 'gw' }}"`, 'gw') };
+
+  it('says that a fixed route shares no connection if its folder does not fit', async () => {
+    expect(await warningsIn(fixed, { HOME: homeOf(room) })).to.deep.equal([]);
+    const [warning] = await warningsIn(fixed, { HOME: homeOf(room + 1) });
+    expect(warning).to.include({
+      message: `ssh connects anew for each task on host \`web1\` behind a jump: the path of the control socket needs ${maxSocketPath + 1} bytes, but this machine allows ${maxSocketPath}`,
+      remedy: `set ${inConfig} to a private folder whose whole path has at most ${maxSocketPath - 37} characters`,
+    });
+  });
+
+  it('measures a path of `host_vars` in the folder of a route', async () => {
+    const files = { ...fixed, 'host_vars/web1.yml': 'ansible_control_path: "%(directory)s/%%C"' };
+    const [warning] = await warningsIn(files, { HOME: homeOf(30) });
+    expect(warning?.message).to.include('cannot reach host `web1`').and.include('109 bytes');
   });
 
   const inHostVars = (text: string): Texts => ({ 'host_vars/web1.yml': text });

@@ -192,6 +192,7 @@ hosts: [{name: a, tags: [web]}, {name: b, tags: [web, big]}, {name: c, tags: [we
     expect([...new Set(inline)]).to.have.members([
       'ansible_ssh_common_args',
       'ansible_control_path',
+      'ansible_control_path_dir',
     ]);
     expect(Object.keys(written).filter((name) => name.startsWith('host_vars'))).to.deep.equal([
       'host_vars/db.north.example.org.yml',

@@ -4,7 +4,7 @@
  */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { nowhere } from '../../../base/source/source.js';
-import { isDerivedPath } from '../../../inventory/resolve/control-path.js';
+import { looksLikeRouteSocket } from '../../../inventory/resolve/control-path.js';
 import { templateAt } from '../../playbooks/nodes.js';
 import { keyOf, nodeOf, notSet } from '../../playbooks/value.js';
 import { ansibleNamesIn, noHost } from '../../plays/hosts.js';
@@ -33,7 +33,7 @@ export function readAnsibleVariables(
   return names.flatMap((name) => {
     const written = readVariable({ step, host }, name);
     // The socket for a jump follows the route and the address, which are inputs themselves.
-    if (written === notSet || isDerivedPath(nodeOf(written))) return [];
+    if (written === notSet || looksLikeRouteSocket(name, nodeOf(written))) return [];
     // In a task, `ansible_facts` is a hole, whatever `set_fact` has put there.
     const code = name === 'ansible_facts' ? `hostvars[inventory_hostname].${name}` : name;
     const value = read(templateAt(nowhere, `{{ ${code} }}`), [name]);

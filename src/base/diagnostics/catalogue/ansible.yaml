@@ -64,14 +64,18 @@ ansible/shared-socket:
   example:
     production/inventory.yaml: |
       plugin: inventory-script
-      hosts: [{name: live1, vars: {ansible_host: 10.0.0.11, ansible_ssh_common_args: -J gate.example.org}}]
+      hosts: [{name: live1, vars: {ansible_host: 10.0.0.11}}]
+    production/group_vars/all.yml: |
+      ansible_ssh_common_args: -J gate.example.org
     staging/inventory.yaml: |
       plugin: inventory-script
-      hosts: [{name: stage1, vars: {ansible_host: 10.0.0.11, ansible_ssh_common_args: -J gate.example.net}}]
+      hosts: [{name: stage1, vars: {ansible_host: 10.0.0.11}}]
+    staging/group_vars/all.yml: |
+      ansible_ssh_common_args: -J gate.example.net
   command: validate --recursive
   fix: >-
-    Write the jump host as the `proxy_jump` of the transport, which gives the host its own control socket. Or give each
-    inventory its own `ansible_control_path`.
+    Move the jump into the inventory, as the `proxy_jump` of a transport, which gives the host its own control socket. Or
+    give each inventory its own `ansible_control_path`.
   corrected:
     staging/inventory.yaml: |
       plugin: inventory-script

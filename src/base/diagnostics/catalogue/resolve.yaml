@@ -379,14 +379,15 @@ resolve/jump-setting:
 resolve/shared-socket:
   severity: warning
   cause: >-
-    Two hosts have the same address behind different jump hosts, and would share an ssh connection. Tasks for one can
-    then run on the other.
+    Two hosts have the same address behind different jump hosts, and the inventory gives them the same path for their ssh
+    control socket. Tasks for one can then run on the other.
   example: |
+    vars: {ansible_control_path: "%(directory)s/%%h-%%r"}
     hosts:
-      - {name: a, vars: {ansible_host: 10.0.0.1, ansible_ssh_common_args: -J gw-a}}
-      - {name: b, vars: {ansible_host: 10.0.0.1, ansible_ssh_common_args: -J gw-b}}
+      - {name: a, transport: {host: 10.0.0.1, proxy_jump: gw-a}}
+      - {name: b, transport: {host: 10.0.0.1, proxy_jump: gw-b}}
   fix: >-
-    Set an `ansible_control_path` that contains the name of the host, or use `proxy_jump`, which does so for you.
+    Remove the `ansible_control_path`, and any `ControlPath` in the ssh arguments. Each route then gets its own socket.
   corrected: |
     hosts:
       - {name: a, transport: {host: 10.0.0.1, proxy_jump: gw-a}}
