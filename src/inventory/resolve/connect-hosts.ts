@@ -13,6 +13,7 @@ import {
   type ReadConnection,
   type WrittenConnection,
 } from './connection-settings.js';
+import { controlPathVariable } from './control-path.js';
 import {
   findWrittenEndpoint,
   reportSharedSockets,
@@ -88,7 +89,7 @@ export function connectHosts(
   const withoutSocket = unread.length === 0 ? [] : [...unread, ...sharing.map(({ host }) => host)];
   const mayShareSocket = sharedAddressTester(withoutSocket);
   const others = unread.filter(mayShareSocket).flatMap((host) => readEndpoint(host) ?? []);
-  reportSharedSockets([...sharing, ...others], warn);
+  if (!composed.has(controlPathVariable)) reportSharedSockets([...sharing, ...others], warn);
   const socketFolders = [...folders].map(([variable, folder]) => ({ variable, ...folder }));
   return { value: { ...inventory, hosts, socketFolders }, diagnostics: diagnostics() };
 }

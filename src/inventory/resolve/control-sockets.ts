@@ -53,7 +53,7 @@ export function findWrittenEndpoint(
   return endpoint && isComposed ? { ...endpoint, address: undefined } : endpoint;
 }
 
-/** Undefined for a host that shares no ssh connection. */
+/** Undefined for a host that Ansible does not reach by ssh. */
 export function findEndpoint(
   host: Host,
   { plugin, get }: Pick<Connection<Node>, 'plugin' | 'get'>,
@@ -61,7 +61,6 @@ export function findEndpoint(
   if (plugin !== 'ssh') return undefined;
   const args = argumentSettings.map(get).filter((value) => value !== undefined);
   const options = args.map(readSharing);
-  if (options.find(({ master }) => master)?.master === 'no') return undefined;
   const route = options.find(({ route }) => route)?.route ?? direct;
   const controlPath = get('controlPath');
   return {
@@ -129,6 +128,9 @@ export function sharedAddressTester(hosts: readonly Host[]): (host: Host) => boo
 
 /** Equal for endpoints that get the same socket. Undefined if no other is known to get it. */
 export function socketKey({ host, address, port, socket = '', get }: Endpoint): string | undefined {
+  // In other arguments, this option would come after Ansible's own `ControlMaster=auto`, and lose.
+  const sshArgs = get('sshArgs');
+  if (sshArgs && readSharing(sshArgs).master === 'no') return undefined;
   const folder = get('controlPathDir');
   const path = (socket === '' ? '%(directory)s' : socket)
     .replace('%(directory)s', (byDefault) => (folder ? readPath(folder) : byDefault))

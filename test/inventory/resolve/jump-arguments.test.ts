@@ -17,7 +17,12 @@ describe('literal arguments for a jump host', () => {
       const hosts = inventory.hosts.map((host) => (host.name === 'j' ? { ...host, name } : host));
       const [host] = connectHosts(
         { ...inventory, hosts },
-        { selection: everything, names: [], omitsDisabled: false },
+        {
+          selection: everything,
+          names: [],
+          omitsDisabled: false,
+          findSocketFolder: () => ({ path: 'cp', room: 80 }),
+        },
       ).value.hosts;
       expect(host?.jump).to.include({ kind }).and.have.property('value').that.includes(name);
     });

@@ -49,6 +49,11 @@ describe('the socket of a route', () => {
       ),
       fixed,
     ],
+    [
+      "a `ControlMaster=no` that loses to Ansible's own",
+      host('transport: {proxy_jump: gate, extra_args: -o ControlMaster=no}'),
+      fixed,
+    ],
     ['`variables: groups`', `ansible: {variables: groups}\n${inGroups}`, fixed],
     ['`group_variables`', `ansible: {group_variables: true}\n${inGroups}`, fixed],
     [
