@@ -56,6 +56,16 @@ export function findConnectionChanges(
   });
 }
 
+/** The names of the hosts that others jump through. */
+export function listJumpHosts({ hosts }: ResolvedInventory): ReadonlySet<string> {
+  return new Set(
+    hosts.flatMap(({ host }) => {
+      const jump = ownJump(host.definition);
+      return (jump && jumpHostOf(jump)?.name) ?? [];
+    }),
+  );
+}
+
 /** A jump uses none of these, wherever they are set. */
 const notForJumps: ReadonlySet<Setting> = new Set(['password', 'key', 'controlPath']);
 
@@ -67,12 +77,7 @@ export function findIgnoredByJumps(
   resolved: ResolvedInventory,
   listInPlay: () => readonly ResolvedHost[],
 ): readonly ConnectionChange[] {
-  const jumpHosts = new Set(
-    resolved.hosts.flatMap(({ host }) => {
-      const jump = ownJump(host.definition);
-      return (jump && jumpHostOf(jump)?.name) ?? [];
-    }),
-  );
+  const jumpHosts = listJumpHosts(resolved);
   if (jumpHosts.size === 0) return [];
   const gates = listInPlay().filter(({ host }) => jumpHosts.has(host.name));
   return findConnectionChanges(resolved, gates).filter(({ setting, inFile, inInventory }) => {

@@ -38,6 +38,7 @@ export const settings = {
   DEFAULT_HOST_LIST: inDefaults('pathlist', 'inventory'),
   DEFAULT_JINJA2_EXTENSIONS: inDefaults('list', 'jinja2_extensions'),
   DEFAULT_JINJA2_NATIVE: inDefaults('boolean', 'jinja2_native'),
+  DEFAULT_PRIVATE_KEY_FILE: inDefaults('path', 'private_key_file'),
   DEFAULT_REMOTE_PORT: inDefaults('integer', 'remote_port'),
   DEFAULT_REMOTE_USER: inDefaults('string', 'remote_user'),
   DEFAULT_VAULT_ENCRYPT_IDENTITY: inDefaults('string', 'vault_encrypt_identity'),

@@ -1,4 +1,5 @@
-/** Finds a setting of a jump host in `group_vars` or `host_vars`, such as its user, that a jump through it ignores. */
+/** Finds a setting of a jump host in `group_vars`, `host_vars` or `ansible.cfg`, such as its user, that a jump through it ignores. */
+import { findConfiguredLogins } from '../../ansible/layers/configured-logins.js';
 import {
   describeIgnoredByJump,
   findIgnoredByJumps,
@@ -10,7 +11,11 @@ import { spanOf } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import type { LintedHosts } from '../inputs.js';
 
-export function findIgnoredJumpSettings({ resolved, views }: LintedHosts): readonly Foldable[] {
+export function findIgnoredJumpSettings({
+  inventory,
+  resolved,
+  views,
+}: LintedHosts): readonly Foldable[] {
   const changes = views.all.flatMap((view) =>
     findIgnoredByJumps(resolved, () => view.listHosts().map(({ host }) => host)),
   );
@@ -19,11 +24,17 @@ export function findIgnoredJumpSettings({ resolved, views }: LintedHosts): reado
     changes,
     ({ host, file, inFile }) => `${host} ${inFile.name} ${file.vars.source.path}`,
   );
-  return [...distinct.values()].map(([change]) => {
+  const ofFiles = [...distinct.values()].map(([change]) => {
     const { file, inFile } = change;
     const { effect, remedy } = describeIgnoredByJump(change);
     const span = spanOf(findEntry(file.vars, inFile.name) ?? inFile.value);
     const message = `\`${inFile.name}\` ${effect}`;
     return { diagnostic: diagnostic('lint/ignored-by-jump', span, message, { help: remedy }) };
   });
+  const ofSettings = findConfiguredLogins(inventory.files, resolved, changes).map(
+    ({ span, message, remedy }) => ({
+      diagnostic: diagnostic('lint/ignored-by-jump', spanOf(span), message, { help: remedy }),
+    }),
+  );
+  return [...ofFiles, ...ofSettings];
 }

@@ -1,7 +1,9 @@
 /**
  * Finds connection settings in `group_vars` and `host_vars` that do not act as they seem to: an alias
- * wins over the inventory, and the jump through a host ignores them.
+ * wins over the inventory, and the jump through a host ignores them. It ignores the login of `ansible.cfg` too.
  */
+import type { Files } from '../../ansible/files/files.js';
+import { findConfiguredLogins } from '../../ansible/layers/configured-logins.js';
 import {
   describeIgnoredByJump,
   findConnectionChanges,
@@ -17,6 +19,7 @@ import type { CheckResult } from './finding.js';
 import { subjectOf } from './repeated-vars.js';
 
 export function inspectConnections(
+  files: Files,
   resolved: ResolvedInventory,
   inPlay: ResolvedInventory,
 ): readonly CheckResult[] {
@@ -28,11 +31,18 @@ export function inspectConnections(
         : `${describe(inFile)} ${inInventory.name}`,
   );
   const describeHosts = hostDescriber(resolved.inventory.hosts);
+  const ignored = findIgnoredByJumps(resolved, () => inPlay.hosts);
   return [
     ...[...aliases.values()].map((changes) =>
       reportAlias(changes[0], describeHosts(changes.map(({ host }) => host))),
     ),
-    ...findIgnoredByJumps(resolved, () => inPlay.hosts).map(reportJump),
+    ...ignored.map(reportJump),
+    ...findConfiguredLogins(files, resolved, ignored).map(({ message, remedy }): CheckResult => ({
+      subject: 'ansible-settings',
+      level: 'warning',
+      message,
+      remedy,
+    })),
   ];
 }
 

@@ -141,7 +141,7 @@ export async function examineInventory(
     ...inspectInventoryFolders(system, namedFolder, loaded),
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
     ...inspectVarsFiles(system, settings, inPlay),
-    ...(inPlay ? inspectConnections(resolution.resolved, inPlay.view) : []),
+    ...(inPlay ? inspectConnections(files, resolution.resolved, inPlay.view) : []),
     ...(inPlay ? inspectSocketPaths(files, inPlay.view) : []),
     ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
     ...inspectInventorySetting(inventory, path),

@@ -26,6 +26,12 @@ describe('doctor, about connections,', () => {
       'ansible_user: admin',
       '`ansible_user` at host_vars/gw.yml:1 applies to connections to `gw`, but not to jumps through it',
     ],
+    [
+      'finds a login of ansible.cfg that a jump ignores',
+      'ansible.cfg',
+      '[defaults]\ninventory = inventory.yaml\nprivate_key_file = ~/key\n[inventory]\nany_unparsed_is_failed = true',
+      '`private_key_file` in `ansible.cfg` applies to connections to `gw`, but not to jumps through it',
+    ],
     ['accepts a setting that a jump reads in the play', 'host_vars/gw.yml', 'ansible_port: 2222'],
   ] as const)
     it(title, async () => {

@@ -1075,7 +1075,7 @@ lint/local-task-on-host:
 lint/ignored-by-jump:
   severity: warning
   cause: >-
-    A file in `group_vars` or `host_vars` sets how Ansible reaches a jump host, but a jump through that host uses only the
+    `ansible.cfg`, `group_vars` or `host_vars` sets how Ansible reaches a jump host, but a jump through that host uses only the
     settings in the inventory. It therefore logs in with another user, key or port.
   example:
     inventory.yaml: |
