@@ -32,7 +32,7 @@
         dest: "{{ made }}/shop.conf"
         mode: "0644"
       delegate_to: localhost
-      when: vpc_id is defined
+      when: inventory_unknown is not defined
 
     - name: Report missing values
       ansible.builtin.debug:

@@ -81,6 +81,8 @@ for (const [name, digest] of Object.entries(digests)) {
 
     it('its play runs on the values of its state', async () => {
       const cwd = copyRelease(name);
+      // The upgrade step for a test of a value that is not known yet.
+      edit(join(cwd, 'play.yml'), 'later is not defined', "'later' in inventory_unknown");
       const vault = existsSync(join(cwd, 'password')) ? ['--vault-password-file=password'] : [];
       for (const ansible of await ansibleVersions()) {
         const args = ['-i', 'fleet/inventory.yaml', 'play.yml', ...vault];

@@ -6,6 +6,7 @@ import { asksToOpen } from '../../ansible/vars-files/read-vars-file.js';
 
 const missingValueCodes = new Set([
   'upstream/no-state',
+  'upstream/unknown-group',
   'ansible/unread-vars-file',
   'ansible/unread-play-file',
   'ansible/uncertain-value',

@@ -11,6 +11,7 @@ import { layersOf } from '../../ansible/layers/host-layers.js';
 import { isHiddenByAnsible } from '../../ansible/layers/own-names.js';
 import { carrierNames } from '../../ansible/output/host-carriers.js';
 import { readBack } from '../../ansible/output/read-back.js';
+import { gapsOfHost } from '../../ansible/output/unknown-paths.js';
 import type { HostVariables, TemplateInventory } from './template-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { adviseToOpen } from '../../ansible/vars-files/read-vars-file.js';
@@ -49,7 +50,9 @@ export function variablesOfHost(
     const value = (host.variables.find ?? findMerged)(name);
     if (value !== undefined || !name.startsWith('inventory_')) return value;
     generated ??= new Map();
-    return memo(generated, name, () => foldValue(listLayers(), name));
+    return memo(generated, name, () =>
+      name === 'inventory_unknown' ? findAwaited(host, inventory) : foldValue(listLayers(), name),
+    );
   };
   const unread = host.files === undefined ? [] : describeUnread(host.files.sources);
   const listNotes = (name: string): readonly ResultNote[] => {
@@ -65,6 +68,27 @@ export function variablesOfHost(
     hasUnreadFiles: unread.length > 0,
     listNotes: unread.length > 0 || listPlayNotes !== undefined ? listNotes : undefined,
   };
+}
+
+/**
+ * `inventory_unknown` changes with the upstream's `apply`, like the values that it lists. So it is not known either,
+ * and a review still shows the tasks that wait for it.
+ */
+function findAwaited(
+  host: ResolvedHost,
+  inventory: ResolvedInventory['inventory'],
+): Node | undefined {
+  const nodes = [host.files?.listed ?? [], host]
+    .flat()
+    .flatMap((view) => gapsOfHost(view, inventory))
+    .flatMap((gap) => gap.nodes)
+    .filter(({ obstacle }) => obstacle === undefined);
+  const references = new Map(
+    nodes.flatMap((node) => node.references).map((one) => [one.name, one]),
+  );
+  const [first] = nodes;
+  const text = [...references.keys()].join();
+  return first && { ...first, references: [...references.values()], text };
 }
 
 /** Whether any host of `resolved` may have the variable, or at least this one. */

@@ -6,19 +6,20 @@ import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { Group } from './groups.js';
-import { knownValues } from './unknown.js';
+import { withUpstreamVariablesOnGroups } from './unknown.js';
 
 export function withGroupVariables(
   resolved: ResolvedInventory,
   groups: readonly Group[],
   style: JsonStyle,
 ): readonly Group[] {
-  const variables = findGroupVariables(resolved);
-  const hasUpstreams = resolved.inventory.upstreams.length > 0;
+  const written = findGroupVariables(resolved);
+  const variables =
+    resolved.inventory.upstreams.length > 0 ? withUpstreamVariablesOnGroups(written) : written;
   return groups.map((group) => {
     const values = variables.get(group.name);
     if (values === undefined) return group;
-    const entries = [...(hasUpstreams ? knownValues(values) : values)].map(
+    const entries = [...values].map(
       ([name, value]) =>
         `${JSON.stringify(name)}: ${nodeToJson(value, style, style.unit.repeat(3))}`,
     );

@@ -12,7 +12,7 @@ import { shareValues, type SharedValues } from './carriers.js';
 import { buildGroups, type Group } from './groups.js';
 import { HostEntries, variableOf } from './host-entries.js';
 import { entryMakers, interleave } from './host-variables.js';
-import { knownForAnsible } from './unknown.js';
+import { withUpstreamVariables } from './unknown.js';
 import { selectCarriers } from './select-carriers.js';
 
 const priority = 'ansible_group_priority';
@@ -58,7 +58,7 @@ function entriesOfHosts(
 ): HostEntries {
   const entries = new HostEntries();
   const { partsOf, entryOf } = entryMakers(resolved, style, indent, entries.numberOf);
-  // Such hosts share one array of merged variables, unless unknown values had to be replaced.
+  // Such hosts share one array of merged variables, unless they have values of upstreams.
   const mayShare = resolved.inventory.upstreams.length === 0;
   const shared = new Map<readonly Variable[], number>();
   for (const host of resolved.hosts) {
@@ -119,8 +119,8 @@ export function carrierNames(resolved: ResolvedInventory): readonly CarrierNames
   if (resolved.merged) return carrierNames(resolved.merged.typed);
   if (resolved.inventory.ansible.variables === 'hosts') return [];
   const style = { unit: '', redact: false, markTemplates: true };
-  const withoutUnknown = onlyKnown(resolved);
-  return carriersOf(withoutUnknown, buildGroups(withoutUnknown), style, '').carriers.map(
+  const complete = completeForAnsible(resolved);
+  return carriersOf(complete, buildGroups(complete), style, '').carriers.map(
     ({ name, hosts, entries }) => ({
       name,
       hosts,
@@ -145,7 +145,7 @@ export function carriedVariables(resolved: ResolvedInventory): CarriedVariables 
   return (host) => byHost.get(host) ?? new Map<string, string>();
 }
 
-/** Replaces the values that are not known yet. Only inventories with upstreams have any. */
-export function onlyKnown(resolved: ResolvedInventory): ResolvedInventory {
-  return resolved.inventory.upstreams.length === 0 ? resolved : knownForAnsible(resolved);
+/** Adds the variables that only inventories with upstreams need. */
+export function completeForAnsible(resolved: ResolvedInventory): ResolvedInventory {
+  return resolved.inventory.upstreams.length === 0 ? resolved : withUpstreamVariables(resolved);
 }

@@ -13,7 +13,7 @@ import {
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { buildGroups, groupOfAll, type Group } from './groups.js';
-import { carriersOf, onlyKnown } from './host-carriers.js';
+import { carriersOf, completeForAnsible } from './host-carriers.js';
 import { entriesWriter, hostVariablesWriter } from './host-variables.js';
 import { withGroupVariables } from './group-entries.js';
 
@@ -59,7 +59,7 @@ export function emitHost(
   host: ResolvedHost,
   compact: boolean,
 ): string {
-  const { hosts, ...resolved } = onlyKnown({ ...resolvedInventory, hosts: [host] });
+  const { hosts, ...resolved } = completeForAnsible({ ...resolvedInventory, hosts: [host] });
   const [printedHost = host] = hosts;
   const write = hostVariablesWriter({ ...resolved, hosts }, styleFor(compact), '');
   return `${write(printedHost, '')}\n`;
@@ -67,7 +67,7 @@ export function emitHost(
 
 /** What Ansible receives, from the script or through the inventory plugin. */
 export interface ListPlan {
-  /** The inventory without unknown values. */
+  /** The inventory with the variables that upstreams need. */
   readonly resolved: ResolvedInventory;
   /** Every group, including `all`, in the order in which Ansible reads them. */
   readonly groups: readonly Group[];
@@ -80,7 +80,7 @@ export interface ListPlan {
  * they include carriers: groups that exist only to hold the values that their hosts share.
  */
 export function planList(resolvedInventory: ResolvedInventory, style: JsonStyle): ListPlan {
-  const resolved = onlyKnown(resolvedInventory);
+  const resolved = completeForAnsible(resolvedInventory);
   const definedGroups = buildGroups(resolved);
   const { carriers, ownEntries } =
     resolved.inventory.ansible.variables === 'groups'

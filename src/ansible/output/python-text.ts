@@ -6,11 +6,13 @@ import { quoteText } from '../../formats/jinja/expressions.js';
 import { isSpecial, type Data } from '../../inventory/model/component-data.js';
 import { pythonFloat } from '../../inventory/model/json.js';
 import { isRedacted, redacted } from '../../base/secrecy/secrecy.js';
-import { unknownText, type Node } from '../../formats/yaml/node.js';
+import { unknownTemplate } from '../../inventory/model/unknown-template.js';
+import type { Node } from '../../formats/yaml/node.js';
 
 /** `str()` of a merged value. */
 export function pythonText(node: Node): string {
   if (isRedacted(node)) return redacted;
+  if (node.kind === 'unknown') return unknownTemplate(node);
   return node.kind === 'string' || node.kind === 'unsafe' ? node.value : pythonRepr(node);
 }
 
@@ -37,7 +39,7 @@ function pythonRepr(node: Node): string {
     case 'unset':
       return 'None';
     case 'unknown':
-      return quoteText(unknownText(node));
+      return quoteText(unknownTemplate(node));
     case 'list':
       return `[${node.items.map(pythonRepr).join(', ')}]`;
     case 'map':
@@ -56,15 +58,8 @@ function reprOfData(data: Data): string {
       ? [...(data as ReadonlyMap<string, Data>)]
       : Object.entries(data as Readonly<Record<string, Data | undefined>>);
   return dictText(
-    pairs.flatMap(([key, value]) =>
-      value === undefined || isUnknown(value) ? [] : [[key, reprOfData(value)]],
-    ),
+    pairs.flatMap(([key, value]) => (value === undefined ? [] : [[key, reprOfData(value)]])),
   );
-}
-
-/** Fields that are not known yet are omitted, as in `--list`. */
-function isUnknown(data: Data): boolean {
-  return typeof data === 'object' && isSpecial(data) && data.special.kind === 'unknown';
 }
 
 function dictText(pairs: readonly (readonly [string, string])[]): string {

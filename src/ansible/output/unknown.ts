@@ -1,273 +1,113 @@
 /**
- * Replaces values that are not known yet in the output for Ansible (`docs/format.md`, "Values of
- * other inventories"). A variable becomes a template that fails where a play uses it, with a message
- * that names the missing value. An unknown map entry is omitted, so the other entries stay usable. A
- * list with an unknown item is treated like an unknown value. Connection variables are never
- * omitted, since Ansible would then connect to another host. `inventory_unknown` lists all unknown
- * values.
+ * Adds `inventory_unknown`, which lists the values that are not known yet (`docs/ansible.md`, "Values
+ * that are not known yet").
+ *
+ * With `group_variables`, a play can give a host more such values, by putting it into groups. Ansible
+ * does not merge the maps of groups. So a variable that is unknown on any group has a companion,
+ * `inventory_unknown_DIGEST`, on each group that sets it. Ansible picks the companion as it picks the
+ * variable, and `inventory_unknown` is a template that joins the companions.
  * Loads late: only inventories with upstreams have unknown values.
  */
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { componentData, isSpecial, type Data } from '../../inventory/model/component-data.js';
-import type { Host, HostDefinition, Inventory } from '../../inventory/model/inventory.js';
-import type { Transport } from '../../inventory/model/transport.js';
-import { settingOf } from '../../inventory/model/read.js';
-import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
-import type { ComposedVariable } from '../../inventory/resolve/resolved-host.js';
-import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { transportVariables } from '../../inventory/resolve/transport.js';
-import type { Variable } from '../../inventory/resolve/variables.js';
-import type {
-  Entry,
-  MapNode,
-  Node,
-  UnknownNode,
-  UnknownReference,
-} from '../../formats/yaml/node.js';
-import { memo } from '../../base/data/memo.js';
-import { byCodePoint } from '../../base/data/order.js';
-import { commandFor } from '../../base/text/own-command.js';
-import { pathFrom } from '../../base/source/path-from.js';
-import { pathText } from '../../base/text/path-text.js';
-import { spanOf, type Span } from '../../base/source/source.js';
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
+import { byCodePoint } from '../../base/data/order.js';
+import { shortHash } from '../../base/data/short-hash.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { commandFor } from '../../base/text/own-command.js';
+import { pathText } from '../../base/text/path-text.js';
+import type { Entry, MapNode, Node, UnknownNode } from '../../formats/yaml/node.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
+import { listExports } from '../../inventory/model/unknown-template.js';
+import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
+import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import type { ComposedVariable } from '../../inventory/resolve/resolved-host.js';
 import { variablesIn, withSecretVariables } from './secret-variables.js';
+import { gapsOfHost, gapsOfVariable, type Gap } from './unknown-paths.js';
 
-/** An unknown value at the path where a host would have it. */
-interface Gap {
-  readonly keys: readonly (string | number)[];
-  readonly nodes: readonly UnknownNode[];
+const listName = 'inventory_unknown';
+
+/** The companion of all variables that a listed host has itself. */
+const ownName = `${listName}_own`;
+
+type GroupVariables = ReadonlyMap<string, ReadonlyMap<string, Node>>;
+
+/** Gives the hosts `inventory_unknown`, and variables for the secrets embedded in strings. */
+export function withUpstreamVariables(resolved: ResolvedInventory): ResolvedInventory {
+  const { inventory } = resolved;
+  const onGroups = inventory.ansible.groupVariables
+    ? listUnknownNames(findGroupVariables(resolved))
+    : [];
+  const hosts = resolved.hosts.map((host) => {
+    const added = describeHost(host, inventory, onGroups);
+    const composed = [...host.composed, ...added].sort((a, b) => byCodePoint(a.name, b.name));
+    return withSecretVariables(added.length === 0 ? host : { ...host, composed });
+  });
+  return { ...resolved, hosts };
 }
 
-/** A value without its unknown parts. `waiting` lists those that make the whole value unusable. */
-interface SplitValue {
-  readonly value: Node;
-  readonly waiting: readonly UnknownNode[];
-  readonly gaps: readonly Gap[];
-}
-
-/**
- * Replaces the unknown values of an inventory, and adds variables for secrets embedded in strings.
- */
-export function knownForAnsible(resolved: ResolvedInventory): ResolvedInventory {
-  const knownPartOf = valueSplitter();
-  const gapsOf = serviceGaps();
-  return {
-    ...resolved,
-    hosts: resolved.hosts.map((host) =>
-      withSecretVariables(knownHost(host, knownPartOf, gapsOf, resolved.inventory)),
-    ),
-  };
-}
-
-/** Like `knownForAnsible`, for the variables of a group. */
-export function knownValues(values: ReadonlyMap<string, Node>): ReadonlyMap<string, Node> {
-  const secrets = [...values.values()].flatMap(variablesIn);
-  return new Map([
-    ...[...values].map(([name, value]) => [name, forAnsible(splitValue(value))] as const),
-    ...secrets.map(({ name, value }) => [name, value] as const),
-  ]);
-}
-
-/** One error for each unknown value, as `unknown: error` requires. */
-export function findUnknown(resolved: ResolvedInventory): Diagnostic[] {
-  const knownPartOf = valueSplitter();
-  const gapsOf = serviceGaps();
-  const diagnosticsByPosition = new Map<string, Diagnostic>();
-  for (const host of resolved.hosts) {
-    for (const { nodes } of allGaps(host, knownPartOf, gapsOf, resolved.inventory)) {
-      for (const node of nodes) {
-        const { source, start, end } = node;
-        diagnosticsByPosition.set(
-          `${source.path} ${start}`,
-          diagnostic(
-            'upstream/not-known',
-            { source, start, end },
-            `\`${namesOf([node])}\` is not known yet: ${node.references[0]?.reason ?? ''}`,
-            { help: helpFor(node, resolved.inventory.upstreams) },
-          ),
-        );
-      }
+/** Like `withUpstreamVariables`, for the variables of groups. */
+export function withUpstreamVariablesOnGroups(groups: GroupVariables): GroupVariables {
+  const onGroups = listUnknownNames(groups);
+  const complete = (values: ReadonlyMap<string, Node>): ReadonlyMap<string, Node> => {
+    const all = new Map(values);
+    for (const [name, value] of values) {
+      for (const secret of variablesIn(value)) all.set(secret.name, secret.value);
+      if (!onGroups.includes(name)) continue;
+      all.set(companionOf(name), describeGaps(gapsOfVariable(name, value), value));
+      all.set(listName, joinInPlay(onGroups.map(companionOf), value));
     }
-  }
-  return [...diagnosticsByPosition.values()];
+    return all;
+  };
+  return new Map([...groups].map(([group, values]) => [group, complete(values)]));
 }
 
-function helpFor(
-  { references }: UnknownNode,
-  upstreams: ResolvedInventory['inventory']['upstreams'],
-): string {
-  const names = new Set(references.map((reference) => reference.name.split('.', 1)[0] ?? ''));
-  const commands = upstreams.flatMap(({ name, directory }) =>
-    names.has(name) && directory !== undefined
-      ? [`\`${commandFor(pathFrom(directory.span.source, directory.value))('apply')}\``]
-      : [],
+/** The variables that are unknown on some group, as a whole or in part. */
+function listUnknownNames(groups: GroupVariables): readonly string[] {
+  const names = [...groups.values()].flatMap((values) =>
+    [...values].flatMap(([name, value]) => (gapsOfVariable(name, value).length > 0 ? name : [])),
   );
-  return `run ${commands.join(' and ')} first, or remove \`unknown: error\``;
+  return [...new Set(names)].sort(byCodePoint);
 }
 
-type ValueSplitter = (value: Node) => SplitValue;
-
-/** Memoizes `splitValue`, so that a shared value is traversed only once. */
-function valueSplitter(): ValueSplitter {
-  const cache = new Map<Node, SplitValue>();
-  return (value) => memo(cache, value, () => splitValue(value));
-}
-
-function splitValue(value: Node): SplitValue {
-  if (value.kind === 'unknown') return { value, waiting: [value], gaps: [] };
-  if (value.kind === 'list') return splitList(value);
-  return value.kind === 'map' ? splitMap(value) : { value, waiting: [], gaps: [] };
-}
-
-function splitList(list: Extract<Node, { kind: 'list' }>): SplitValue {
-  const items = list.items.map(splitValue);
-  const waiting = items.flatMap((item) => item.waiting);
-  if (waiting.length > 0) return { value: list, waiting, gaps: [] };
-  if (items.every((item) => item.gaps.length === 0)) return { value: list, waiting, gaps: [] };
-  const { source, start, end } = list;
-  const gaps = items.flatMap((item, index) => item.gaps.map((gap) => prependKey(index, gap)));
-  return {
-    value: { kind: 'list', items: items.map((item) => item.value), source, start, end },
-    waiting,
-    gaps,
-  };
-}
-
-function splitMap(map: MapNode): SplitValue {
-  const gaps: Gap[] = [];
-  const entries: Entry[] = [];
-  for (const entry of map.entries) {
-    const { value, waiting, gaps: inner } = splitValue(entry.value);
-    if (waiting.length > 0) gaps.push({ keys: [entry.key], nodes: waiting });
-    else
-      entries.push(
-        value === entry.value
-          ? entry
-          : { key: entry.key, value, source: entry.source, start: entry.start, end: entry.end },
-      );
-    for (const gap of inner) gaps.push(prependKey(entry.key, gap));
-  }
-  const { source, start, end } = map;
-  return {
-    value: gaps.length === 0 ? map : { kind: 'map', entries, source, start, end },
-    waiting: [],
-    gaps,
-  };
-}
-
-function prependKey(key: string | number, { keys, nodes }: Gap): Gap {
-  return { keys: [key, ...keys], nodes };
-}
-
-function knownHost(
+/** A listed host keeps its own values, so a group can only bring those that it lacks. */
+function describeHost(
   host: ResolvedHost,
-  knownPartOf: ValueSplitter,
-  gapsOf: GapsOf,
-  inventory: Pick<Inventory, 'ansible'>,
-): ResolvedHost {
-  const gaps = allGaps(host, knownPartOf, gapsOf, inventory);
-  if (gaps.length === 0) return host;
-  const transport = transportVariables(host.host);
-  const isKnown = transport.every(({ value }) => isWhole(knownPartOf(value)));
-  const composed = host.composed.map(({ name, value }): ComposedVariable => ({
-    name,
-    value: forAnsible(knownPartOf(value)),
-  }));
+  inventory: Inventory,
+  onGroups: readonly string[],
+): readonly ComposedVariable[] {
   const span = host.host.definition.name;
-  return {
-    ...host,
-    host: isKnown
-      ? host.host
-      : withTransport(
-          host.host,
-          transport.map(({ name, value }) => ({ name, value: forAnsible(knownPartOf(value)) })),
-        ),
-    variables: () =>
-      host.variables().map((variable): Variable => ({
-        ...variable,
-        value: forAnsible(knownPartOf(variable.value)),
-      })),
-    composed: [...composed, { name: 'inventory_unknown', value: describeGaps(gaps, span) }].sort(
-      (a, b) => byCodePoint(a.name, b.name),
-    ),
-  };
+  const gaps = gapsOfHost(host, inventory);
+  const values = onGroups.length === 0 ? undefined : valuesByAnsibleName(host, inventory.ansible);
+  const lacking = onGroups.filter((name) => values?.has(name) !== true).map(companionOf);
+  if (gaps.length === 0)
+    return lacking.length === onGroups.length
+      ? []
+      : [{ name: listName, value: joinInPlay(lacking, span) }];
+  const own = describeGaps(gaps, span);
+  return lacking.length === 0
+    ? [{ name: listName, value: own }]
+    : [
+        { name: listName, value: joinInPlay([ownName, ...lacking], span) },
+        { name: ownName, value: own },
+      ];
 }
 
-function isWhole({ waiting, gaps }: SplitValue): boolean {
-  return waiting.length + gaps.length === 0;
+/** The variable's own name need not be one that Jinja can read. */
+function companionOf(name: string): string {
+  return `${listName}_${shortHash(name).toString(16).padStart(8, '0')}`;
 }
 
-/** Returns the host with a transport that sets exactly these variables. */
-function withTransport(host: Host, variables: readonly ComposedVariable[]): Host {
-  const span = host.definition.transport ?? host.definition.name;
-  const connection = variables.find(({ name }) => name === 'ansible_connection')?.value;
-  const options = variables
-    .filter(({ name }) => name !== 'ansible_connection')
-    .map(({ name: key, value }): Entry => ({ key, value, ...spanOf(span) }));
-  const transport: Transport = {
-    type: 'plugin',
-    connection: settingOf(connection),
-    options: { kind: 'map', entries: options, ...spanOf(span) },
-    ...spanOf(span),
-  };
-  const definition: HostDefinition = { ...host.definition, transport };
-  return { ...host, definition };
+/** A template for the union of the maps in these variables. It is undefined if that is empty. */
+function joinInPlay(names: readonly string[], span: Span): Node {
+  const maps = names.map((name) => `${name} | default({})`).join(', ');
+  return { kind: 'string', value: `{{ {} | combine(${maps}) or undef() }}`, ...spanOf(span) };
 }
 
-/** Returns the value or, if it is unusable, a template that fails when a play uses it. */
-function forAnsible({ value, waiting }: SplitValue): Node {
-  if (waiting.length === 0) return value;
-  const hint = `known after upstream apply: ${namesOf(waiting)}`.replace(/['\\]|\p{Cc}/gu, '_');
-  return { kind: 'string', value: `{{ undef(hint='${hint}') }}`, ...spanOf(value) };
-}
-
-/** All unknown values of a host: variables by name, then the fields of its services. */
-function allGaps(
-  host: ResolvedHost,
-  knownPartOf: ValueSplitter,
-  gapsOf: GapsOf,
-  { ansible }: Pick<Inventory, 'ansible'>,
-): readonly Gap[] {
-  const variableGaps: Gap[] = [];
-  for (const [name, value] of valuesByAnsibleName(host, ansible)) {
-    const { waiting, gaps } = knownPartOf(value);
-    if (waiting.length > 0) variableGaps.push({ keys: [name], nodes: waiting });
-    for (const gap of gaps) variableGaps.push(prependKey(name, gap));
-  }
-  return [...variableGaps, ...host.services.flatMap(({ service }) => gapsOf(service))];
-}
-
-type GapsOf = (service: ResolvedHost['services'][number]['service']) => readonly Gap[];
-
-/** The unknown fields of services; each service is checked only once. */
-function serviceGaps(): GapsOf {
-  const cache = new Map<object, readonly Gap[]>();
-  return (service) =>
-    memo(cache, service, () =>
-      gapsInData(componentData(service.components)).map((gap) =>
-        prependKey('services', prependKey(service.name, gap)),
-      ),
-    );
-}
-
-function gapsInData(data: Data): Gap[] {
-  if (typeof data !== 'object') return [];
-  if (isSpecial(data))
-    return data.special.kind === 'unknown' ? [{ keys: [], nodes: [data.special] }] : [];
-  if (Array.isArray(data)) return [];
-  const pairs =
-    data instanceof Map
-      ? [...(data as ReadonlyMap<string, Data>)]
-      : Object.entries(data as Readonly<Record<string, Data | undefined>>);
-  return pairs.flatMap(([key, value]) =>
-    value === undefined ? [] : gapsInData(value).map((gap) => prependKey(key, gap)),
-  );
-}
-
-/** Path → the references that it waits for, in path order. */
+/** Path → the exports that it waits for, in path order. */
 function describeGaps(gaps: readonly Gap[], span: Span): MapNode {
-  const texts = new Map(gaps.map(({ keys, nodes }) => [pathText(keys), namesOf(nodes)]));
+  const texts = new Map(gaps.map(({ keys, nodes }) => [pathText(keys), listExports(nodes)]));
   const paths = [...texts.keys()].sort(byCodePoint);
   const entries = paths.map((key): Entry => {
     const value = texts.get(key) ?? '';
@@ -280,9 +120,28 @@ function describeGaps(gaps: readonly Gap[], span: Span): MapNode {
   return { kind: 'map', entries, ...spanOf(span) };
 }
 
-function namesOf(nodes: readonly UnknownNode[]): string {
-  const names = new Set(
-    nodes.flatMap((node) => node.references.map((reference: UnknownReference) => reference.name)),
+/** One error for each unknown value, as `unknown: error` requires. */
+export function findUnknown({ hosts, inventory }: ResolvedInventory): Diagnostic[] {
+  const byPosition = new Map<string, UnknownNode>();
+  for (const host of hosts)
+    for (const node of gapsOfHost(host, inventory).flatMap(({ nodes }) => nodes))
+      byPosition.set(`${node.source.path} ${node.start}`, node);
+  return [...byPosition.values()].map((node) =>
+    diagnostic(
+      'upstream/not-known',
+      spanOf(node),
+      `\`${listExports([node])}\` is not known yet: ${node.references[0]?.reason ?? ''}`,
+      { help: helpFor(node, inventory.upstreams) },
+    ),
   );
-  return [...names].join(', ');
+}
+
+function helpFor({ references }: UnknownNode, upstreams: Inventory['upstreams']): string {
+  const names = new Set(references.map((reference) => reference.name.split('.', 1)[0] ?? ''));
+  const commands = upstreams.flatMap(({ name, directory }) =>
+    names.has(name) && directory !== undefined
+      ? [`\`${commandFor(pathFrom(directory.span.source, directory.value))('apply')}\``]
+      : [],
+  );
+  return `run ${commands.join(' and ')} first, or remove \`unknown: error\``;
 }

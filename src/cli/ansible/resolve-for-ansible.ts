@@ -5,7 +5,7 @@ import { stopsPlays, withMistakeAsError } from '../../base/diagnostics/likely-mi
 import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../inventory/pipeline.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { Selection } from '../../inventory/resolve/select.js';
-import { refuseUnknownValues } from './unknown-values.js';
+import { listUnknownGroups, refuseUnknownValues } from './unknown-values.js';
 import { withDisabled, withoutDisabled } from '../../inventory/model/disabled-hosts.js';
 
 /** Fails for an error or a likely mistake. The hosts of doubtful live records are left out, unless no other would remain. */
@@ -29,7 +29,12 @@ export function resolveForAnsible(
     doubtful.size === 0
       ? resolution.value
       : resolveHosts(without(loaded, doubtful), selection).value;
-  const unknown = refuseUnknownValues(resolved);
+  // The answer to `--host` has no groups.
+  const ofGroups = selection.hosts.length === 0 ? listUnknownGroups(diagnostics) : [];
+  const unknown = [
+    ...ofGroups.map((warning): Diagnostic => ({ ...warning, severity: 'error' })),
+    ...refuseUnknownValues(resolved),
+  ];
   return unknown.length > 0 ? refuse(unknown) : ok({ value: resolved, diagnostics });
 }
 

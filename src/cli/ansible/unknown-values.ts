@@ -11,3 +11,8 @@ export function refuseUnknownValues(resolved: ResolvedInventory): readonly Diagn
   const { upstreams, ansible } = resolved.inventory;
   return upstreams.length > 0 && ansible.unknown === 'error' ? findUnknown(resolved) : [];
 }
+
+/** The warnings about groups whose hosts are not known. Any answer about groups or plays is in doubt with one. */
+export function listUnknownGroups(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  return diagnostics.filter(({ code }) => code === 'upstream/unknown-group');
+}

@@ -5,7 +5,7 @@
 import { listDocuments, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { basename } from 'node:path';
 import { readBack } from '../../ansible/output/read-back.js';
-import { knownForAnsible } from '../../ansible/output/unknown.js';
+import { withUpstreamVariables } from '../../ansible/output/unknown.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { branchesOf, graphText, type TreePart } from '../../query/graph/graph-text.js';
 import {
@@ -154,7 +154,7 @@ async function draw(
   { resolved, inventory }: OpenResolution,
 ): Promise<string | Diagnostic | typeof noAddressSpace> {
   const ansibleView =
-    resolved.inventory.upstreams.length === 0 ? resolved : knownForAnsible(resolved);
+    resolved.inventory.upstreams.length === 0 ? resolved : withUpstreamVariables(resolved);
   const read = withoutRepeatedChildren(readBack(ansibleView), resolved.inventory);
   const unknown = (message: string, help: string | undefined): Diagnostic =>
     diagnostic('resolve/unknown-selection', nowhere, message, { help });

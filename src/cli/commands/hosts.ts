@@ -41,6 +41,7 @@ import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import { disabledHostsText, hostNamesText } from '../../query/hosts/hosts-names.js';
 import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
 import { listMistakes } from '../../base/diagnostics/likely-mistakes.js';
+import { listUnknownGroups } from '../ansible/unknown-values.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -189,7 +190,10 @@ async function runHosts(
       besideValuesText(system, listMistakes(allDiagnostics), request.colour) +
       notAppliedText(
         system,
-        usesValues(request, options) ? diagnostics : listUnmerged(inventory),
+        [
+          ...(usesValues(request, options) ? diagnostics : listUnmerged(inventory)),
+          ...listUnknownGroups(allDiagnostics),
+        ],
         request.colour,
       ) +
       besideValuesText(system, warnings, request.colour) +

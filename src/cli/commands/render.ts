@@ -11,6 +11,8 @@ import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { runRender } from '../render/run-render.js';
 import { failure } from '../terminal/report-failure.js';
 import { withHostHelp } from '../inventory/suggest-host.js';
+import { besideValuesText } from '../terminal/beside-values.js';
+import { listUnknownGroups } from '../ansible/unknown-values.js';
 
 export const renderCommand = defineCommand({
   name: 'render',
@@ -61,11 +63,13 @@ export const renderCommand = defineCommand({
         if (!valid || name === undefined)
           return failure(system, withHostHelp(diagnostics, inventory, host), colour);
         const request = { host: name, file, reveals, openKeyring: play.openKeyring };
-        return await runRender(context, openNamedPlays(inventory, resolved, play), {
+        const result = await runRender(context, openNamedPlays(inventory, resolved, play), {
           ...request,
           isStrict,
           json,
         });
+        const doubts = besideValuesText(system, listUnknownGroups(diagnostics), colour);
+        return { ...result, stderr: doubts + result.stderr };
       },
     );
   },

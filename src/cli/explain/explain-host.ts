@@ -52,6 +52,7 @@ import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { answerText, explainInPlays, type PlayAddition } from './explain-in-plays.js';
 import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
+import { listUnknownGroups } from '../ansible/unknown-values.js';
 
 /** The request of `explain HOST [PATH]`. */
 interface ExplainRequest extends CommandRequest {
@@ -91,7 +92,8 @@ export async function runExplain(
   const layers = layersOf(resolvedHost, resolved.inventory);
   const kind = findMembershipKind(request, layers);
   const conclude = (stdout: string, warnings: readonly Diagnostic[]): CommandResult => {
-    const stderr = notAppliedText(system, [...early, ...warnings], request.colour);
+    const all = [...early, ...listUnknownGroups(diagnostics), ...warnings];
+    const stderr = notAppliedText(system, all, request.colour);
     const result =
       faults.length === inventory.unreadSources.length
         ? { exitCode: exitCodeOf(faults), stdout, stderr }

@@ -35,6 +35,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { openTerminal } from '../terminal/open-terminal.js';
 import { failure } from '../terminal/report-failure.js';
 import { withHostHelp } from '../inventory/suggest-host.js';
+import { listUnknownGroups } from '../ansible/unknown-values.js';
 
 interface TasksOptions {
   readonly host: string;
@@ -95,7 +96,11 @@ export async function runTasks(context: Context, options: TasksOptions): Promise
           : tasksText(list, { isVerbose, terminal: openTerminal(system, colour) }),
         isLaidOut: true,
         stderr:
-          besideValuesText(system, [...listUnmerged(inventory), ...ofLimit], colour) +
+          besideValuesText(
+            system,
+            [...listUnmerged(inventory), ...listUnknownGroups(diagnostics), ...ofLimit],
+            colour,
+          ) +
           noteIgnoredSetting(system, openKeyring, lacksPassword) +
           errors.map((text) => `error: ${escapeControls(text)}\n`).join(''),
       };

@@ -74,7 +74,8 @@ function targetLine(
  */
 export function mayBeSilenced(name: string): boolean {
   const code = findCode(name);
-  if (code === undefined || code === 'upstream/no-state') return false;
+  if (code === undefined || code === 'upstream/no-state' || code === 'upstream/unknown-group')
+    return false;
   return /^(?:import|eject)\//.test(code) ? isAnyLintCode(code) : codes[code].severity !== 'error';
 }
 

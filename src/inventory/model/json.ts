@@ -8,6 +8,7 @@ import { isRedacted, redacted, secrecyOf } from '../../base/secrecy/secrecy.js';
 import { unknownText, type MapNode, type Node, type UnknownNode } from '../../formats/yaml/node.js';
 import { escapeJson } from '../../base/text/terminal.js';
 import { isSpecial, type Data } from './component-data.js';
+import { unknownTemplate } from './unknown-template.js';
 
 /** How values that are not plain JSON are written. */
 export interface JsonStyle {
@@ -22,7 +23,7 @@ export interface JsonStyle {
   readonly inWords?: boolean;
   /** True to write a key that is no string, such as `10`, without quotes. The result is then not valid JSON. */
   readonly showsKeyTypes?: boolean;
-  /** True to mark strings in plain data as unsafe if Ansible could mistake them for templates. */
+  /** True for Ansible: strings in plain data that it could mistake for templates are marked as unsafe, and unknown values fail in a play. */
   readonly markTemplates: boolean;
   /** Replaces the text of a map or list that is a member of another, such as with a reference. */
   readonly share?: (json: string) => string;
@@ -81,8 +82,9 @@ export function describeUnknown(node: UnknownNode): Readonly<Record<string, stri
   };
 }
 
-/** Describes an unknown value for display. For any other output, callers must remove it first. */
+/** Describes an unknown value for display or for Ansible. For any other output, callers must remove it first. */
 function unknownToJson(node: UnknownNode, style: JsonStyle, indent: string): string {
+  if (!style.redact && style.markTemplates) return JSON.stringify(unknownTemplate(node));
   if (!style.redact) throw new Error(`cannot write an unknown value ${unknownText(node)}`);
   if (style.inWords === true) return unknownText(node);
   const inner = indent + style.unit;
@@ -148,9 +150,9 @@ export function dataToJson(data: Data, style: JsonStyle, indent: string): string
   );
 }
 
-/** Unknown values are omitted except for display. */
-function isOmitted(data: Data, { redact }: JsonStyle): boolean {
-  return !redact && isSpecial(data) && data.special.kind === 'unknown';
+/** Unknown values are omitted, except for display and for Ansible. */
+function isOmitted(data: Data, { redact, markTemplates }: JsonStyle): boolean {
+  return !redact && !markTemplates && isSpecial(data) && data.special.kind === 'unknown';
 }
 
 function specialToJson(node: Node, style: JsonStyle, indent: string): string {

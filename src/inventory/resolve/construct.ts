@@ -2,7 +2,7 @@
  * Creates variables and groups from expressions, host by host (`docs/format.md`, "Variables and
  * groups from expressions"), with the semantics of Ansible's `Constructable`. `compose` runs first;
  * `groups` and then `keyed_groups` see its results. A variable composed from an unknown value is
- * itself unknown, and a host joins no group that depends on such a value.
+ * itself unknown. A host joins no group that depends on such a value, which stops `--list`.
  * Loads late: only inventories with expressions need it.
  */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -18,6 +18,7 @@ import {
   type Unknown,
 } from '../../formats/jinja/expressions.js';
 import type { FileDefinitions, Inventory, NamedExpression } from '../model/inventory.js';
+import { isDisabled } from '../model/disabled-hosts.js';
 import { constructedGroup } from '../model/safe-name.js';
 import { transportNames } from '../model/transport-names.js';
 import { findKey, type Node } from '../../formats/yaml/node.js';
@@ -64,6 +65,8 @@ export interface ConstructOptions {
   readonly mayFollow: boolean;
   /** True if upstream states were not read, so that unknown values are expected. */
   readonly isStatic: boolean;
+  /** True if Ansible does not get the disabled hosts. */
+  readonly omitsDisabled: boolean;
 }
 
 /** Evaluates all expressions of an inventory on its selected hosts. */
@@ -75,9 +78,13 @@ export function construct({
   mayFollow,
   isStatic,
   files,
+  omitsDisabled,
 }: ConstructOptions): Construction {
   const { compose, groups: conditions, keyedGroups, strict } = inventory.ansible;
-  const faults = faultCollector(strict, mayFollow, isStatic);
+  const leftOut = new Set(
+    omitsDisabled ? inventory.hosts.filter(isDisabled).map(({ name }) => name) : [],
+  );
+  const faults = faultCollector(strict, mayFollow, isStatic, (host) => leftOut.has(host));
   const scopeOf = scopeMaker(inventory, names);
   const groups = new Map<string, ConstructedGroup>();
   const context: GroupContext = { inventory, groups, ownerOf: nameOwners(inventory), faults };

@@ -64,12 +64,13 @@ type FindMeant = (name: string) => string | undefined;
 /**
  * With `isStatic`, upstream states were not read, so unknown values are accepted even with
  * `strict`. With `mayFollow`, errors were already reported, so evaluation errors are dropped as
- * likely consequences.
+ * likely consequences. `isLeftOut` says that Ansible does not get a host.
  */
 export function faultCollector(
   strict: boolean,
   mayFollow: boolean,
   isStatic: boolean,
+  isLeftOut: (host: string) => boolean = () => false,
 ): FaultCollector {
   const causes = new Map<string, FaultCause>();
   const add = (fault: ExpressionFault, host: string): void => {
@@ -92,7 +93,11 @@ export function faultCollector(
   return {
     add,
     failed({ subject, text }, result, host, { holdsSecret }) {
-      if (result.kind === 'unknown' && (!strict || isStatic)) return;
+      if (result.kind === 'unknown' && (!strict || isStatic)) {
+        if (!isStatic && !mayFollow && !isLeftOut(host))
+          add(undecidedGroup(subject, text, result.unknown.reason), host);
+        return;
+      }
       const original = errorOf(result, text);
       const error = holdsSecret ? withoutValues(original) : original;
       if (!isToolLimitation(error) && mayFollow) return;
@@ -167,6 +172,16 @@ function notEvaluated(
  */
 function isToolLimitation({ kind }: ExpressionError): boolean {
   return kind === 'unsupported' || kind === 'limit';
+}
+
+/** `--list` stops for this warning, since a pattern such as `all:!group` would select wrongly. */
+function undecidedGroup(subject: string, text: Spanned<string>, reason: string): ExpressionFault {
+  return {
+    code: 'upstream/unknown-group',
+    span: text.span,
+    before: `Ansible cannot use this inventory yet: ${subject} needs a value ${reason} on `,
+    help: 'run `apply` for that upstream first',
+  };
 }
 
 function notACondition(

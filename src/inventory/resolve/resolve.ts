@@ -137,6 +137,7 @@ function resolveSelected(
     describeHosts,
     mayFollow: !options.sound || hasErrors(diagnostics),
     isStatic: options.isStatic,
+    omitsDisabled,
   });
   pushAll(diagnostics, construction.diagnostics);
   const constructedHosts = withConstructed(mergedHosts, construction);

@@ -23,6 +23,12 @@ export const unranked = {
     about: 'machine',
     subject: 'none',
   },
+  'upstream/unknown-group': {
+    rules: [],
+    needs: [],
+    about: 'machine',
+    subject: 'none',
+  },
   'source/newer-state': {
     rules: [],
     needs: ['another command'],

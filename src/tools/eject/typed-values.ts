@@ -3,7 +3,7 @@
  * values of each host. It is the input of `place-values.ts`, and knows nothing of `group_vars`.
  */
 import { layersOf } from '../../ansible/layers/host-layers.js';
-import { onlyKnown } from '../../ansible/output/host-carriers.js';
+import { completeForAnsible } from '../../ansible/output/host-carriers.js';
 import { secretVariablesOf } from '../../ansible/output/secret-variables.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -78,7 +78,7 @@ export function readTypedValues(
   ownNames: ReadonlySet<string>,
   directArguments: string,
 ): TypedValues {
-  const { inventory, hosts } = onlyKnown(resolved);
+  const { inventory, hosts } = completeForAnsible(resolved);
   const mergeTags = tagMerger(inventory);
   const typedHosts = hosts.map((host) => readHost(host, inventory, mergeTags, ownNames));
   const defaults = new Set(

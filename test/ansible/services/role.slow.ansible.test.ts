@@ -47,6 +47,7 @@ const faults: readonly (readonly [title: string, config: object, message: RegExp
     /hidden, because it could quote a secret/,
   ],
   ['a value that is not known yet', inline('${other.later}'), /`other.later` is not known/],
+  ['a fallback for such a value', inline('{{ later | default(1) }}'), /apply: other.later/],
   ['a mode that is not known yet', inline('', { mode: '${other.mode}' }), /mode: `other.mode`/],
   ['a variable in a path', inline('', { path: '/$HOME' }), /would expand the variable/],
   ['a folder in place of the file', inline('', { path: '/folder' }), /\/folder is a folder/],
@@ -60,7 +61,7 @@ function writeInventory(configs: readonly object[]): string {
   const inventory = {
     plugin: 'inventory-script',
     upstreams: { other: { source: 'other' } },
-    vars: { size: 80 },
+    vars: { size: 80, later: '${other.later}' },
     tags: byRow('t', (index) => ({ services: { [`s${index}`]: {}, first: {} } })),
     services: {
       first: { order: -1, configs: { main: inline('', { path: '/first' }) } },

@@ -7,7 +7,6 @@ import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   exampleVersions,
-  isAtLeast,
   temporaryFolder,
   type Ansible,
   type RunResult,
@@ -38,78 +37,12 @@ tags:
       texts: [x, "\${network.pipe}"]
       url: "a-\${network.pipe}"
       text: "\${network.text}"
-      peers: [{id: "\${network.vpc_id}", weight: 1}]
-      indirect: "{{ vpc.id }}"
 `;
-const hint = 'known after upstream apply: network.vpc_id';
 
 const versions = await exampleVersions();
 
 for (const ansible of versions) {
   describe(`${ansible.label} with upstream values`, () => {
-    it('runs tasks that do not use an unknown value, and fails with a hint where it is used', async () => {
-      const scenario = createScenario();
-      const { stdout, code } = await play(ansible, scenario, [
-        {
-          assert: {
-            that: [
-              'vpc_id is not defined',
-              "vpc_id | default('none') == 'none'",
-              'vpc.other == 1',
-              'vpc.id is not defined',
-              "vpc.id | default('none') == 'none'",
-              'vpc.deep.b == 3',
-              'vpc.deep.list is not defined',
-              'urls is not defined',
-              'inventory_unknown.vpc_id == "network.vpc_id"',
-              "inventory_unknown['vpc.id'] == 'network.vpc_id'",
-              "inventory_unknown['vpc.deep.list'] == 'network.vpc_id'",
-              "inventory_unknown.urls == 'network.address'",
-            ],
-          },
-        },
-        {
-          block: [{ debug: { msg: 'got {{ vpc_id }}' } }],
-          rescue: [{ assert: { that: `'${hint}' in ansible_failed_result.msg | string` } }],
-        },
-      ]);
-      expect(code, stdout).to.equal(0);
-      expect(stdout).to.include(hint).and.to.include('rescued=1');
-    });
-
-    it('reports only a missing entry if the unknown value is in a map, as documented', async () => {
-      const missing = isAtLeast(ansible, 2, 19) ? "object of type 'dict'" : "'dict object'";
-      const uses: readonly (readonly [string, string])[] = [
-        ['{{ vpc_id }}', hint],
-        ['{{ urls[1] }}', 'known after upstream apply: network.address'],
-        ['{{ vpc.id }}', `${missing} has no attribute 'id'`],
-        ['{{ vpc.deep.list[1] }}', `${missing} has no attribute 'list'`],
-        ['{{ peers[0].id }}', `${missing} has no attribute 'id'`],
-        ['{{ indirect }}', `${missing} has no attribute 'id'`],
-      ];
-      const { stdout, code } = await play(ansible, createScenario(), [
-        ...uses.map(([msg, expected]) => ({
-          block: [{ debug: { msg } }, { fail: { msg: 'not reached' } }],
-          rescue: [
-            {
-              assert: {
-                that: `lookup('vars', 'expected') in ansible_failed_result.msg | string`,
-              },
-              vars: { expected },
-            },
-          ],
-        })),
-        { assert: { that: "vpc | dict2items | map(attribute='key') | list == ['other', 'deep']" } },
-        {
-          assert: { that: "'vpc.id' not in (inventory_unknown | default({}))" },
-          register: 'asked',
-          failed_when: 'asked is not failed',
-        },
-      ]);
-      expect(code, stdout).to.equal(0);
-      expect(stdout).to.include(`rescued=${uses.length}`);
-    });
-
     it('never connects to another host if the address or connection of a host is unknown', async () => {
       const scenario = createScenario();
       for (const host of ['lanst', 'mira']) {
@@ -121,17 +54,6 @@ for (const ansible of versions) {
           .and.to.include('failed=1');
       }
       expect(existsSync(scenario.sshLog)).to.equal(false);
-    });
-
-    it('reads values of other hosts through hostvars like ansible-core', async () => {
-      const { stdout } = await play(ansible, createScenario(), [
-        { debug: { msg: "defined: {{ hostvars['gena'].vpc_id is defined }}" } },
-        { debug: { msg: "default: {{ hostvars['gena'].vpc_id | default('none') }}" } },
-      ]);
-      const [defined, byDefault] = isAtLeast(ansible, 2, 19)
-        ? ['defined: False', 'default: none']
-        : ['defined: True', `default: {{ undef(hint='${hint}') }}`];
-      expect(stdout).to.include(defined).and.to.include(byDefault);
     });
 
     it('runs no template of an upstream, declared or applied', async () => {

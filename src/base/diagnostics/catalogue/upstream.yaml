@@ -335,6 +335,25 @@ upstream/no-state:
     Apply the upstream: `inventory-script -i network apply --set vpc_id=vpc-0a1b`. If it was applied on another machine, put
     its state where both machines can read it.
 
+upstream/unknown-group:
+  severity: warning
+  cause: >-
+    An expression of `groups` or `keyed_groups` needs a value that an upstream has not published yet. For `--list` and the
+    plugin this is an error, because a pattern such as `all:!eu` would select the wrong hosts. The other commands leave the
+    host out of the group.
+  example:
+    inventory.yaml: |
+      upstreams: {network: {source: network}}
+      ansible: {groups: {eu: "region == 'eu'"}}
+      hosts: [{name: web1, vars: {region: "${network.region}"}}]
+    network/inventory.yaml: |
+      exports: {region: {type: string}}
+      hosts: []
+  command: show
+  fix: >-
+    Apply the upstream: `inventory-script -i network apply --set region=eu`. If plays must run before that, give the hosts
+    a tag instead.
+
 upstream/unused:
   severity: warning
   cause: >-

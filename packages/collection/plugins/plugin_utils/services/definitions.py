@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import re
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from graphlib import TopologicalSorter
 from typing import Any
@@ -16,6 +17,9 @@ from .settings import Settings
 Fields = Mapping[str, Any]
 
 NEEDED_FOR_REMOVAL = (".package", ".path", ".unit", ".timeout")
+
+# What the inventory gives for a field that an upstream has not published yet.
+UNKNOWN = re.compile(r"\{\{ undef\(\) \| mandatory\('known after upstream apply: (.*)'\) \}\}")
 
 
 def read_services(variables: Fields, settings: Settings) -> list[Service]:
@@ -32,6 +36,7 @@ def select_assignments(variables: Fields, settings: Settings) -> list[Fields]:
 
 
 def find_definition(assignment: Fields, variables: Fields) -> Fields:
+    """Leaves out the fields that are not known yet."""
     definition = variables.get(assignment.get("definition", ""))
     if definition is None:
         raise ServiceError(
@@ -39,7 +44,29 @@ def find_definition(assignment: Fields, variables: Fields) -> Fields:
             "Ansible; remove `service_groups: false` from it"
         )
     processes = {k: v for k, v in definition["processes"].items() if k != EJECTED_MARKER}
-    return {**definition, "processes": processes}
+    return drop_unknown({**definition, "processes": processes})
+
+
+def find_awaited(value: object) -> str | None:
+    """Returns the export that a field waits for."""
+    match = UNKNOWN.fullmatch(value) if isinstance(value, str) else None
+    return match[1] if match else None
+
+
+def drop_unknown(fields: Fields) -> Fields:
+    return {
+        key: drop_unknown(value) if isinstance(value, Mapping) else value
+        for key, value in fields.items()
+        if not find_awaited(value)
+    }
+
+
+def list_unknown(fields: Fields, prefix: str = "") -> Iterator[tuple[str, str]]:
+    for key, value in fields.items():
+        if isinstance(value, Mapping):
+            yield from list_unknown(value, f"{prefix}{key}.")
+        elif export := find_awaited(value):
+            yield f"{prefix}{key}", export
 
 
 def list_definitions(variables: Fields) -> list[tuple[Fields, Fields]]:
@@ -71,7 +98,7 @@ def read_service(assignment: Fields, variables: Fields, settings: Settings) -> S
     is_present = assignment["state"] == "present"
     definition = find_definition(assignment, variables)
     require_supported(name, definition)
-    require_known(name, is_present, variables.get("inventory_unknown", {}))
+    require_known(name, is_present, variables[assignment["definition"]])
     source = definition.get("source")
 
     def read_files(prefix: str, declared: Fields) -> list[File]:
@@ -143,14 +170,13 @@ def require_supported(service: str, definition: Fields) -> None:
         )
 
 
-def require_known(service: str, is_present: bool, unknown: Fields) -> None:
-    """The inventory omits a field that is not known yet, which must not pass for its default."""
-    prefix = f"services.{service}."
+def require_known(service: str, is_present: bool, definition: Fields) -> None:
+    """A field that is not known yet must not pass for its default."""
     faults = [
-        f"{service}, {path.removeprefix(prefix)}: `{reference}` is not known yet; "
+        f"{service}, {path}: `{export}` is not known yet; "
         "run `inventory-script apply` in its inventory"
-        for path, reference in unknown.items()
-        if path.startswith(prefix) and (is_present or path.endswith(NEEDED_FOR_REMOVAL))
+        for path, export in sorted(list_unknown(definition))
+        if is_present or path.endswith(NEEDED_FOR_REMOVAL)
     ]
     if faults:
         raise ServiceError("\n".join(faults))
