@@ -11,6 +11,7 @@ export const mistakeCodes: ReadonlySet<Code> = new Set<Code>([
   'load/include-no-match',
   'resolve/expression-skipped',
   'resolve/not-a-condition',
+  'resolve/shared-socket',
   'resolve/transport-alias',
   'resolve/transport-replaced',
   'resolve/transport-wins',

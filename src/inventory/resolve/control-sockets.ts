@@ -160,6 +160,11 @@ function reportSharing(sharing: readonly Endpoint[], warn: Warn): void {
   const [first, second] = sharing;
   const other = sharing.find(({ route }) => route.text !== first?.route.text) ?? second;
   if (first === undefined || other === undefined) return;
+  // A path with `%r` or `%C` has the user in it, so hosts with different users may be apart.
+  const users = new Set(
+    sharing.map(({ get }) => get('user')).map((user) => user && publicText(user.value)),
+  );
+  const mayBeApart = users.size === sharing.length && /%[rC]/.test(first.socket ?? '');
   for (const { host } of sharing)
     warn(host, {
       code: 'resolve/shared-socket',
@@ -170,5 +175,6 @@ function reportSharing(sharing: readonly Endpoint[], warn: Warn): void {
         { span: first.host.definition.name, message: `\`${first.host.name}\` is defined here` },
       ],
       help: 'remove `ansible_control_path` and any `ControlPath` in their ssh arguments, so that each route gets its own socket',
+      isLikelyMistake: !mayBeApart,
     });
 }

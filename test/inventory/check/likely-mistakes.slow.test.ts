@@ -32,6 +32,11 @@ const mistakes: [title: string, code: string, inventory: string, others?: Files]
     'vars: {ansible_ssh_args: -o Port=2201} #!\nhosts: [{name: web1, transport: {port: 22}}]\n',
   ],
   [
+    'one socket for two routes',
+    'resolve/shared-socket',
+    'vars: {ansible_control_path: "~/cp/%r@%h"}\nhosts:\n  - {name: a, transport: {host: 192.0.2.1, proxy_jump: eu}}\n  - {name: web1, transport: {host: 192.0.2.1, proxy_jump: us}} #!\n',
+  ],
+  [
     'a condition that gives text',
     'resolve/not-a-condition',
     'ansible:\n  groups: {canary: flag} #!\nhosts: [{name: web1, vars: {flag: "no"}}]\n',
@@ -229,7 +234,9 @@ ansible: {groups: {canaries: canary}}
   it('is left out with a warning', async () => {
     const result = await list([{ name: 'a', canary: false }, doubtful]);
     expect(listedHosts(result)).to.deep.equal(['a']);
-    expect(result.stderr).to.match(/^[^\n]*warning: .*`b`.*; Ansible does not get such a host.*\n$/);
+    expect(result.stderr).to.match(
+      /^[^\n]*warning: .*`b`.*; Ansible does not get such a host.*\n$/,
+    );
   });
 
   it('is an error if no host would remain', async () => {
