@@ -14,6 +14,7 @@ import {
   refreshCommand,
   type RecordContext,
 } from '../../inventory/host-sources/load-records.js';
+import { stopsPlays } from '../../base/diagnostics/likely-mistakes.js';
 import type { Snapshot } from '../../inventory/host-sources/snapshot.js';
 import { createFileStore } from '../../inventory/load/file-store.js';
 import { snapshotPath, type HostSource } from '../../inventory/model/host-source.js';
@@ -136,10 +137,7 @@ function listFindings(
     hostSource.directFile ? nullFields : [],
   );
   return [...diagnostics, ...ofFiles]
-    .filter(
-      ({ code, severity, mistake }) =>
-        severity === 'error' || mistake !== undefined || code.startsWith('source/'),
-    )
+    .filter((finding) => stopsPlays(finding) || finding.code.startsWith('source/'))
     .map((fault) =>
       unwritten.reduce(
         (moved, { hostSource, file }) =>

@@ -161,9 +161,7 @@ function reportSharing(sharing: readonly Endpoint[], warn: Warn): void {
   const other = sharing.find(({ route }) => route.text !== first?.route.text) ?? second;
   if (first === undefined || other === undefined) return;
   // A path with `%r` or `%C` has the user in it, so hosts with different users may be apart.
-  const users = new Set(
-    sharing.map(({ get }) => get('user')).map((user) => user && publicText(user.value)),
-  );
+  const users = new Set(sharing.map(({ get }) => publicText(get('user'))));
   const mayBeApart = users.size === sharing.length && /%[rC]/.test(first.socket ?? '');
   for (const { host } of sharing)
     warn(host, {
