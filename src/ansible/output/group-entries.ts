@@ -1,9 +1,9 @@
 /**
- * Writes the variables that `group_variables: true` gives to `all` and to the groups of tags.
- * Loads late: only inventories with this setting need it.
+ * Writes the variables that `defaults` and `group_variables: true` give to `all` and to the groups of tags.
+ * Loads late: only inventories with one of them need it.
  */
 import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
-import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
+import { findInlineVariables } from '../../inventory/resolve/inline-variables.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { Group } from './groups.js';
 import { knownValues } from './unknown.js';
@@ -13,7 +13,7 @@ export function withGroupVariables(
   groups: readonly Group[],
   style: JsonStyle,
 ): readonly Group[] {
-  const variables = findGroupVariables(resolved);
+  const variables = findInlineVariables(resolved);
   const hasUpstreams = resolved.inventory.upstreams.length > 0;
   return groups.map((group) => {
     const values = variables.get(group.name);

@@ -1,6 +1,6 @@
 /**
  * Applies the entries of `tags` with `amends: true` to the tags that they name. An amendment adds to `hosts` and
- * `match`, and its `vars` and `transport` lie directly above the tag's own. Among themselves, amendments are like
+ * `match`, and its `vars`, `defaults` and `transport` lie directly above the tag's own. Among themselves, amendments are like
  * tags of one order. The result is one tag, so only a reader that shows where a value is written needs its `amended`.
  * Loads late: only inventories that amend a tag need it.
  */
@@ -11,7 +11,12 @@ import { nearestName } from '../../formats/yaml/advice.js';
 import type { FileDefinitions, Inventory, Tag } from '../model/inventory.js';
 import { joinNameLists } from '../model/read.js';
 import { isFixedByDefinition } from '../model/tag-entries.js';
-import { findAmendmentClashes, mergeAmendedVars, reportAmendmentClash } from './amend-values.js';
+import {
+  findAmendmentClashes,
+  findDefaultsClashes,
+  mergeAmendedVars,
+  reportAmendmentClash,
+} from './amend-values.js';
 import { byPeerRank } from './stack-layers.js';
 
 /**
@@ -37,10 +42,11 @@ export function amendTags(
 function amend(original: Tag, entries: readonly Tag[], diagnostics: Diagnostic[]): Tag {
   const amendments = entries.map((entry) => atOrderOf(original, entry));
   const layers = amendments.flatMap(({ vars }) => vars ?? []);
+  const defaults = amendments.flatMap((entry) => entry.defaults ?? []);
   const transports = amendments.flatMap(({ transportLayer }) => transportLayer ?? []);
   pushAll(
     diagnostics,
-    findAmendmentClashes(layers, transports).map((clash) =>
+    [...findAmendmentClashes(layers, transports), ...findDefaultsClashes(defaults)].map((clash) =>
       reportAmendmentClash(clash, `tag \`${original.name}\``),
     ),
   );
@@ -49,6 +55,7 @@ function amend(original: Tag, entries: readonly Tag[], diagnostics: Diagnostic[]
   return {
     ...original,
     vars: mergeAmendedVars(original.vars, layers, diagnostics),
+    defaults: mergeAmendedVars(original.defaults, defaults, diagnostics),
     transportLayer: transports.toSorted(byPeerRank).at(-1) ?? original.transportLayer,
     hosts: lists.length === 0 ? undefined : joinNameLists(lists),
     patterns: patterns.length === 0 ? undefined : patterns,
@@ -73,7 +80,7 @@ function checkFields({ name, amendment }: Tag): Diagnostic[] {
       field,
       `an amendment cannot change the \`${field.key}\` of tag \`${name}\``,
       {
-        help: 'set it where the tag is defined; an amendment can have `vars`, `transport`, `hosts` and `match`',
+        help: 'set it where the tag is defined; an amendment can have `vars`, `defaults`, `transport`, `hosts` and `match`',
       },
     ),
   );

@@ -50,6 +50,12 @@ export function findAmendmentClashes(
   return [...clashesAt(root, setters), ...findTransportClashes(transports.map((layer) => [layer]))];
 }
 
+/** Compares the `defaults` of the amendments of one tag. */
+export function findDefaultsClashes(defaults: readonly MapNode[]): SetterClash<unknown>[] {
+  const setters = defaults.map((value) => ({ by: value, value }));
+  return [...clashesAt({ key: 'defaults', parent: undefined }, setters)];
+}
+
 /** Reports two amendments that disagree on a value. `owner` is a phrase such as "host `web1`". */
 export function reportAmendmentClash(
   { path, first, second }: SetterClash<unknown>,

@@ -45,7 +45,7 @@ export function assembleInventory(
   // 3. Give each host the tags that list or match it.
   const hasAllHosts = workspace.complete && sourced?.hostSources.isComplete !== false;
   const listed = applyLists(
-    { ...combined.value, hosts: amended?.value ?? combined.value.hosts },
+    { ...setUngroupedApart(combined.value), hosts: amended?.value ?? combined.value.hosts },
     { hasAllHosts, hasSources: sourced !== undefined },
   );
   const withTags = listed.value;
@@ -72,6 +72,18 @@ function combineWithAmendedTags(
   if (!files.some(({ tags }) => tags.some((tag) => tag.amendment))) return combined;
   const { value, diagnostics } = amendTags(combined.value, files, complete);
   return { value, diagnostics: [...combined.diagnostics, ...diagnostics] };
+}
+
+/** With any other field than `defaults`, the tag stays among the others, where its name is an error. */
+function setUngroupedApart(inventory: Inventory): Inventory {
+  const ungrouped = inventory.tags.get('ungrouped');
+  if (ungrouped?.defaults === undefined) return inventory;
+  const { vars, transportLayer, hosts, patterns, priority, order, includes, services } = ungrouped;
+  const hasMore = (vars ?? transportLayer ?? hosts ?? patterns ?? priority) !== undefined;
+  if (hasMore || order !== 0 || includes.length + services.length > 0) return inventory;
+  const tags = new Map(inventory.tags);
+  tags.delete(ungrouped.name);
+  return { ...inventory, tags, ungrouped };
 }
 
 function applyLists(inventory: Inventory, options: ListOptions): Outcome<Inventory> {

@@ -19,6 +19,7 @@ export function combineDefinitions(
   const value: Inventory = {
     path,
     vars: files.flatMap((file) => file.vars ?? []),
+    defaults: files.flatMap((file) => file.defaults ?? []),
     hosts: hosts.value,
     tags: combineTags(files, diagnostics),
     services: firstOfEach(

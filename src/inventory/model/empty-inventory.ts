@@ -6,6 +6,7 @@ export function createEmptyInventory(path: string): Inventory {
   return {
     path,
     vars: [],
+    defaults: [],
     hosts: [],
     tags: new Map(),
     services: new Map(),

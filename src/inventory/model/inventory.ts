@@ -76,13 +76,15 @@ export interface Tag extends Name {
   readonly order: number;
   /** False if `order` is invalid. Checks that depend on it are then skipped. */
   readonly orderKnown: boolean;
-  /** Ranks the `group_vars` of its group, and never its `vars`. Undefined if it is not written, which counts as 1. */
+  /** Ranks the `defaults` and `group_vars` of its group, and never its `vars`. Undefined if it is not written, which counts as 1. */
   readonly priority?: number | undefined;
   readonly prioritySpan?: Span | undefined;
   readonly includes: readonly Name[];
   readonly services: readonly TagService[];
   /** For an amended tag, the merged result. Its markers still act on lower layers. */
   readonly vars: MapNode | undefined;
+  /** The inline variables of its group. For an amended tag, the merged result. */
+  readonly defaults?: MapNode | undefined;
   /** For an amended tag, only the highest layer; `listTagTransports` gives all of them. */
   readonly transportLayer?: TransportLayer | undefined;
   /** Set for an entry with `amends: true`, which defines no tag: its fields. */
@@ -308,6 +310,7 @@ export interface FileDefinitions {
   readonly hostDefaults: HostDefaults | undefined;
   readonly includes: readonly Spanned<string>[];
   readonly vars: MapNode | undefined;
+  readonly defaults: MapNode | undefined;
   /** All entries of `tags`, also those that only list hosts, or amend a tag. */
   readonly tags: readonly Tag[];
   readonly services: readonly Service[];
@@ -341,6 +344,10 @@ export interface Inventory {
    * layer.
    */
   readonly vars: readonly MapNode[];
+  /** The `defaults` of its files. Together they are the inline variables of `all`. */
+  readonly defaults: readonly MapNode[];
+  /** The entry `ungrouped` of `tags`, which only holds `defaults`. No host can name it, so it is not among `tags`. */
+  readonly ungrouped?: Tag | undefined;
   /** The hosts that Ansible gets, in file order. */
   readonly hosts: readonly Host[];
   /** Set if disabled hosts are left out of `hosts`: all hosts in file order, including those. */

@@ -23,10 +23,12 @@ const transport: FieldRoles = new Map<string, FieldRole>([
   ]),
 ]);
 
-const hostOrTag: FieldRoles = new Map<string, FieldRole>([
+const hostOrTag = new Map<string, FieldRole>([
   ['vars', 'variables'],
   ['transport', transport],
 ]);
+
+const tag: FieldRoles = new Map<string, FieldRole>([...hostOrTag, ['defaults', 'variables']]);
 
 /** The list of hosts. */
 export const hostList: FieldRoles = new Map([['*', hostOrTag]]);
@@ -39,7 +41,8 @@ export const serviceRoles: FieldRoles = new Map([['roles', new Map([['*', roleEn
 /** The roles of a file's top-level sections. Does not apply to service files. */
 export const rootRoles: FieldRoles = new Map<string, FieldRole>([
   ['vars', 'variables'],
-  ['tags', new Map([['*', hostOrTag]])],
+  ['defaults', 'variables'],
+  ['tags', new Map([['*', tag]])],
   ['hosts', hostList],
   ['services', new Map([['*', serviceRoles]])],
   ['host_defaults', new Map<string, FieldRole>([['transport', transport]])],

@@ -48,7 +48,8 @@ const components: readonly (readonly [string, Scanned])[] = [
 /** The fields scanned in an entry file or included file. */
 export const scannedInInventory: ScannedMap = new Map<string, Scanned>([
   ['vars', anyKey('deep')],
-  ['tags', anyKey(hostOrTag)],
+  ['defaults', anyKey('deep')],
+  ['tags', anyKey(new Map([...hostOrTag, ['defaults', anyKey('deep')]]))],
   ['hosts', anyKey(hostOrTag)],
   ['host_defaults', new Map<string, Scanned>([['transport', transport]])],
   ['services', anyKey(new Map(components))],

@@ -35,6 +35,7 @@ export const sections: ReadonlyMap<string, Section> = new Map<string, Section>([
     { definesNamesIn: 'map', typicalText: /\btype: +(?:csv|json|terraform|ansible)\b/ },
   ],
   ['vars', { affectsLayers: true }],
+  ['defaults', { affectsLayers: true }],
   [
     'tags',
     {
