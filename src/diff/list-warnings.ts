@@ -8,7 +8,7 @@ import type { Files } from '../ansible/files/files.js';
 import { maxEntries } from '../analysis/playbooks/project-files.js';
 import { walkProject } from '../analysis/playbooks/project-walk.js';
 import { hasWord } from '../analysis/playbooks/word-search.js';
-import { varsKinds } from '../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../inventory/vars-files/vars-folder.js';
 import { once } from '../base/data/memo.js';
 import { byCodeUnit } from '../base/data/order.js';
 import { summarizeCode } from '../base/diagnostics/catalogue.js';

@@ -3,7 +3,7 @@ import type { UnreadSource } from '../analysis/questions/names/unseen-setters.js
 import type { FileUse } from '../analysis/file-use/file-use.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import type { Project } from '../analysis/playbooks/model.js';
-import type { VarsFolder } from '../ansible/vars-files/vars-folder.js';
+import type { VarsFolder } from '../inventory/vars-files/vars-folder.js';
 import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Source } from '../base/source/source.js';
 import type { Layer } from '../inventory/resolve/layer.js';

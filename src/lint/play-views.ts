@@ -4,7 +4,7 @@ import { layersOf } from '../ansible/layers/host-layers.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../ansible/layers/play-view.js';
 import type { Play } from '../analysis/playbooks/model.js';
-import { varsKinds } from '../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../inventory/vars-files/vars-folder.js';
 import { memo, once } from '../base/data/memo.js';
 import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Layer } from '../inventory/resolve/layer.js';

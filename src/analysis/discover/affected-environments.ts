@@ -5,7 +5,7 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import { openFiles, type Files } from '../../ansible/files/files.js';
 import { listParentFolders, readPlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';

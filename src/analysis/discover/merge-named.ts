@@ -3,7 +3,7 @@
  * merged, as `ansible-playbook -i a -i b` merges them, except FILE operands in different folders.
  */
 import { dirname, isAbsolute, join } from 'node:path';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';

@@ -8,7 +8,7 @@ import type { Project } from '../playbooks/model.js';
 import { openProject } from '../playbooks/project.js';
 import { contentsOf } from '../playbooks/scopes.js';
 import { describeServices } from '../playbooks/service-plays.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { memo } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';

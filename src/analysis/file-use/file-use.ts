@@ -11,7 +11,7 @@ import { textAt, type Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { lineOf, type Play, type Project } from '../playbooks/model.js';
 import { canCreate, listCreated, runsBefore } from '../playbooks/run-time.js';
-import { type VarsFolder, varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { type VarsFolder, varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { findFileReaders, type FileReader } from './file-readers.js';
 import { findOtherInventories, withoutIncluded, type OtherInventory } from './other-inventories.js';
 import { openProjectText, type ProjectText } from './project-text.js';

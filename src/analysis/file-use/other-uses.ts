@@ -4,7 +4,7 @@ import { reachableFrom } from '../../base/data/reachable.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { listCreated } from '../playbooks/run-time.js';
-import type { GroupLinks } from '../../ansible/vars-files/precedence.js';
+import type { GroupLinks } from '../../inventory/vars-files/group-ranks.js';
 import type { FileUse } from './file-use.js';
 
 export interface GroupRelations {

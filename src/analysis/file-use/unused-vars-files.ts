@@ -14,7 +14,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { didYouMean, findMisspelled } from '../../base/text/suggest.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { lineOf } from '../playbooks/model.js';
-import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import type { FileUse } from './file-use.js';
 import { isNotForAnsible } from './project-text.js';
 import { controllerNames } from '../../base/text/ansible-names.js';

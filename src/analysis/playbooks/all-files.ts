@@ -4,7 +4,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { isReport } from '../../base/text/report-mark.js';
 import type { Entry } from '../../formats/yaml/node.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { mapsOf } from './fields.js';
 import { listRoleFolders } from './locations.js';
 import type { Project, Role } from './model.js';

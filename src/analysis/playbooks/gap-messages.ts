@@ -6,7 +6,7 @@ import { nowhere } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
-import { asksToOpen, passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
+import { asksToOpen, passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
 import { inAbsentSubmodules } from './absent-submodules.js';
 import { lineOf } from './model.js';
 import { distinctGaps, isOfGitCrypt, type Gap } from './project-files.js';

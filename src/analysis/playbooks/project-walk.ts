@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
 import type { System } from '../../base/platform/system.js';
 import type { Files } from '../../ansible/files/files.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { listRolesPaths } from './locations.js';
 import { maxEntries } from './project-files.js';
 

@@ -15,7 +15,7 @@ import { knownValue, oneOf, unknownValue, type Value } from '../playbooks/value.
 import { containsTemplate } from '../templates/convert-value.js';
 import { unknownMembers } from '../templates/members.js';
 import type { ResultNote } from '../templates/notes.js';
-import { addLinks, rankGroups } from '../../ansible/vars-files/precedence.js';
+import { addLinks, rankGroups } from '../../inventory/vars-files/group-ranks.js';
 import type { FolderViews, SeenHost } from './host-views.js';
 import { listJoinable, listJoinings, viewJoinable, type JoinableView } from './joinable-layers.js';
 import type { Joined, Membership } from './joins.js';

@@ -1,6 +1,6 @@
 /** The groups that `group_by` and `add_host` have put a host into, certainly or possibly. */
 import type { Created } from '../playbooks/run-time.js';
-import { addLinks, type GroupLinks } from '../../ansible/vars-files/precedence.js';
+import { addLinks, type GroupLinks } from '../../inventory/vars-files/group-ranks.js';
 
 /** A group that a task adds the host to. */
 export interface Join extends Created {

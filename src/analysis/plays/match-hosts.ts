@@ -26,7 +26,7 @@ import { resolveOne } from '../playbooks/resolve-name.js';
 import { canCreate } from '../playbooks/run-time.js';
 import { lowest, negate, nodeOf, type Verdict } from '../playbooks/value.js';
 import type { Variables } from '../playbooks/variables.js';
-import { findParents } from '../../ansible/vars-files/precedence.js';
+import { findParents } from '../../inventory/vars-files/group-ranks.js';
 import type { Join } from './joins.js';
 
 /** The pattern of one play. `joins` gives what a host has joined in earlier plays. */

@@ -22,7 +22,7 @@ import { listNamedFiles } from '../playbooks/loaded-files.js';
 import type { Project } from '../playbooks/model.js';
 import { distinctGaps, type Gap } from '../playbooks/project-files.js';
 import { outlineProject } from '../playbooks/project-walk.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { indexNames } from './name-index.js';
 import { listMissing } from './project-gaps.js';
 import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';

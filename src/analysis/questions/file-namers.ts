@@ -18,7 +18,7 @@ import {
 import { fitsPattern, hasFixedText, wildcard } from '../playbooks/name-pattern.js';
 import { maxLength, openProjectFiles } from '../playbooks/project-files.js';
 import { walkProject } from '../playbooks/project-walk.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import {
   classifyPath,
   liesIn,

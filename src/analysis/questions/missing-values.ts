@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { foldFindings } from '../../base/diagnostics/folding.js';
 import { someNames } from '../../base/text/some-names.js';
-import { asksToOpen } from '../../ansible/vars-files/read-vars-file.js';
+import { asksToOpen } from '../../inventory/vars-files/read-vars-file.js';
 
 const missingValueCodes = new Set([
   'upstream/no-state',

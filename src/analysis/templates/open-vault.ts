@@ -3,7 +3,7 @@
  * prompt, so it happens between two attempts, and only if a template has asked for such a value.
  */
 import type { Decrypted, Keyring } from '../../formats/vault/keyring.js';
-import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
+import { passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
 import type { Decrypt } from './read-secret.js';
 import { encrypted } from './obstacles.js';
 import type { Obstacle } from './template-inventory.js';

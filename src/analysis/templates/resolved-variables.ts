@@ -14,7 +14,7 @@ import { readBack } from '../../ansible/output/read-back.js';
 import { gapsOfHost } from '../../ansible/output/unknown-paths.js';
 import type { HostVariables, TemplateInventory } from './template-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
-import { adviseToOpen } from '../../ansible/vars-files/read-vars-file.js';
+import { adviseToOpen } from '../../inventory/vars-files/read-vars-file.js';
 import type { ResultNote } from './notes.js';
 
 /** Sentences about what a play may do to a variable, whose `value` is that of the host. */

@@ -20,7 +20,7 @@ import {
   maxHostsOfRange,
   maxHostsOfRanges,
 } from '../../inventory/model/host-range.js';
-import { openVarsFolders } from '../vars-files/vars-folder.js';
+import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { fileStart } from './log-diagnostics.js';
 import { patternOf } from './outline/outline.js';
 import type { AnsibleSession } from './session.js';

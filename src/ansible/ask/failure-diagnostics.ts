@@ -7,7 +7,7 @@ import { agreeing, someNames } from '../../base/text/some-names.js';
 import { parseDocument } from '../../formats/yaml/read/parse.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import { findSourceFolders } from '../vars-files/play-settings.js';
-import { openVarsFolders } from '../vars-files/vars-folder.js';
+import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { findEncodingFault } from './encoding-fault.js';
 import { fileStart, logDiagnostics } from './log-diagnostics.js';
 import type { AnsibleSession, LogEntry } from './session.js';

@@ -10,7 +10,7 @@ import type { AnsibleInventory } from './ansible-document.js';
 import { listSourceFiles, type IgnoredNames } from '../environments/source-folders.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
-import type { VarsFolder } from '../vars-files/vars-folder.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { isVaultText, vaultHeader } from '../../base/secrecy/vault-text.js';
 
 /** The absolute paths of variables files by group or host, in ascending precedence. */

@@ -6,7 +6,7 @@ import { fileWord } from '../../base/text/shell-word.js';
 import type { AnsibleSettings } from './settings.js';
 import { fileStart } from './log-diagnostics.js';
 import { allVarsFiles, findSourceFiles } from './source-files.js';
-import { openVarsFolders } from '../vars-files/vars-folder.js';
+import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 
 /**
  * Reports files that Ansible ignores in an inventory folder. With `force`, these are warnings

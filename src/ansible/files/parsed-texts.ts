@@ -3,13 +3,12 @@
  * the states of a project between edits, thereby share all that is derived from an unchanged file.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { ok, type Result } from '../../base/data/result.js';
+import type { Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Source } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
-import { readSopsValues } from '../../formats/yaml/read/sops-values.js';
+import { parseAsAnsible } from '../../inventory/vars-files/file-text.js';
 
 export interface ParsedTexts {
   /** An earlier source that is equal to this one, or else this one. */
@@ -37,9 +36,6 @@ export function createParsedTexts(parseText: ParseText = parseDocument): ParsedT
   return {
     share,
     parseTyped: (source) => parseOnce(share(source)),
-    parse: oncePerObject((source: Source) => {
-      const root = parseAnsibleYaml(source, parseText);
-      return root.ok ? ok(readSopsValues(root.value)) : root;
-    }),
+    parse: oncePerObject((source: Source) => parseAsAnsible(source, parseText)),
   };
 }

@@ -20,7 +20,7 @@ import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { openFiles } from '../files/files.js';
 import { readPlaySettings } from '../vars-files/play-settings.js';
-import { addLinks, rankGroups } from '../vars-files/precedence.js';
+import { addLinks, rankGroups } from '../../inventory/vars-files/group-ranks.js';
 import { openTyped, type OpenInventory } from './open-inventory.js';
 import { viewAsPlay } from './play-view.js';
 import { indexSecondNames } from '../../inventory/model/tag-groups.js';

@@ -17,7 +17,7 @@ import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/re
 import { type Selection, everything } from '../../inventory/resolve/select.js';
 import { type LoadedInventory, inReadingOrder, resolveHosts } from '../../inventory/pipeline.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
-import { buildGroups } from '../output/groups.js';
+import { buildGroups } from '../../inventory/resolve/groups.js';
 import { renameGroups } from '../output/rename-groups.js';
 import { type CarriedVariables, carriedVariables } from '../output/host-carriers.js';
 import {
@@ -25,7 +25,12 @@ import {
   readPlaySettings,
   withPlaybookFolder,
 } from '../vars-files/play-settings.js';
-import { rankAllGroups, rankGroups, rankOfAll, type GroupLinks } from '../vars-files/precedence.js';
+import {
+  rankAllGroups,
+  rankGroups,
+  rankOfAll,
+  type GroupLinks,
+} from '../../inventory/vars-files/group-ranks.js';
 import { openGroupLayers, type GroupLayers } from './group-layers.js';
 import { splitLayers } from './split-layers.js';
 import type { UnknownHosts } from './unknown-hosts.js';

@@ -20,17 +20,20 @@ import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { PlaySettings } from '../vars-files/play-settings.js';
 import {
-  addLinks,
-  type GroupLinks,
   type HostPlan,
   openPlayFolders,
-  rankGroups,
   listPlannedFiles,
   type PlayFolders,
-  rankOfAll,
 } from '../vars-files/precedence.js';
+import {
+  addLinks,
+  type GroupLinks,
+  rankGroups,
+  rankOfAll,
+} from '../../inventory/vars-files/group-ranks.js';
 import { listExtraVars } from '../vars-files/extra-vars.js';
-import { decryptVarsFile, type VarsPath, readVarsFile } from '../vars-files/read-vars-file.js';
+import { decryptVarsFile } from '../vars-files/decrypt-vars-file.js';
+import { type VarsPath, readVarsFile } from '../../inventory/vars-files/read-vars-file.js';
 import { addValues } from './host-values.js';
 import { carrierPrefix } from '../output/carriers.js';
 import { carrierPriority } from '../output/host-carriers.js';

@@ -4,7 +4,7 @@ import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { fileStart } from '../ask/log-diagnostics.js';
 import { findSourceFiles } from '../ask/source-files.js';
 import type { Files } from '../files/files.js';
-import { readVarsFile } from '../vars-files/read-vars-file.js';
+import { readVarsFile } from '../../inventory/vars-files/read-vars-file.js';
 import type { AnsibleAnswer, OrdinaryRequest } from './ask-ansible.js';
 import { planUsedFiles } from './used-files.js';
 

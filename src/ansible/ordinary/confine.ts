@@ -15,7 +15,7 @@ import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { nowhere } from '../../base/source/source.js';
 import { listParentFolders, type PlaySettings } from '../vars-files/play-settings.js';
-import { sopsPluginName } from '../vars-files/sops-plugin.js';
+import { sopsPluginName } from '../../inventory/vars-files/sops-plugin.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import { hasShebang } from '../../base/text/shebang.js';

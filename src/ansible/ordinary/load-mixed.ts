@@ -17,7 +17,7 @@ import { defaultIgnoredNames } from '../environments/source-folders.js';
 import { listTypedSources } from '../environments/configured-sources.js';
 import { findKind } from '../files/file-kind.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
-import { buildGroups, groupOfAll } from '../output/groups.js';
+import { buildGroups, groupOfAll } from '../../inventory/resolve/groups.js';
 import { emitHost } from '../output/list.js';
 import type { OrdinaryRequest } from './ask-ansible.js';
 import type { KeptAnswers } from './kept-answers.js';

@@ -16,7 +16,7 @@ import {
   type OtherLayers,
 } from '../layers/open-inventory.js';
 import { viewAsPlay } from '../layers/play-view.js';
-import type { GroupLinks } from '../vars-files/precedence.js';
+import type { GroupLinks } from '../../inventory/vars-files/group-ranks.js';
 
 /** `other` has read the groups of `typed` too. `earlier` are the files that Ansible reads before `typed`. */
 export function mergeSources(

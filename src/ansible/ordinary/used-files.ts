@@ -7,13 +7,14 @@ import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import type { System } from '../../base/platform/system.js';
 import type { Source } from '../../base/source/source.js';
 import type { PlaySettings } from '../vars-files/play-settings.js';
-import { openPlayFolders, rankGroups, listPlannedFiles } from '../vars-files/precedence.js';
+import { openPlayFolders, listPlannedFiles } from '../vars-files/precedence.js';
+import { rankGroups } from '../../inventory/vars-files/group-ranks.js';
+import { decryptVarsFile } from '../vars-files/decrypt-vars-file.js';
 import {
-  decryptVarsFile,
   passwordHelp,
   readVarsFile,
   type VarsPath,
-} from '../vars-files/read-vars-file.js';
+} from '../../inventory/vars-files/read-vars-file.js';
 import { Positions, type Written } from './positions.js';
 import { withPythonTypes } from './python-types.js';
 import { type Node, type Entry, findEntry, withKeyType } from '../../formats/yaml/node.js';

@@ -5,7 +5,7 @@
 import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import { findInlineVariables } from '../../inventory/resolve/inline-variables.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import type { Group } from './groups.js';
+import type { Group } from '../../inventory/resolve/groups.js';
 import { withUpstreamVariablesOnGroups } from './unknown.js';
 
 export function withGroupVariables(

@@ -9,7 +9,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { shareValues, type SharedValues } from './carriers.js';
-import { buildGroups, type Group } from './groups.js';
+import { buildGroups, type Group } from '../../inventory/resolve/groups.js';
 import { HostEntries, variableOf } from './host-entries.js';
 import { entryMakers, interleave } from './host-variables.js';
 import { withUpstreamVariables } from './unknown.js';

@@ -13,7 +13,7 @@ import {
 import { hasDefaults } from '../../inventory/model/has-defaults.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { buildGroups, groupOfAll, type Group } from './groups.js';
+import { buildGroups, groupOfAll, type Group } from '../../inventory/resolve/groups.js';
 import { carriersOf, completeForAnsible } from './host-carriers.js';
 import { entriesWriter, hostVariablesWriter } from './host-variables.js';
 import { withGroupVariables } from './group-entries.js';

@@ -9,7 +9,7 @@ import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import type { Host } from '../../inventory/model/inventory.js';
-import { buildGroups, groupOfAll } from './groups.js';
+import { buildGroups, groupOfAll } from '../../inventory/resolve/groups.js';
 import { renameGroups } from './rename-groups.js';
 import type { OrdinaryGroup } from '../../inventory/resolve/ordinary-group.js';
 

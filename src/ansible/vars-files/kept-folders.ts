@@ -5,7 +5,7 @@
 import { basename, dirname, join } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
-import { openVarsFolders } from './vars-folder.js';
+import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 
 export interface WrongFolder {
   /** A sentence that names a variables folder which Ansible would lose or gain. */

@@ -10,19 +10,15 @@ import {
 import type { System } from '../../base/platform/system.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { checkSettings } from './check-settings.js';
-import { readSopsPlugin, type SopsPlugin } from './sops-plugin.js';
-import { shortPluginName } from '../../base/text/ansible-names.js';
+import {
+  readFolderSettings,
+  type FolderSettings,
+} from '../../inventory/vars-files/folder-settings.js';
 
-export interface PlaySettings {
+export interface PlaySettings extends FolderSettings {
   /** The folders of the sources, in Ansible's order. */
   readonly inventoryFolders: readonly string[];
   readonly playbookFolder: string | undefined;
-  /** True with `hash_behaviour = merge`. */
-  readonly mergesMaps: boolean;
-  /** False if `vars_plugins_enabled` lacks the plugin that reads the folders. */
-  readonly readsVarsFiles: boolean;
-  /** Set if `vars_plugins_enabled` has the plugin that reads the files of SOPS. */
-  readonly sops?: SopsPlugin | undefined;
   /** True if the folders are only read together with the inventory, and so not those of playbooks. */
   readonly readsFilesEarly: boolean;
   /** `playbook_vars_root`. Unless it is `top`, the folders beside roles and task files count. */
@@ -32,15 +28,12 @@ export interface PlaySettings {
   readonly templates: TemplateSettings;
   /** The version of ansible-core, if it has been started. */
   readonly coreVersion?: string | undefined;
-  /** The extensions of variables files. */
-  readonly extensions: readonly string[];
   /** Ansible's `precedence`: the stages in which it reads the variables of groups. */
   readonly precedence: readonly string[];
   /** Set if Ansible refuses its settings, so that these may not be the intended ones. */
   readonly refusal?: Diagnostic | undefined;
 }
 
-const defaultExtensions = ['.yml', '.yaml', '.json'];
 const defaultPrecedence = [
   'all_inventory',
   'groups_inventory',
@@ -69,14 +62,11 @@ export function readPlaySettings(
       playbookDir === undefined
         ? (config.get(settings.PLAYBOOK_DIR)?.value ?? findProjectFolder(system, config))
         : resolve(system.cwd, playbookDir),
-    mergesMaps: mergesMaps(config),
-    readsVarsFiles: listVarsPlugins(config).includes('host_group_vars'),
-    sops: readSopsPlugin(config, listVarsPlugins(config)),
+    ...readFolderSettings(config),
     readsFilesEarly: readsFilesEarly(config),
     varsRoot: config.get(settings.PLAYBOOK_VARS_ROOT)?.value ?? 'top',
     renamesGroups: renamesGroups(config),
     templates: readTemplateSettings(config),
-    extensions: config.get(settings.YAML_FILENAME_EXTENSIONS)?.value ?? defaultExtensions,
     precedence: config.get(settings.VARIABLE_PRECEDENCE)?.value ?? defaultPrecedence,
     refusal: checkSettings(system, config),
   };
@@ -106,16 +96,6 @@ export function withPlaybookFolder(
   folder: string | undefined,
 ): PlaySettings {
   return folder === undefined ? play : { ...play, playbookFolder: resolve(system.cwd, folder) };
-}
-
-/** The names of the enabled vars plugins, without the prefix of Ansible's own. */
-export function listVarsPlugins(config: AnsibleConfig): readonly string[] {
-  const enabled = config.get({
-    type: 'list',
-    env: ['ANSIBLE_VARS_ENABLED'],
-    ini: ['defaults.vars_plugins_enabled'],
-  });
-  return (enabled?.value ?? ['host_group_vars']).map(shortPluginName).filter((name) => name !== '');
 }
 
 /** The folders that may contain `group_vars` and `host_vars`, lowest precedence first. */
@@ -153,8 +133,4 @@ function findSourcesWith(
 function findProjectFolder(system: System, { file }: AnsibleConfig): string | undefined {
   const general = [expandPath(system, system.cwd, '~/.ansible.cfg'), '/etc/ansible/ansible.cfg'];
   return file === undefined || general.includes(file.path) ? undefined : dirname(file.path);
-}
-
-export function mergesMaps(config: AnsibleConfig): boolean {
-  return config.get(settings.DEFAULT_HASH_BEHAVIOUR)?.value === 'merge';
 }

@@ -9,7 +9,7 @@ import { describeIgnoredSetting } from '../inventory/passwords.js';
 import { besideValuesText } from '../terminal/beside-values.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import type { DiffOptions } from './choice.js';
-import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
+import { passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
 import { listMistakes } from '../../base/diagnostics/likely-mistakes.js';
 import { isMissingValue } from '../../analysis/questions/missing-values.js';
 

@@ -6,7 +6,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
 import { withSignalsHeld } from '../../base/platform/replace-file.js';

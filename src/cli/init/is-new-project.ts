@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { findEnvironments } from '../../ansible/environments/find-environments.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { openFiles } from '../../ansible/files/files.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import type { System } from '../../base/platform/system.js';
 
 /** A larger folder is not a new project. */

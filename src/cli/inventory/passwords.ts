@@ -4,7 +4,7 @@
  * uses no setting at all, except with `--run-sources`.
  */
 import { isAbsolute } from 'node:path';
-import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
+import { passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
 import { once } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';

@@ -1,6 +1,6 @@
 /** Compares what only groups show: the order of their children, and their variables under `group_variables`. */
 import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
-import { buildGroups, type Group } from '../../ansible/output/groups.js';
+import { buildGroups, type Group } from '../../inventory/resolve/groups.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import {

@@ -1,6 +1,6 @@
 /** Finds the groups and hosts whose files differ in any `group_vars` or `host_vars` folder of a project. */
 import { dirname, join } from 'node:path';
-import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
+import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { mapBoth, type Both } from '../both.js';

@@ -20,7 +20,7 @@ import { haveSameText } from './changed-folders.js';
 import { mapBoth, type Both } from '../both.js';
 import type { PlaySide } from './play-side.js';
 import type { ParsedFile } from '../../analysis/playbooks/project-files.js';
-import { readVarsFile } from '../../ansible/vars-files/read-vars-file.js';
+import { readVarsFile } from '../../inventory/vars-files/read-vars-file.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 
 /** Changed files, and how they reach a play. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Files } from '../../ansible/files/files.js';
 import { listRolesPaths } from '../../analysis/playbooks/locations.js';
 import { maxEntries, maxLength } from '../../analysis/playbooks/project-files.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import type { Source } from '../../base/source/source.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { TemplatedFile } from './file-flows.js';

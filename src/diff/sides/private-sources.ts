@@ -11,7 +11,7 @@ import { findFormat, isProgramLink } from '../../ansible/environments/source-for
 import type { Files } from '../../ansible/files/files.js';
 import { isIgnoredByGit } from '../../analysis/playbooks/ignore-files.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import type { ForeignTest } from '../../base/git/foreign-paths.js';
 import type { IgnoreTest } from '../../base/git/unignored-tree.js';
 import { overlay, type System } from '../../base/platform/system.js';

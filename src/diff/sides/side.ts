@@ -19,7 +19,7 @@ import { viewAsPlayDecrypted, type PlayOptions } from '../../ansible/layers/play
 import { readController } from '../../analysis/templates/controller.js';
 import { findUnreadSources } from '../../ansible/ordinary/unread-sources.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { rankGroups, rankOfAll } from '../../ansible/vars-files/precedence.js';
+import { rankGroups, rankOfAll } from '../../inventory/vars-files/group-ranks.js';
 import {
   diagnostic,
   hasErrors,

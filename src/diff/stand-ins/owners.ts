@@ -1,6 +1,6 @@
 /** The groups and hosts that have variables in `group_vars`, `host_vars` or a static source, with what is set on both sides. */
 import { mapsOf } from '../../analysis/playbooks/fields.js';
-import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
+import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import type { Entry } from '../../formats/yaml/node.js';

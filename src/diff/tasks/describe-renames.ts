@@ -9,7 +9,7 @@ import { listReachedHosts } from '../plays/side-users.js';
 import { toEntry, type CallChange } from '../task-changes.js';
 import { dirname, join, resolve } from 'node:path';
 import { relativePath } from '../../base/source/relative-path.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 
 /** One entry for each renamed playbook that is compared, with the hosts of its plays. */
 export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {

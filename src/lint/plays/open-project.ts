@@ -13,7 +13,7 @@ import { openProject, withServices } from '../../analysis/playbooks/project.js';
 import { isFileLayer } from '../../analysis/file-use/other-uses.js';
 import { openVaultCopies } from '../../analysis/file-use/vault-copies.js';
 import { withoutText } from '../../ansible/ordinary/used-files.js';
-import { decryptVarsFile } from '../../ansible/vars-files/read-vars-file.js';
+import { decryptVarsFile } from '../../ansible/vars-files/decrypt-vars-file.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { ProjectRules } from '../linted.js';

@@ -12,7 +12,7 @@ import { isIgnoredByGit } from '../../analysis/playbooks/ignore-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { walkProject } from '../../analysis/playbooks/project-walk.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { System } from '../../base/platform/system.js';

@@ -8,7 +8,7 @@ import type { FileUse } from '../../analysis/file-use/file-use.js';
 import { findUnusedVarsFiles } from '../../analysis/file-use/unused-vars-files.js';
 import { listNamedTargets, type NamedTarget } from '../../analysis/playbooks/named-targets.js';
 import type { Play } from '../../analysis/playbooks/model.js';
-import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';

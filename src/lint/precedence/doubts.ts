@@ -2,7 +2,7 @@
 import type { FileUse } from '../../analysis/file-use/file-use.js';
 import type { GroupRelations } from '../../analysis/file-use/other-uses.js';
 import { listAllGroupLayers } from '../../ansible/layers/open-inventory.js';
-import { findParents } from '../../ansible/vars-files/precedence.js';
+import { findParents } from '../../inventory/vars-files/group-ranks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';

@@ -5,7 +5,7 @@
 import { isFileLayer } from '../../analysis/file-use/other-uses.js';
 import { foldValue } from '../../ansible/layers/fold.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { rankAllGroups, rankOfAll } from '../../ansible/vars-files/precedence.js';
+import { rankAllGroups, rankOfAll } from '../../inventory/vars-files/group-ranks.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';

@@ -10,7 +10,7 @@ import type { Files } from '../../ansible/files/files.js';
 import { listOrdinaryFiles, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listTaskSources } from '../conditions/written-conditions.js';
-import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { listRoleVarsFiles } from '../../analysis/playbooks/all-files.js';

@@ -5,7 +5,7 @@ import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { toUnread, type Unread } from '../../analysis/playbooks/gap-messages.js';
 import { describePlay, lineOf } from '../../analysis/playbooks/model.js';
 import { containsTemplate } from '../../analysis/templates/convert-value.js';
-import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
+import { passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';

@@ -3,7 +3,7 @@ import { toPublicCause } from '../../analysis/templates/causes.js';
 import { withoutUnsafeMarks } from '../../analysis/templates/evaluate-value.js';
 import { isOldCoreNote, type ResultNote } from '../../analysis/templates/notes.js';
 import type { Read } from '../../analysis/templates/reads.js';
-import { passwordHelp } from '../../ansible/vars-files/read-vars-file.js';
+import { passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { pathText } from '../../base/text/path-text.js';
 import { shorten } from '../../base/text/shorten.js';

@@ -3,7 +3,7 @@ import { openVaultCopies } from '../../analysis/file-use/vault-copies.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
-import { decryptVarsFile } from '../../ansible/vars-files/read-vars-file.js';
+import { decryptVarsFile } from '../../ansible/vars-files/decrypt-vars-file.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { someNames } from '../../base/text/some-names.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';

@@ -1,6 +1,6 @@
 /** Reports the variables files that only repeat the inventory, as is usual right after an import. */
 import { dirname, basename } from 'node:path';
-import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';

@@ -7,7 +7,7 @@ import { allVarsFiles } from '../../ansible/ask/source-files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
-import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { readBytes } from '../../base/platform/read-bytes.js';

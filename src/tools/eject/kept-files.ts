@@ -3,7 +3,7 @@ import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { AnsibleSession } from '../../ansible/ask/session.js';
 import type { Files } from '../../ansible/files/files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { adviseToOpen } from '../../ansible/vars-files/read-vars-file.js';
+import { adviseToOpen } from '../../inventory/vars-files/read-vars-file.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { ownVariable } from '../import/compare.js';

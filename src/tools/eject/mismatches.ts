@@ -1,7 +1,7 @@
 /** Words the differences that Ansible has found between the typed inventory and the ejected one. */
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { Files } from '../../ansible/files/files.js';
-import { rankGroups } from '../../ansible/vars-files/precedence.js';
+import { rankGroups } from '../../inventory/vars-files/group-ranks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';

@@ -6,7 +6,7 @@
  * A declared `priority` ranks the copied files of `group_vars`. It stays, and so do the groups that it
  * ranks against, which are those of its depth with a common host.
  */
-import { rankGroups, type GroupLinks } from '../../ansible/vars-files/precedence.js';
+import { rankGroups, type GroupLinks } from '../../inventory/vars-files/group-ranks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';

@@ -7,7 +7,7 @@ import { findSourceFiles } from '../../ansible/ask/source-files.js';
 import { isReadInFolder, readIgnoredNames } from '../../ansible/environments/source-folders.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';

@@ -4,7 +4,7 @@ import type { Analysis } from '../../analysis/questions/analysis.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { openVarsFolders, type VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { openVarsFolders, type VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';

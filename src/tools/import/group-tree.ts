@@ -17,7 +17,7 @@ import {
   rankOfAll,
   rankAllGroups,
   type GroupLinks,
-} from '../../ansible/vars-files/precedence.js';
+} from '../../inventory/vars-files/group-ranks.js';
 import type { RankedGroup } from '../../inventory/resolve/layer.js';
 
 /** A group; `rank` is its index in `GroupTree.groups`. */

@@ -17,7 +17,7 @@ import { failureDiagnostics, type NamedSources } from '../../ansible/ask/failure
 import { mapAllLeaves } from '../../ansible/ask/leaves.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { MarkedRequest } from '../../ansible/ask/session.js';
-import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
+import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import {

@@ -5,8 +5,8 @@
  */
 import type { Files } from '../../ansible/files/files.js';
 import type { AnsibleInventory } from '../../ansible/ask/ansible-document.js';
-import { readVarsFile } from '../../ansible/vars-files/read-vars-file.js';
-import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { readVarsFile } from '../../inventory/vars-files/read-vars-file.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { memo } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { identical } from '../../inventory/resolve/unify.js';

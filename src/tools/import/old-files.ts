@@ -6,7 +6,7 @@ import { openFileUse } from '../../analysis/file-use/file-use.js';
 import { relateGroups } from '../../analysis/file-use/other-uses.js';
 import { openFiles } from '../../ansible/files/files.js';
 import { listFillers } from '../../analysis/playbooks/run-time.js';
-import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
+import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';

@@ -2,7 +2,7 @@
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { didYouMean, nearest } from '../../base/text/suggest.js';
-import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { parseAnsibleDocument, type AnsibleInventory } from '../../ansible/ask/ansible-document.js';
 import type { AnsibleSession } from '../../ansible/ask/session.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';

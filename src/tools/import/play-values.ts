@@ -9,7 +9,8 @@ import { viewAsPlay, type PlayRequest } from '../../ansible/layers/play-view.js'
 import { openPlays, type Plays } from '../../analysis/questions/plays/open-plays.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { canCreate, listCreated, type Created } from '../../analysis/playbooks/run-time.js';
-import { openPlayFolders, rankGroups } from '../../ansible/vars-files/precedence.js';
+import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
+import { rankGroups } from '../../inventory/vars-files/group-ranks.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';

@@ -43,7 +43,7 @@ import {
   type VarsFiles,
 } from '../../ansible/ask/source-files.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
-import { openVarsFolders, type VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { openVarsFolders, type VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { addPlayGroups, findMisspeltGroups } from './play-groups.js';
 import { checkLimits } from '../../ansible/ask/check-limits.js';
 import type { KeptFiles } from './kept/kept-files.js';

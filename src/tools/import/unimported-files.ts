@@ -5,7 +5,7 @@ import type { VarsFiles } from '../../ansible/ask/source-files.js';
 import { openFileUse } from '../../analysis/file-use/file-use.js';
 import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
 import { findUnusedVarsFiles } from '../../analysis/file-use/unused-vars-files.js';
-import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import type { VarsFolder } from '../../inventory/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { controllerNames } from '../../base/text/ansible-names.js';

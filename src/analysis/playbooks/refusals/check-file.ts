@@ -10,7 +10,7 @@ import { startOf } from '../../../base/source/source.js';
 import { shortPluginName } from '../../../base/text/ansible-names.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../../formats/yaml/node.js';
-import { isNoMapOfVariables } from '../../../ansible/vars-files/read-vars-file.js';
+import { isNoMapOfVariables } from '../../../inventory/vars-files/read-vars-file.js';
 import { itemsOf } from '../fields.js';
 import { nameOfRoleEntry } from '../roles.js';
 import { taskSections } from '../tasks.js';

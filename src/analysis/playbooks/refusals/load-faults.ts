@@ -2,7 +2,7 @@
 import { positionAt } from '../../../base/source/position.js';
 import { startOf, type Span } from '../../../base/source/source.js';
 import type { Files } from '../../../ansible/files/files.js';
-import { isNoMapOfVariables } from '../../../ansible/vars-files/read-vars-file.js';
+import { isNoMapOfVariables } from '../../../inventory/vars-files/read-vars-file.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { maxLength } from '../project-files.js';
 import { findFaultInText } from './yaml-faults.js';

@@ -17,7 +17,7 @@ import { isEncrypted, type Gap } from '../../playbooks/project-files.js';
 import { isRequirements } from '../../playbooks/requirements.js';
 import { contentsOf } from '../../playbooks/scopes.js';
 import { findExtraValue } from '../../../ansible/vars-files/extra-vars.js';
-import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
+import { varsKinds } from '../../../inventory/vars-files/vars-folder.js';
 import { findDefinitions, type Definition } from '../definitions.js';
 import { isPlay } from '../file-users.js';
 import { listMentions } from '../mentions.js';

@@ -8,7 +8,8 @@ import type { Interpreter } from '../../plays/trace.js';
 import { openWrittenLayers } from '../../plays/written-layers.js';
 import { readController } from '../../templates/controller.js';
 import type { ParsedTemplates } from '../../templates/parse-template.js';
-import { mergesMaps, type PlaySettings } from '../../../ansible/vars-files/play-settings.js';
+import type { PlaySettings } from '../../../ansible/vars-files/play-settings.js';
+import { mergesMaps } from '../../../inventory/vars-files/folder-settings.js';
 
 export interface InterpreterOptions extends Partial<Pick<Interpreter, 'takesVisible' | 'flags'>> {
   readonly hosts: Hosts;

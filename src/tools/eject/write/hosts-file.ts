@@ -3,7 +3,7 @@
  * under `all`, because Ansible takes a file with the top-level key `plugin` for the settings of a plugin.
  * A group with several parents has its members under the first, and only its name under the others.
  */
-import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
+import type { GroupLinks } from '../../../inventory/vars-files/group-ranks.js';
 import { memo } from '../../../base/data/memo.js';
 import { foldRanges } from '../../../base/text/fold-ranges.js';
 import { escapeControls } from '../../../base/text/terminal.js';

@@ -1,6 +1,6 @@
 /** Turns placed values into the texts of an ordinary inventory. Writes nothing to the disk. */
 import type { Owner } from '../../../ansible/ask/outline/outline.js';
-import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
+import type { GroupLinks } from '../../../inventory/vars-files/group-ranks.js';
 import type { Source } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { escapeControls } from '../../../base/text/terminal.js';

@@ -1,6 +1,6 @@
 /** The messages about inline group values that compete with `group_vars`. None shows a line of an encrypted file. */
-import { rankGroups } from '../../../ansible/vars-files/precedence.js';
-import { adviseToOpen } from '../../../ansible/vars-files/read-vars-file.js';
+import { rankGroups } from '../../../inventory/vars-files/group-ranks.js';
+import { adviseToOpen } from '../../../inventory/vars-files/read-vars-file.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { startOf, type Span } from '../../../base/source/source.js';

@@ -6,7 +6,7 @@ import { openPlays, type Plays } from '../../../analysis/questions/plays/open-pl
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import type { Project } from '../../../analysis/playbooks/model.js';
 import type { Created } from '../../../analysis/playbooks/run-time.js';
-import { rankGroups } from '../../../ansible/vars-files/precedence.js';
+import { rankGroups } from '../../../inventory/vars-files/group-ranks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';

@@ -6,7 +6,7 @@
 import { parseReading } from '../../../ansible/ask/ansible-document.js';
 import { failureDiagnostics } from '../../../ansible/ask/failure-diagnostics.js';
 import type { AnsibleSession } from '../../../ansible/ask/session.js';
-import { rankGroups } from '../../../ansible/vars-files/precedence.js';
+import { rankGroups } from '../../../inventory/vars-files/group-ranks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { System } from '../../../base/platform/system.js';

@@ -7,12 +7,12 @@ import type { AnsibleSession } from '../../../ansible/ask/session.js';
 import type { Decrypter, Files } from '../../../ansible/files/files.js';
 import { readPlaySettings } from '../../../ansible/vars-files/play-settings.js';
 import { openPlayFolders, type PlayFolders } from '../../../ansible/vars-files/precedence.js';
+import { decryptVarsFile } from '../../../ansible/vars-files/decrypt-vars-file.js';
 import {
-  decryptVarsFile,
   passwordHelp,
   readVarsFile,
   type VarsPath,
-} from '../../../ansible/vars-files/read-vars-file.js';
+} from '../../../inventory/vars-files/read-vars-file.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { fail, ok } from '../../../base/data/result.js';
 import type { VarsFile } from '../../../inventory/resolve/host-files.js';

@@ -5,7 +5,7 @@
 import { extname, join } from 'node:path';
 import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
-import type { VarsKind } from '../../inventory/resolve/layer.js';
+import type { VarsKind } from '../resolve/layer.js';
 import type { SopsPlugin } from './sops-plugin.js';
 
 export const varsKinds: readonly VarsKind[] = ['group_vars', 'host_vars'];

@@ -5,18 +5,18 @@
  * - the groups created by expressions;
  * - `all` and `ungrouped`.
  */
-import type { Data } from '../../inventory/model/component-data.js';
-import type { Inventory } from '../../inventory/model/inventory.js';
-import { definitionVariables } from '../../inventory/model/definition-variable.js';
-import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
-import { indexSecondNames, listNamesOfGroup } from '../../inventory/model/tag-groups.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { isDisabled } from '../../inventory/model/disabled-hosts.js';
-import type { Assignment } from '../../inventory/resolve/services.js';
+import type { Data } from '../model/component-data.js';
+import type { Inventory } from '../model/inventory.js';
+import { definitionVariables } from '../model/definition-variable.js';
+import { serviceGroup, tagGroup } from '../model/safe-name.js';
+import { indexSecondNames, listNamesOfGroup } from '../model/tag-groups.js';
+import type { ResolvedInventory } from './resolved-host.js';
+import { isDisabled } from '../model/disabled-hosts.js';
+import type { Assignment } from './services.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
-import { definitionData } from '../../inventory/model/definition-data.js';
+import { definitionData } from '../model/definition-data.js';
 
 export interface Group {
   readonly name: string;

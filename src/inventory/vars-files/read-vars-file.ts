@@ -4,9 +4,9 @@
  */
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { VarsFile } from '../../inventory/resolve/host-files.js';
-import { withValue } from '../../inventory/resolve/overlay.js';
-import { maxFileBytes } from '../../base/platform/system.js';
+import type { VarsFile } from '../resolve/host-files.js';
+import { withValue } from '../resolve/overlay.js';
+import { maxFileBytes, type System } from '../../base/platform/system.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { displayName } from '../../base/source/display-name.js';
 import { positionAt } from '../../base/source/position.js';
@@ -14,7 +14,7 @@ import { startOf, type Source } from '../../base/source/source.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { unlockHelp } from '../../base/source/git-crypt.js';
 import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
-import type { Decrypter, Files, NotRead } from '../files/files.js';
+import type { NotRead } from './file-text.js';
 
 /** A file, and the group or host that it is for. */
 export interface VarsPath extends Pick<VarsFile, 'kind' | 'owner'> {
@@ -23,13 +23,22 @@ export interface VarsPath extends Pick<VarsFile, 'kind' | 'owner'> {
   readonly isOfLaterPlugin?: boolean;
 }
 
+/** What a file is read through. */
+export interface VarsReader {
+  readonly system: System;
+  read(path: string): Result<Source, NotRead>;
+  parse(source: Source): Result<Node, Diagnostic>;
+  /** Whether git-crypt protects a file whose plain text `read` gives. */
+  isUnlocked(path: string): boolean;
+}
+
 const reasons: Partial<Record<NotRead['failure'], string>> = {
   'not-text': 'is not UTF-8 text',
   'too-large': `is larger than the limit of ${maxFileBytes / 2 ** 20} MiB`,
 };
 
 /** An encrypted file is returned as unread: pass it to `decryptVarsFile`. */
-export function readVarsFile(files: Files, { kind, owner, path }: VarsPath): VarsFile {
+export function readVarsFile(files: VarsReader, { kind, owner, path }: VarsPath): VarsFile {
   const read = files.read(path);
   const file = { kind, owner, isEncrypted: read.ok && isVaultText(read.value.text) };
   if (!read.ok) {
@@ -56,33 +65,12 @@ export function asksToOpen({ help }: Diagnostic): boolean {
   return help === passwordHelp || help === unlockHelp;
 }
 
-/** Positions in the result count the lines of the decrypted text, as `ansible-vault view` shows it. */
-export async function decryptVarsFile(
-  files: Files,
-  file: VarsFile,
-  keyring: Decrypter,
-): Promise<VarsFile> {
-  const { source } = file.vars;
-  if (file.unread === undefined || !file.isEncrypted) return file;
-  if (isGitCryptText(source.text) || !keyring.isConfigured) return file;
-  const decrypted = await files.decrypt(source, keyring);
-  if (!decrypted.ok)
-    return asUnread(
-      file,
-      source,
-      `cannot be decrypted (${decrypted.error.message})`,
-      decrypted.error.help,
-    );
-  const vars = parseVars(files, decrypted.value);
-  return vars.ok ? asDecrypted(file, vars.value) : asUnread(file, source, vars.error);
-}
-
-function asDecrypted(file: Omit<VarsFile, 'vars' | 'unread'>, vars: MapNode): VarsFile {
+export function asDecrypted(file: Omit<VarsFile, 'vars' | 'unread'>, vars: MapNode): VarsFile {
   const entries = vars.entries.map((entry) => withValue(entry, asSensitive(entry.value)));
   return { ...file, isEncrypted: true, vars: { ...vars, entries }, unread: undefined };
 }
 
-function asUnread(
+export function asUnread(
   file: Omit<VarsFile, 'vars' | 'unread'>,
   source: Source,
   reason: string,
@@ -99,7 +87,7 @@ function emptyMap(source: Source): MapNode {
   return { kind: 'map', entries: [], ...startOf(source) };
 }
 
-function parseVars(files: Files, source: Source): Result<MapNode> {
+export function parseVars(files: VarsReader, source: Source): Result<MapNode> {
   const root = files.parse(source);
   if (!root.ok) {
     const { span, code } = root.error;
