@@ -1,6 +1,7 @@
 /**
  * Runs the phases in order (load → host sources → check → resolve) and combines their diagnostics.
- * Only the first two read its files. After an error, only the parts that could not be built are
+ * Only the first two read its files, and the last one those of `group_vars` and `host_vars` that it needs.
+ * After an error, only the parts that could not be built are
  * skipped, so that one run reports all independent errors. Everything that needs hosts or
  * diagnostics goes through this module. Completion reads its names from the loaded files.
  *
@@ -38,6 +39,11 @@ import { hasPatterns } from './model/tag-patterns.js';
 import { withoutDisabled } from './model/disabled-hosts.js';
 import { type Silencing, addWarnings } from './resolve/add-warnings.js';
 import { acceptMistakes } from './check/accept-mistakes.js';
+import { once } from '../base/data/memo.js';
+import { hasDefaults } from './model/has-defaults.js';
+import type { ValuesBeside } from './resolve/values-beside.js';
+import { openBeside } from './vars-files/open-beside.js';
+import { hasVarsFolder, mayMeetFiles } from './vars-files/when-needed.js';
 import { findSlips } from './check/slips.js';
 
 /** An inventory that was loaded and checked. */
@@ -56,6 +62,8 @@ export interface LoadedInventory {
   readonly lacksLayer: LacksLayer;
   /** Reads Ansible's settings, and so is called only for a host with a route. */
   readonly findSocketFolder: FindSocketFolder;
+  /** Undefined if there are neither `defaults` nor variables files beside the inventory. */
+  readonly openBeside: () => ValuesBeside | undefined;
 }
 
 /**
@@ -98,6 +106,7 @@ export interface AppliedOptions
 
 /** Everything that was read for an inventory. */
 interface Definitions {
+  readonly system: System;
   readonly workspace: Workspace;
   readonly declarations: Declarations | undefined;
   /** The definitions with the hosts of host sources; undefined if there are no such sources. */
@@ -125,6 +134,7 @@ function readHostSources(
   const keepsDisabled = (): boolean => includeDisabled ?? includesDisabled(system);
   return {
     value: {
+      system,
       workspace,
       declarations: declared?.value,
       sourced: sourced?.value,
@@ -149,8 +159,8 @@ function check({
   value: definitions,
   diagnostics,
 }: Outcome<Definitions>): Outcome<LoadedInventory> {
-  const { workspace, declarations, sourced } = definitions;
-  const { upstreams } = workspace;
+  const { system, workspace, declarations, sourced } = definitions;
+  const { path, upstreams } = workspace;
   const checked = assembleInventory(workspace, sourced);
   const enabled = withoutDisabled(checked.value);
   const hasDisabled = enabled.allHosts !== undefined;
@@ -181,6 +191,11 @@ function check({
       ...(sourced && { hostSources: sourced.hostSources }),
       exports: exports.value,
       sound: !hasErrors(allDiagnostics),
+      openBeside: once(() =>
+        hasDefaults(inventory) || hasVarsFolder(system, path)
+          ? openBeside(system, path)
+          : undefined,
+      ),
       lacksLayer: layersLackedBy(documents, allDiagnostics, complete),
       findSocketFolder: definitions.findSocketFolder,
     },
@@ -206,17 +221,21 @@ export function resolveHosts(
   selection: Selection,
 ): Outcome<ResolvedInventory> {
   const { workspace, inventory, declarations, hostSources, sound, lacksLayer } = loaded;
+  const usesMarkers = workspace.documents.some((document) => document.usesMarkers);
+  const declared = declarations?.variables.variables ?? [];
+  const needsBeside = usesMarkers || declared.length > 0 || mayMeetFiles(inventory);
   const { value, diagnostics } = resolveInventory(inventory, {
     selection,
     files: workspace.files,
-    usesMarkers: workspace.documents.some((document) => document.usesMarkers),
+    usesMarkers,
+    beside: needsBeside ? loaded.openBeside() : undefined,
     complete:
       workspace.complete &&
       hostSources?.isComplete !== false &&
       workspace.files.some((file) => file.hostsKey !== undefined),
     sound,
     lacksLayer,
-    declared: declarations?.variables.variables ?? [],
+    declared,
     referenceTypeOf: workspace.upstreams?.referenceTypeOf,
     isStatic: workspace.upstreams?.isStatic ?? false,
     findSocketFolder: loaded.findSocketFolder,

@@ -6,7 +6,7 @@ import { textAt } from '../base/source/source.js';
 import type { Fix } from './finding.js';
 
 export function fixOfAdopted(
-  { code, span }: Diagnostic,
+  { code, span, related }: Diagnostic,
   documents: readonly Document[],
 ): Fix | undefined {
   if (code === 'upstream/unused')
@@ -14,7 +14,9 @@ export function fixOfAdopted(
       title: `Remove the upstream \`${textAt(span)}\``,
       removals: [{ kind: 'key', key: span }],
     };
-  return code === 'resolve/marker-no-effect' ? withoutMarker(span, documents) : undefined;
+  // A marker with a note was meant for a value outside `vars`. Removing it would hide that loss.
+  const isIdle = code === 'resolve/marker-no-effect' && related.length === 0;
+  return isIdle ? withoutMarker(span, documents) : undefined;
 }
 
 /** Removes a marker that has nothing to act on. An `!unset` is removed together with its key. */

@@ -8,7 +8,8 @@
 import type { Steps } from '../base/data/steps.js';
 import { secretsOf } from '../base/diagnostics/conceal.js';
 import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
-import { foldFindings } from '../base/diagnostics/folding.js';
+import { foldFindings, identify } from '../base/diagnostics/folding.js';
+import { mistakeCodes } from '../base/diagnostics/lint-codes.js';
 import type { Span } from '../base/source/source.js';
 import { applyLevels } from './apply-levels.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
@@ -72,6 +73,11 @@ export function* collectFindings(
     ...resolution?.silencing,
     sources: resolution?.loaded.workspace.documents.map(({ source }) => source) ?? [],
   });
+  // The inventory has judged the variables files beside it. Its findings use their comments, and no rule repeats one.
+  const ofInventory = resolution?.silencing?.unfiltered ?? [];
+  silencer.filter(ofInventory.map(plain));
+  const judged = new Set(ofInventory.filter(({ code }) => mistakeCodes.has(code)).map(identify));
+  const isNew = ({ diagnostic }: RuleFinding): boolean => !judged.has(identify(diagnostic));
   const asInstalled = (finding: RuleFinding): RuleFinding | undefined =>
     files && adviseOnInstalled(files.use.project, finding);
   const reported = [
@@ -79,7 +85,7 @@ export function* collectFindings(
     ...silencer.filter(ofTyped).map((finding) => asInstalled(finding) ?? finding),
     // A comment for one of Ansible's warnings also silences the findings that stand for it.
     ...silencer
-      .filter(reviseAnsibleWarnings(silencer.filter(ofProject), inputs))
+      .filter(reviseAnsibleWarnings(silencer.filter(ofProject.filter(isNew)), inputs))
       .map(
         (finding) =>
           asInstalled(finding) ??

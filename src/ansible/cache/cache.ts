@@ -8,7 +8,7 @@
  * 1. The digest of the built program, the Node version, the inventory's path and the options. These
  * form the entry's key, which is compared in full.
  *
- * 2. The results of the `System` calls made while the inventory was loaded. All I/O goes through
+ * 2. The results of the `System` calls made while the inventory was loaded and resolved. All I/O goes through
  * `System`, which an architecture test enforces. `observe` records every call with its result,
  * including missing files, and disables caching if a call cannot be repeated. The working directory
  * is not recorded: it only affects file names in messages, and a successful run prints none.
@@ -117,7 +117,8 @@ export function storedHost(
   if (options.compact) return undefined;
   const cached = findEntry(system, disk, plan, { ...options, tags: [], services: [] });
   // With `variables: groups`, the list lacks the values that a host gets from its groups.
-  if (cached === undefined || cached.header.hosts === 0) return undefined;
+  if (cached === undefined || cached.header.hosts === 0 || cached.header.hasDefaults)
+    return undefined;
   const host = extractHost(cached.output, name);
   return host && { output: [host], finish: cached.renew };
 }
@@ -139,6 +140,7 @@ export function recordList(
     readonly expiresAt?: number | undefined;
     readonly environments?: Header['environments'];
     readonly socketFolders?: Header['socketFolders'];
+    readonly hasDefaults?: boolean;
   },
 ): Delivery | undefined {
   const { setting, observations, chunks, environments, expiresAt = Infinity } = run;
@@ -161,6 +163,7 @@ export function recordList(
     observations,
     environments,
     socketFolders: run.socketFolders,
+    ...(run.hasDefaults && { hasDefaults: true }),
   };
   return recordEntry(disk, entryPath(plan, key), chunks, header);
 }

@@ -49,6 +49,8 @@ export interface Header {
   readonly enabledBy: 'inventory' | 'environment';
   /** The number of hosts that have all their variables in `_meta.hostvars`. */
   readonly hosts: number;
+  /** Set if `--host` may have to say that `defaults` add to the variables of a host, which the entry cannot. */
+  readonly hasDefaults?: true;
   readonly observations: readonly Observation[];
   /** One for each live source. The entry is used only where a fetch would have the same digest. */
   readonly environments?: readonly FetchEnvironment[] | undefined;

@@ -1,4 +1,8 @@
-/** Checks the values that `group_vars` and `host_vars` give to hosts against the declared variables. */
+/** Checks the `group_vars` and `host_vars` beside a playbook or another source against the declared variables. The inventory checks its own. */
+import { dirname, join } from 'node:path';
+import { identify } from '../../base/diagnostics/folding.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { inReadingOrder, type Resolution } from '../../inventory/pipeline.js';
 import type { System } from '../../base/platform/system.js';
@@ -40,7 +44,12 @@ export function withFileWarnings(
   const inFiles = [
     ...new Set(hosts.flatMap(({ files }) => listFiles(files).map(({ vars }) => vars))),
   ].flatMap((root) => findIgnoreComments({ source: root.source, root, usesMarkers: false }));
-  const warnings = withoutSilenced(violations.map(toWarning), (warning) => warning, [
+  const ownFolders = varsKinds.map((kind) => join(dirname(loaded.workspace.path), kind));
+  const judged = new Set((silencing?.unfiltered ?? diagnostics).map(identify));
+  const isNew = (warning: Diagnostic): boolean =>
+    !judged.has(identify(warning)) &&
+    !ownFolders.some((folder) => isWithin(folder, warning.span.source.path));
+  const warnings = withoutSilenced(violations.map(toWarning).filter(isNew), (warning) => warning, [
     ...(silencing?.comments ?? []),
     ...inFiles,
   ]);

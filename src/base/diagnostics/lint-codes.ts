@@ -6,15 +6,21 @@ import { codes, type Code } from './codes.js';
 
 /** The codes whose findings can be likely mistakes, which are errors unless a comment or a level accepts them. */
 export const mistakeCodes: ReadonlySet<Code> = new Set<Code>([
+  'ansible/vars-file-type',
   'check/match-wildcard',
   'check/range-in-variable',
+  'import/replaced-map',
+  'import/unused-value',
+  'lint/vault-order',
   'load/include-no-match',
   'resolve/expression-skipped',
+  'resolve/marker-no-effect',
   'resolve/not-a-condition',
   'resolve/shared-socket',
   'resolve/transport-alias',
   'resolve/transport-replaced',
   'resolve/transport-wins',
+  'resolve/unread-override',
   'source/misplaced-reference',
   'source/numeric-name',
   'source/similar-key',
@@ -26,13 +32,10 @@ const adopted: ReadonlySet<Code> = new Set<Code>([
   'upstream/unused',
   'source/not-checked',
   'source/null-field',
-  'resolve/marker-no-effect',
   'check/similar-variable',
   'check/include-order',
   'ansible/unread-vars-file',
   'import/alphabetical-order',
-  'import/replaced-map',
-  'import/unused-value',
   'import/unused-vars-file',
 ]);
 

@@ -13,6 +13,7 @@ import {
 import { inReadingOrder, type LoadedInventory } from '../../inventory/pipeline.js';
 import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 import { everything, suggestHost } from '../../inventory/resolve/select.js';
+import { describeMoreValues } from '../terminal/more-values.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import type { HostRequest } from './hot-arguments.js';
@@ -35,7 +36,8 @@ export function answerHost(
   const resolved = resolution.value.value;
   const [host] = resolved.hosts;
   if (host === undefined) return answerAbsentHost(system, name, loaded);
-  return { exitCode: 0, stdout: emitHost(resolved, host, compact), stderr: '' };
+  const stderr = describeMoreValues(system, loaded, resolved);
+  return { exitCode: 0, stdout: emitHost(resolved, host, compact), stderr };
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Hands a computed output of `--list` to the cache, with all that tells a later run whether it is still valid. */
 import type { LoadedInventory } from '../../inventory/pipeline.js';
+import { hasDefaults } from '../../inventory/model/has-defaults.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { planCache, recordList, type CacheSetting } from '../../ansible/cache/cache.js';
 import type { Delivery } from '../../ansible/cache/record-entry.js';
@@ -17,12 +18,15 @@ export function cacheList(
   const { tags, services, plugin, compact } = request;
   const plan = planCache(system, request.cache);
   if (plan === undefined) return undefined;
+  // Printing may resolve the other hosts too, and the observations must have the variables files that this reads.
+  resolved.resolveAll?.();
   const live = listLive(loaded.value);
   const options = { path, compact, tags, services, includeDisabled, plugin };
   return recordList(system, { disk, plan }, options, {
     setting: chooseCacheSetting(resolved, loaded.value, request),
     observations: observer?.observations(),
     chunks,
+    hasDefaults: hasDefaults(resolved.inventory),
     expiresAt: findExpiry(live),
     socketFolders: resolved.inventory.socketFolders,
     environments: live.map(({ hostSource: { type, source }, environment }) => ({

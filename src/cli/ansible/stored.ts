@@ -7,6 +7,7 @@ import { nodeDisk, type Disk } from '../../ansible/cache/disk.js';
 import type { Delivery } from '../../ansible/cache/record-entry.js';
 import { includesDisabled } from '../../base/platform/include-disabled.js';
 import type { System } from '../../base/platform/system.js';
+import { hasVarsFolder } from '../../inventory/vars-files/when-needed.js';
 import type { HotRequest } from './hot-arguments.js';
 import { findInventory } from '../../ansible/environments/find-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
@@ -30,8 +31,11 @@ export function answerFromCache(
   const { compact } = request;
   const { path } = located;
   const includeDisabled = request.includeDisabled ?? includesDisabled(system);
+  // No entry has the note about the values in variables files.
   if (request.kind === 'host')
-    return success(storedHost(system, cache, { path, compact, includeDisabled }, request.host));
+    return hasVarsFolder(system, path)
+      ? undefined
+      : success(storedHost(system, cache, { path, compact, includeDisabled }, request.host));
   const { tags, services, plugin } = request;
   const options = { path, compact, tags, services, includeDisabled, plugin };
   return success(storedList(system, cache, options));

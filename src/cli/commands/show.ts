@@ -7,6 +7,7 @@ import { showText } from '../../query/show/show-text.js';
 import type { System } from '../../base/platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { notAppliedText } from '../terminal/beside-values.js';
+import { describeMoreValues } from '../terminal/more-values.js';
 import { failure } from '../terminal/report-failure.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -67,11 +68,15 @@ async function runShow(system: System, request: ShowRequest): Promise<CommandRes
   return await withResolvedInventory(system, request, request, (resolution) => {
     const { resolved, diagnostics, valid, inventory } = resolution;
     if (!valid) return failure(system, diagnostics, request.colour);
-    const stderr = notAppliedText(system, diagnostics, request.colour) + describeLeftOut(resolved);
+    const { loaded } = inventory;
+    const stderr =
+      notAppliedText(system, diagnostics, request.colour) +
+      describeLeftOut(resolved) +
+      (loaded && !resolved.merged ? describeMoreValues(system, loaded, resolved) : '');
     if (request.format === 'text')
       return {
         exitCode: 0,
-        stdout: showText(resolved, inventory.loaded?.workspace.upstreams?.states),
+        stdout: showText(resolved, loaded?.workspace.upstreams?.states),
         stderr,
       };
     const show = request.format === 'yaml' ? showYaml : showJson;

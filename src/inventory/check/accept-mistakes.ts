@@ -4,7 +4,12 @@
  * Loads late: a sound inventory has no such finding.
  */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { findIgnoreComments, withoutSilenced } from '../../formats/yaml/ignore-comments.js';
+import { startOf } from '../../base/source/source.js';
+import {
+  findIgnoreComments,
+  withoutSilenced,
+  type IgnoreComment,
+} from '../../formats/yaml/ignore-comments.js';
 import type { Document } from '../../formats/yaml/node.js';
 import { listLevels } from '../model/lint-levels.js';
 
@@ -13,7 +18,10 @@ export function acceptMistakes(
   diagnostics: readonly Diagnostic[],
   documents: readonly Document[],
 ): Diagnostic[] {
-  const comments = documents.flatMap(findIgnoreComments);
+  const comments = [
+    ...documents.flatMap(findIgnoreComments),
+    ...findCommentsBeside(diagnostics, documents),
+  ];
   const levels = new Map(listLevels(documents[0]).map(({ entry, level }) => [entry.key, level]));
   const unsilenced = new Set(withoutSilenced(diagnostics, (finding) => finding, comments));
   return diagnostics.flatMap((finding): Diagnostic | [] => {
@@ -25,6 +33,26 @@ export function acceptMistakes(
     return level === 'error' ? withAdvice(finding) : { ...accepted, severity: level };
   });
 }
+
+/** The ignore comments of the variables files that have one of the findings. */
+export function findCommentsBeside(
+  diagnostics: readonly Diagnostic[],
+  documents: readonly Document[],
+): IgnoreComment[] {
+  const sources = new Set(
+    diagnostics.flatMap(({ code, span }) => (codesInFiles.has(code) ? span.source : [])),
+  );
+  for (const { source } of documents) sources.delete(source);
+  return [...sources].flatMap((source) =>
+    findIgnoreComments({ source, root: { kind: 'null', ...startOf(source) }, usesMarkers: false }),
+  );
+}
+
+const codesInFiles: ReadonlySet<Diagnostic['code']> = new Set([
+  'ansible/vars-file-type',
+  'import/unused-value',
+  'resolve/unread-override',
+] as const);
 
 /** The cure comes first, and then the way to accept the finding. */
 function withAdvice(finding: Diagnostic): Diagnostic {

@@ -15,6 +15,7 @@ import {
   withoutSilenced,
 } from '../../formats/yaml/ignore-comments.js';
 import { findDifferentReadings } from '../../formats/yaml/readings.js';
+import { findCommentsBeside } from '../check/accept-mistakes.js';
 import { oddBlanksOf } from '../check/slips.js';
 import { findSimilarVariables } from '../check/similar-variables.js';
 import { checkVaultValues } from '../check/vault-values.js';
@@ -60,8 +61,9 @@ export function* addWarnings(
   const comments = documents.flatMap(commentsOf);
   const used = new Set<Span>();
   const unfiltered = withoutFollowUps(sorted);
+  const beside = findCommentsBeside(unfiltered, documents);
   return {
-    diagnostics: withoutSilenced(unfiltered, (each) => each, comments, used).map(
+    diagnostics: withoutSilenced(unfiltered, (each) => each, [...comments, ...beside], used).map(
       withMistakeAsError,
     ),
     silencing: { comments, used, unfiltered },

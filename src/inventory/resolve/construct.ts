@@ -41,6 +41,8 @@ import type { ComposedVariable, ResolvedHost } from './resolved-host.js';
 import { sensitiveReadFinder } from './sensitive-reads.js';
 import { copyFinder, type IsCopy } from './template-copies.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
+import { widenScopes, type WiderScopes } from './scope-beside.js';
+import type { ValuesBeside } from './values-beside.js';
 import { findMeantVariable } from './misspelled-reads.js';
 
 export interface Construction {
@@ -67,25 +69,18 @@ export interface ConstructOptions {
   readonly isStatic: boolean;
   /** True if Ansible does not get the disabled hosts. */
   readonly omitsDisabled: boolean;
+  readonly beside: ValuesBeside | undefined;
 }
 
 /** Evaluates all expressions of an inventory on its selected hosts. */
-export function construct({
-  inventory,
-  names,
-  hosts,
-  describeHosts,
-  mayFollow,
-  isStatic,
-  files,
-  omitsDisabled,
-}: ConstructOptions): Construction {
+export function construct(options: ConstructOptions): Construction {
+  const { inventory, names, hosts, describeHosts, mayFollow, isStatic, omitsDisabled } = options;
   const { compose, groups: conditions, keyedGroups, strict } = inventory.ansible;
   const leftOut = new Set(
     omitsDisabled ? inventory.hosts.filter(isDisabled).map(({ name }) => name) : [],
   );
   const faults = faultCollector(strict, mayFollow, isStatic, (host) => leftOut.has(host));
-  const scopeOf = scopeMaker(inventory, names);
+  const { scopeOf, diagnostics: listDoubts } = openScopes(options);
   const groups = new Map<string, ConstructedGroup>();
   const context: GroupContext = { inventory, groups, ownerOf: nameOwners(inventory), faults };
   const composed = new Map<string, readonly ComposedVariable[]>();
@@ -118,13 +113,20 @@ export function construct({
     addConditional(host.host.name, nextScope);
     for (const add of addKeyed) add(host, nextScope());
   }
-  return {
-    composed,
-    groups,
-    diagnostics: faults.diagnostics(describeHosts, hosts, (name) =>
-      findMeantVariable(name, files, inventory),
-    ),
+  const findMeant = (name: string): string | undefined => {
+    const meant = findMeantVariable(name, options.files, inventory);
+    return meant === undefined || options.beside?.isInAnyFile(name) ? undefined : meant;
   };
+  const failures = faults.diagnostics(describeHosts, hosts, findMeant);
+  return { composed, groups, diagnostics: [...failures, ...listDoubts(describeHosts)] };
+}
+
+/** The files of the groups that expressions create do not count, because they depend on the result. */
+function openScopes({ inventory, names, hosts, beside }: ConstructOptions): WiderScopes {
+  const scopeOf = scopeMaker(inventory, names);
+  if (beside === undefined) return { scopeOf, diagnostics: () => [] };
+  const before = { inventory, names, hosts, groups: new Map(), effective: new Set<Node>() };
+  return widenScopes(scopeOf, beside.view(before));
 }
 
 /** Parses the expressions and skips invalid ones, which were already reported. */

@@ -8,6 +8,7 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { describeRecord } from '../model/host-source.js';
 import { findRecordAt } from '../model/host-owner.js';
 import type { Host, HostDefinition } from '../model/inventory.js';
+import { variableName } from '../model/safe-name.js';
 import { transportNames } from '../model/transport-names.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
@@ -17,12 +18,14 @@ import type { DeclaredVariable } from '../types/declared-variables.js';
 import { asReferences, type ReferenceTypeOf } from '../upstream/as-references.js';
 import type { LacksLayer } from './broken-layers.js';
 import type { DescribeHosts } from './host-list.js';
-import type { ResolvedHost } from './resolved-host.js';
+import { asMistakeOn } from './host-warnings.js';
+import type { ComposedVariable, ResolvedHost, ResolvedInventory } from './resolved-host.js';
+import type { ValuesBeside } from './values-beside.js';
 import type { Variable } from './variables.js';
 
 /** The result of checking one list of variables, which several hosts may share. */
 interface Findings {
-  readonly missing: readonly DeclaredVariable[];
+  readonly missing: ReadonlySet<DeclaredVariable>;
   readonly violations: readonly TypeViolation[];
 }
 
@@ -31,50 +34,98 @@ interface CheckOptions {
   readonly describeHosts: DescribeHosts;
   readonly referenceTypeOf: ReferenceTypeOf | undefined;
   readonly lacksLayer: LacksLayer;
+  readonly beside?: ValuesBeside | undefined;
+}
+
+/** A violation, and the hosts that get the value. */
+interface Fault {
+  readonly violation: TypeViolation;
+  readonly hosts: Host[];
 }
 
 /**
  * Reports variables of the selected hosts that violate their declarations. If one of a host's layers
- * is broken, its missing variables are not reported.
+ * is broken, its missing variables are not reported. With `whole`, the values that win in `defaults`
+ * and in variables files count too.
  */
 export function checkDeclaredVariables(
   hosts: readonly ResolvedHost[],
-  { declared, describeHosts, referenceTypeOf, lacksLayer }: CheckOptions,
+  { declared, describeHosts, referenceTypeOf, lacksLayer, beside }: CheckOptions,
+  whole?: ResolvedInventory,
 ): Diagnostic[] {
   const lookUp = variableChecker(declared, referenceTypeOf);
+  const listOutside = whole && beside ? outsideLister(declared, whole, beside) : () => [];
   const shared = new WeakMap<readonly Variable[], Findings>();
-  const faults = new Map<string, { readonly violation: TypeViolation; readonly names: string[] }>();
+  const faults = new Map<string, Fault>();
   const missing = new Map<DeclaredVariable, Host[]>();
-  const add = (violation: TypeViolation, { name, definition }: Host, isPartial: boolean): void => {
-    if (isPartial && violation.isAboutWhole) return;
-    const { span, message } = violation.diagnostic;
-    const key = `${span.start} ${span.source.path} ${message}`;
-    const recorded = faults.get(key);
-    if (recorded === undefined)
-      faults.set(key, { violation: withRecord(violation, definition), names: [name] });
-    else recorded.names.push(name);
-  };
+  const dropped = new Map<DeclaredVariable, Host[]>();
   for (const resolved of hosts) {
     const { host, composed } = resolved;
     const merged = resolved.variables();
     const findings = memo(shared, merged, () => lookUp(merged));
-    const composedFindings = composed.length === 0 ? undefined : lookUp(composed);
-    const stillMissing = composedFindings && new Set(composedFindings.missing);
+    const outside = listOutside(resolved);
+    const [ofComposed, ofOutside] = [composed, outside].map((values) =>
+      values.length === 0 ? undefined : lookUp(values),
+    );
     const isPartial = lacksLayer(host, resolved.tags);
-    for (const violation of findings.violations) add(violation, host, isPartial);
-    for (const violation of composedFindings?.violations ?? []) add(violation, host, isPartial);
+    for (const each of [findings, ofComposed, ofOutside])
+      for (const violation of each?.violations ?? [])
+        if (!isPartial || !violation.isAboutWhole) addFault(faults, violation, host);
     if (isPartial) continue;
     for (const variable of findings.missing) {
-      if (stillMissing?.has(variable) === false || setByTransport(host, variable)) continue;
-      memo(missing, variable, () => []).push(host);
+      const isSet = [ofComposed, ofOutside].some((each) => each?.missing.has(variable) === false);
+      if (!isSet && !setByTransport(host, variable)) memo(missing, variable, () => []).push(host);
     }
+    for (const variable of ofOutside?.missing ?? [])
+      if (!findings.missing.has(variable) && outside.some(({ name }) => name === variable.keys[0]))
+        memo(dropped, variable, () => []).push(host);
   }
+  const help = 'a variables file replaces the whole map: set the key there too';
   return [
-    ...[...missing].map(([variable, affectedHosts]) =>
-      reportMissing(variable, affectedHosts, describeHosts),
+    ...[...missing].map(([variable, lacking]) => reportMissing(variable, lacking, describeHosts)),
+    ...[...dropped].map(([variable, lacking]) =>
+      asFileMistake({ ...reportMissing(variable, lacking, describeHosts), help }, lacking),
     ),
-    ...[...faults.values()].map((fault) => reportFault(fault, describeHosts)),
+    ...[...faults.values()].map((fault) => {
+      const finding = reportFault(fault, describeHosts);
+      const isInFile = beside?.isVarsFile(finding.span.source) && finding.severity === 'error';
+      return isInFile ? asFileMistake(finding, fault.hosts) : finding;
+    }),
   ];
+}
+
+function addFault(faults: Map<string, Fault>, violation: TypeViolation, host: Host): void {
+  const { span, message } = violation.diagnostic;
+  const { hosts } = memo(faults, `${span.start} ${span.source.path} ${message}`, () => ({
+    violation: withRecord(violation, host.definition),
+    hosts: [],
+  }));
+  if (hosts.at(-1) !== host) hosts.push(host);
+}
+
+/** Returns a function that lists the declared variables which a host gets from `defaults` or from a file. */
+function outsideLister(
+  declared: readonly DeclaredVariable[],
+  whole: ResolvedInventory,
+  beside: ValuesBeside,
+): (host: ResolvedHost) => readonly ComposedVariable[] {
+  const names = [...new Set(declared.map(({ keys }) => keys[0]))];
+  const viewOf = beside.view(whole);
+  return (host) => {
+    const view = viewOf(host);
+    return names.flatMap((name) => {
+      const winner = view.findPossibleWinner(variableName(name, whole.inventory.ansible));
+      return winner ? { name, value: winner.value } : [];
+    });
+  };
+}
+
+/** Drops suggested edits, because `--fix` changes only the inventory. */
+function asFileMistake(
+  { span, message, related, help }: Diagnostic,
+  hosts: readonly Host[],
+): Diagnostic {
+  return asMistakeOn(diagnostic('ansible/vars-file-type', span, message, { related, help }), hosts);
 }
 
 /**
@@ -115,7 +166,7 @@ function variableChecker(
           for (const violation of judge(variable, nestedValue)) violations.push(violation);
       }
     }
-    return { missing: required.filter((variable) => !set.has(variable)), violations };
+    return { missing: new Set(required.filter((variable) => !set.has(variable))), violations };
   };
 }
 
@@ -170,12 +221,12 @@ function withRecord(violation: TypeViolation, definition: HostDefinition): TypeV
 }
 
 /** Names the hosts only if the violation concerns a whole merged value, which can differ between hosts. */
-function reportFault(
-  { violation, names }: { readonly violation: TypeViolation; readonly names: readonly string[] },
-  describeHosts: DescribeHosts,
-): Diagnostic {
+function reportFault({ violation, hosts }: Fault, describeHosts: DescribeHosts): Diagnostic {
   const { diagnostic, isAboutWhole } = violation;
   return isAboutWhole
-    ? { ...diagnostic, message: `${diagnostic.message}, on ${describeHosts(names)}` }
+    ? {
+        ...diagnostic,
+        message: `${diagnostic.message}, on ${describeHosts(hosts.map(({ name }) => name))}`,
+      }
     : diagnostic;
 }

@@ -36,6 +36,7 @@ import type { FindSocketFolder } from './route-sockets.js';
 import { checkSelection, hostSelector, type Selection, everything } from './select.js';
 import { assignServices, checkAssignments, type Members } from './services.js';
 import { tagSetsOf, type TagSet } from './tag-sets.js';
+import type { ValuesBeside } from './values-beside.js';
 import { createMerger, type Variable, type VariableMerger } from './variables.js';
 
 export type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
@@ -61,6 +62,8 @@ export interface ResolveOptions {
   /** True if the states of upstreams were not read. */
   readonly isStatic: boolean;
   readonly findSocketFolder: FindSocketFolder;
+  /** Undefined if no value of `defaults` or of a variables file can matter. */
+  readonly beside?: ValuesBeside | undefined;
 }
 
 /** Resolves the selected hosts of `inventory`. Disabled hosts are checked like the others, and then left out. */
@@ -140,6 +143,7 @@ function resolveSelected(
     describeHosts,
     mayFollow: !options.sound || hasErrors(diagnostics),
     isStatic: options.isStatic,
+    beside: options.beside,
     omitsDisabled,
   });
   pushAll(diagnostics, construction.diagnostics);
@@ -148,11 +152,13 @@ function resolveSelected(
     ? collect(overrideComposedAliases(inventory, constructedHosts, selection))
     : constructedHosts;
 
-  // 5. Check the final values against the declared variables.
+  // 5. Check the final values against the declared variables, and against `defaults` and the variables files.
+  const value = { inventory, hosts, names, groups: construction.groups, effective };
+  if (options.sound && !hasErrors(diagnostics) && options.beside)
+    for (const marker of collect(options.beside.check(value, describeHosts))) effective.add(marker);
   if (options.declared.length > 0)
-    pushAll(diagnostics, checkDeclaredVariables(hosts, { ...options, describeHosts }));
-  const { groups } = construction;
-  return { value: { inventory, hosts, names, groups, effective }, diagnostics };
+    pushAll(diagnostics, checkDeclaredVariables(hosts, { ...options, describeHosts }, value));
+  return { value, diagnostics };
 }
 
 /** Whether any host may have a jump host, `httpapi`, or a transport that meets one of the variables `names`. */

@@ -7,7 +7,7 @@ import { findDoubtfulValues } from '../doubtful-values.js';
 import { findLostKeywords } from '../plays/lost-keywords.js';
 import { findMisdirectedTasks } from '../plays/misdirected-tasks.js';
 import { findUnreadPlayFiles } from '../plays/unread-parts.js';
-import { findReversedVaults } from '../precedence/vault-order.js';
+import { findShallowMatches } from '../precedence/shallow-match.js';
 import { findRetiredWords } from '../retired/retired-words.js';
 import { rule } from '../rule.js';
 import { findDoubtfulSettings } from '../written/doubtful-settings.js';
@@ -59,8 +59,14 @@ export const unranked = {
     subject: 'none',
   },
   'lint/vault-order': {
-    rules: [rule(['files', 'hosts'], findReversedVaults)],
-    needs: ['all hosts'],
+    rules: [],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'lint/shallow-match': {
+    rules: [rule(['files', 'hosts'], findShallowMatches)],
+    needs: [],
     about: 'mistake',
     subject: 'none',
   },

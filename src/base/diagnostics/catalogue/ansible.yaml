@@ -185,7 +185,8 @@ ansible/unread-vars-file:
 ansible/vars-file-type:
   severity: warning
   cause: >-
-    A host gets a value from `group_vars` or `host_vars` that does not fit the declaration in `variables`.
+    A host gets a value from `group_vars` or `host_vars` that does not fit the declaration in `variables`. This is a
+    likely mistake if the file is beside the inventory.
   example:
     inventory.yaml: |
       variables: {workers: integer}
@@ -194,7 +195,7 @@ ansible/vars-file-type:
     host_vars/web1.yml: |
       workers: many
   fix: >-
-    Correct the value, or move it into the inventory, where a wrong type stops the play.
+    Correct the value, or its declaration.
   corrected:
     host_vars/web1.yml: |
       workers: 4

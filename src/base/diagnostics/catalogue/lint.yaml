@@ -612,11 +612,37 @@ lint/ineffective-priority:
     group_vars/web.yml: |
       {}
 
-lint/vault-order:
-  severity: hint
+lint/shallow-match:
+  severity: warning
   cause: >-
-    Two tags of a host have encrypted `group_vars`, and Ansible prefers the file of the tag with the lower `order`. The order
-    ranks only `vars`, so the host can get the user of one tag with the password of the other.
+    A tag matches a part of a deeper tag, and the `group_vars` of both set a variable. Ansible prefers the deeper group, so the
+    value for the part loses on every host, whatever `order` and `priority` say.
+  example:
+    inventory.yaml: |
+      tags:
+        linux: {}
+        web: {order: 10, includes: [linux], hosts: [web1, web2]}
+        canary: {order: 20, match: "web:&*1"}
+      hosts: [{name: web1}, {name: web2}]
+    group_vars/web.yml: |
+      workers: 4
+    group_vars/canary.yml: |
+      workers: 16
+  fix: >-
+    Let the tag include the one that its pattern demands. That makes it deeper, and adds no host to either.
+  corrected:
+    inventory.yaml: |
+      tags:
+        linux: {}
+        web: {order: 10, includes: [linux], hosts: [web1, web2]}
+        canary: {order: 20, includes: [web], match: "web:&*1"}
+      hosts: [{name: web1}, {name: web2}]
+
+lint/vault-order:
+  severity: warning
+  cause: >-
+    Two tags of a host set a login or user name differently, and Ansible prefers the encrypted `group_vars` of the tag with the
+    lower `order`. The order ranks only `vars` and transports, so the host gets the user of one tag with the password of the other.
   example:
     inventory.yaml: |
       tags:
@@ -630,8 +656,8 @@ lint/vault-order:
       $ANSIBLE_VAULT;1.1;AES256
       62316534
   fix: >-
-    Give the tag with the higher `order` a higher `priority` too. With the vault password, `lint` reports only files that set
-    the same variable.
+    Give the tag with the higher `order` a higher `priority` too. If the other tag is deeper, move the passwords to the `vars`
+    of the tags as `!vault` text.
   corrected:
     inventory.yaml: |
       tags:

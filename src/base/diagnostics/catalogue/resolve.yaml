@@ -4,19 +4,47 @@ resolve/marker-no-effect:
   severity: warning
   cause: >-
     A `!replace`, `!append` or `!unset` changes nothing, because no host inherits the variable from a place of lower
-    precedence. The order of the tags may be the wrong way round.
+    precedence. The order of the tags may be the wrong way round. It is a likely mistake if an `!append` or `!unset` finds the
+    variable only in a variables file or in `defaults`, which markers cannot change.
   example: |
     tags:
       web: {order: 10, vars: {ports: !append [443]}}
     hosts:
       - {name: web1, tags: [web]}
   fix: >-
-    Remove the marker, or give the tag a higher `order` than the one whose value it should change.
+    Remove the marker, or give the tag a higher `order` than the one whose value it should change. If that value is outside
+    `vars`, move it there with `import --variable`.
   corrected: |
     tags:
       web: {order: 10, vars: {ports: [443]}}
     hosts:
       - {name: web1, tags: [web]}
+
+resolve/unread-override:
+  severity: warning
+  cause: >-
+    An expression reads a value from a variables file or from `defaults`, and a file that cannot be read, such as a vault, may
+    override that value. The expression could then give a result that does not fit what the play sees.
+  example:
+    inventory.yaml: |
+      ansible:
+        keyed_groups: [{key: region, prefix: region}]
+      hosts: [{name: web1}]
+    group_vars/all/vars.yml: |
+      region: eu
+    group_vars/all/vault.yml: |
+      $ANSIBLE_VAULT;1.1;AES256
+      36383031
+  fix: >-
+    Move the variable to `vars`, which override `group_vars`. If the vault does not set it, you can also accept the finding with a comment.
+  corrected:
+    inventory.yaml: |
+      ansible:
+        keyed_groups: [{key: region, prefix: region}]
+      vars: {region: eu}
+      hosts: [{name: web1}]
+    group_vars/all/vars.yml: |
+      {}
 
 resolve/equal-order-conflict:
   severity: error

@@ -9,7 +9,7 @@ import { inDependencyOrder } from '../../check/cycles.js';
 import type { Inventory, Tag, TagPattern } from '../../model/inventory.js';
 import type { ListOptions, Member } from '../members.js';
 import { compileWildcard, isWildcard, readMatch } from './read-match.js';
-import { findMatchCycles, indexDependencies, type DependenciesOf } from './tag-dependencies.js';
+import { findMatchCycles, indexDependencies, type Dependencies } from './tag-dependencies.js';
 import { combineTerms, type Term } from './terms.js';
 import { reportUnknownTerm } from './unknown-term.js';
 
@@ -39,13 +39,13 @@ export function matchTags(
 ): Outcome<readonly Match[]> {
   const { tags } = inventory;
   const { value: patterns, diagnostics } = readPatterns(inventory, members, options);
-  const dependenciesOf = indexDependencies(
+  const index = indexDependencies(
     tags,
     new Map([...patterns].map(([tag, read]) => [tag, read.flatMap(({ terms }) => terms ?? [])])),
   );
   return {
-    value: evaluatePatterns(tags, members, patterns, dependenciesOf),
-    diagnostics: [...diagnostics, ...findMatchCycles([...patterns.keys()], dependenciesOf)],
+    value: evaluatePatterns(tags, members, patterns, index),
+    diagnostics: [...diagnostics, ...findMatchCycles([...patterns.keys()], index.dependenciesOf)],
   };
 }
 
@@ -89,7 +89,7 @@ function evaluatePatterns(
   tags: Inventory['tags'],
   members: ReadonlyMap<string, Member>,
   patterns: ReadonlyMap<string, readonly ReadPattern[]>,
-  dependenciesOf: DependenciesOf,
+  { dependenciesOf, partsOf }: Dependencies,
 ): readonly Match[] {
   const order = inDependencyOrder(patterns.keys(), dependenciesOf);
   const direct = indexDirectMembers(order, members);
@@ -107,6 +107,7 @@ function evaluatePatterns(
     if (tag === undefined || hosts === undefined || !isReady) continue;
     for (const { name: includer, field } of dependencies)
       if (field === 'includes') for (const host of finished.get(includer) ?? []) hosts.add(host);
+    for (const part of partsOf(name)) for (const host of direct.get(part) ?? []) hosts.add(host);
     for (const { pattern, terms = [] } of read) {
       if (terms.length === 0) continue;
       const selected = combineTerms(terms, hostsOf, () => members.values());

@@ -11,6 +11,7 @@ import { spanOf } from '../../../base/source/source.js';
 import { nameChain } from '../../../base/text/name-chain.js';
 import { groupsOfCycles } from '../../check/cycles.js';
 import type { Inventory, Name } from '../../model/inventory.js';
+import { listDemandedTags } from './demanded-tags.js';
 import type { Term } from './terms.js';
 
 /** The name of the tag that is needed, with the span of the term or of the item of `includes`. */
@@ -21,14 +22,17 @@ export interface Dependency extends Name {
 
 export type DependenciesOf = (tag: string) => readonly Dependency[];
 
-/**
- * Returns a function that lists the tags on which a tag depends. `termsByTag` has the terms of all patterns of each
- * tag.
- */
+export interface Dependencies {
+  readonly dependenciesOf: DependenciesOf;
+  /** The tags that include a tag, and that only match hosts which have it already. It waits for none of their patterns. */
+  readonly partsOf: (tag: string) => readonly string[];
+}
+
+/** `termsByTag` has the terms of all patterns of each tag. */
 export function indexDependencies(
   tags: Inventory['tags'],
   termsByTag: ReadonlyMap<string, readonly Term[]>,
-): DependenciesOf {
+): Dependencies {
   const index = new Map<string, Dependency[]>();
   const add = (dependency: Dependency): void => {
     memo(index, dependency.dependent, () => []).push(dependency);
@@ -36,10 +40,25 @@ export function indexDependencies(
   for (const [dependent, terms] of termsByTag)
     for (const { value: name, span } of terms)
       if (tags.has(name)) add({ ...spanOf(span), name, dependent, field: 'match' });
+  const includers = new Map<string, Dependency[]>();
   for (const { name, includes } of tags.values())
-    for (const include of includes)
-      add({ ...spanOf(include), name, dependent: include.name, field: 'includes' });
-  return (tag) => index.get(tag) ?? [];
+    for (const include of includes) {
+      const dependent = include.name;
+      const dependency: Dependency = { ...spanOf(include), name, dependent, field: 'includes' };
+      memo(includers, dependent, () => []).push(dependency);
+    }
+  const demanded = new Map([...tags].map(([name, tag]) => [name, listDemandedTags(tag, tags)]));
+  const parts = new Map<string, readonly string[]>();
+  for (const dependent of includers.keys()) {
+    // A part may list hosts or be included itself, so the search goes on below it.
+    const within = new Set([dependent]);
+    for (const name of within)
+      for (const includer of includers.get(name) ?? [])
+        if (demanded.get(includer.name)?.some((tag) => within.has(tag))) within.add(includer.name);
+        else add({ ...includer, dependent });
+    parts.set(dependent, [...within].slice(1));
+  }
+  return { dependenciesOf: (tag) => index.get(tag) ?? [], partsOf: (tag) => parts.get(tag) ?? [] };
 }
 
 /** A longer cycle has notes only for its first steps. */
