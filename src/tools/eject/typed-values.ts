@@ -3,7 +3,7 @@
  * values of each host. It is the input of `place-values.ts`, and knows nothing of `group_vars`.
  */
 import { layersOf } from '../../ansible/layers/host-layers.js';
-import { onlyKnown } from '../../ansible/output/host-carriers.js';
+import { completeForAnsible } from '../../ansible/output/host-carriers.js';
 import { secretVariablesOf } from '../../ansible/output/secret-variables.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -16,7 +16,7 @@ import { ownJump } from '../../inventory/model/jumps.js';
 import { constructedGroup, variableName } from '../../inventory/model/safe-name.js';
 import { listTagGroups } from '../../inventory/model/tag-groups.js';
 import { hasFields, type TransportLayer } from '../../inventory/model/transport.js';
-import { derivedControlPath } from '../../inventory/resolve/control-path.js';
+import { derivedSocketValue } from '../../inventory/resolve/control-path.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { transportVariables, writtenVariables } from '../../inventory/resolve/transport.js';
@@ -78,7 +78,7 @@ export function readTypedValues(
   ownNames: ReadonlySet<string>,
   directArguments: string,
 ): TypedValues {
-  const { inventory, hosts } = onlyKnown(resolved);
+  const { inventory, hosts } = completeForAnsible(resolved);
   const mergeTags = tagMerger(inventory);
   const typedHosts = hosts.map((host) => readHost(host, inventory, mergeTags, ownNames));
   const defaults = new Set(
@@ -225,7 +225,7 @@ function readHost(
   const isComposed = (name: string): boolean => composed.some((each) => each.name === name);
   const transport = transportVariables(host).filter(({ name }) => !isComposed(name));
   for (const { name, value } of transport)
-    if (value !== derivedControlPath(host)) {
+    if (value !== derivedSocketValue(host, name)) {
       received.set(name, shareWithinEntry(host, value));
       add(name, { origin: isWrittenBy(host.definition, value) ? 'transport' : 'inherited' });
     }
