@@ -10,6 +10,7 @@ import { availableParallelism, cpus } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { measureBeside } from './beside.mjs';
 import { measureBinary } from './binary.mjs';
 import { measureConverted } from './converted.mjs';
 import { faultyShapes, faultyText } from './faulty.mjs';
@@ -67,6 +68,7 @@ const parts = {
   script: () =>
     measureScript(bench, { shapes: shapes.filter((shape) => shape !== 'vars'), rounds }),
   converted: () => measureConverted(bench, rounds),
+  beside: () => measureBeside(bench, rounds),
   reclass: () => measureReclass(bench, { sizes: sizes ?? [1000, 5000], rounds }),
   'start-up': () => measureStartUp(bench),
   binary: () => measureBinary(bench),

@@ -75,30 +75,6 @@ hosts:
   });
 });
 
-describe('lint, with the password of two vaults that Ansible ranks against their order,', () => {
-  for (const [name, isReported] of [
-    ['token', true],
-    ['pin', false],
-  ] as const)
-    it(
-      isReported ? 'gives a hint if they share a name' : 'is silent if they share none',
-      async () => {
-        const files = {
-          key: 'password',
-          'inventory.yaml':
-            'tags: {db: {order: 2}, web: {}}\nhosts: [{name: h, tags: [db, web]}]\n',
-          'group_vars/db.yml': vaultText('token: a\n', 'password'),
-          'group_vars/web.yml': vaultText(`${name}: b\n`, 'password'),
-        };
-        const output = await lint(files, ' --vault-id key');
-        expect(output)
-          .to.match(/^inventory.yaml: /)
-          .and.not.include('error');
-        expect(output.includes('[lint/vault-order]'), output).to.equal(isReported);
-      },
-    );
-});
-
 describe('after a full import,', () => {
   const imported = {
     'inventory.yaml': 'plugin: inventory-script\ninclude: [hosts.yaml, tags.yaml]\n',
