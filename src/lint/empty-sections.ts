@@ -35,11 +35,18 @@ const components: Readonly<Record<string, SectionShape>> = {
 const inventory: Readonly<Record<string, SectionShape>> = {
   include: empty,
   vars: empty,
+  defaults: empty,
   hosts: map({ '*': map({ tags: empty, vars: empty, transport: map({ options: empty }) }) }),
   host_sources: empty,
   host_defaults: section({ tags: empty, transport: map({ options: empty }) }),
   tags: section({
-    '*': map({ includes: empty, services: empty, vars: empty, transport: map({ options: empty }) }),
+    '*': map({
+      includes: empty,
+      services: empty,
+      vars: empty,
+      defaults: empty,
+      transport: map({ options: empty }),
+    }),
   }),
   services: section({ '*': map(components) }),
   secret_sources: empty,

@@ -24,6 +24,7 @@ import {
   findOverlappingEntries,
   withInnerEntries,
 } from '../inventory/resolve/overlapping-entries.js';
+import { listAllDefaults } from '../inventory/resolve/defaults.js';
 
 /** Records how the values of an inventory are used. */
 export interface ValueUse extends Marks {
@@ -198,9 +199,11 @@ function overrideTester(
 }
 
 /** The variables that expressions read, and those in the templates that they could evaluate. */
-function findReadVariables({ ansible, vars, tags, hosts }: Inventory): ReadonlySet<string> {
+function findReadVariables(inventory: Inventory): ReadonlySet<string> {
+  const { ansible, vars, tags, hosts } = inventory;
   const owners = [...tags.values(), ...hosts.map((host) => host.definition)];
-  const layers = [...vars, ...owners.flatMap((owner) => owner.vars ?? [])];
+  const defaults = listAllDefaults(inventory).map((each) => each.vars);
+  const layers = [...vars, ...defaults, ...owners.flatMap((owner) => owner.vars ?? [])];
   const templates = [
     ...collectFromNodes(layers, (node) => (node.kind === 'string' ? node.value : undefined)),
     ...ansible.keyedGroups.flatMap(({ parentGroup, defaultValue }) => [

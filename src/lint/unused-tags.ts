@@ -66,8 +66,9 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
     if (amendedTags.has(linted.locationKey(tag)))
       return plain(report('add it to a host, or remove it together with its amendments'));
     if (
-      ansible.groupVariables !== undefined &&
-      (tag.vars !== undefined || tag.includes.length + includers.length > 0)
+      [tag, ...includers].some((each) => passesDefaults(linted, each)) ||
+      (ansible.groupVariables !== undefined &&
+        (tag.vars !== undefined || tag.includes.length + includers.length > 0))
     )
       return plain(report('remove it, unless a play adds hosts to its group'));
     return removable(report('remove it, or add it to a host'), `Remove the tag \`${tag.name}\``);
@@ -94,11 +95,17 @@ function listAmendedTags({ resolution, neighbours, locationKey }: Linted): Reado
 /** Under `group_variables`, a host that a task puts into the group of a tag gets its values, and those of its files. */
 function isUsedByJoins(linted: Linted, tag: Tag): boolean {
   const inventory = inventoryOf(linted);
+  if (passesDefaults(linted, tag) && mayBeJoined(linted, tag)) return true;
   if (inventory.ansible.groupVariables === undefined || !mayBeJoined(linted, tag)) return false;
   return (
     listWithIncluded(inventory, tag).some(({ vars }) => vars !== undefined) ||
     findTagTarget(linted, tag) !== undefined
   );
+}
+
+/** Whether any host in the group of the tag gets `defaults` through it. */
+function passesDefaults(linted: Linted, tag: Tag): boolean {
+  return listWithIncluded(inventoryOf(linted), tag).some(({ defaults }) => defaults !== undefined);
 }
 
 function reportJoinedInVain(tag: Tag, { span }: GroupTarget): Diagnostic {

@@ -59,6 +59,8 @@ export interface PageData {
   readonly services: readonly PageService[];
   /** The `vars` of the inventory itself. */
   readonly everywhere: readonly PageSetting[];
+  /** The `defaults` of the inventory itself. Absent if it has none. */
+  readonly defaults?: readonly PageSetting[];
   readonly secretSources: readonly { readonly name: string; readonly location: number }[];
   readonly upstreams: readonly PageUpstream[];
   readonly exports: readonly PageExport[];
@@ -164,6 +166,8 @@ export interface PageTag {
   readonly patterns?: readonly string[];
   readonly services: readonly (readonly [name: string, state: 'present' | 'absent'])[];
   readonly vars: readonly PageSetting[];
+  /** Absent if it has no `defaults`. */
+  readonly defaults?: readonly PageSetting[];
   /** The fields of its transport. Empty for `transport: null`, and absent if it has none. */
   readonly transport?: readonly PageSetting[];
 }

@@ -44,7 +44,8 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
                 <span class="head">{tag.name}</span>
                 <span class="labels note">{tag.description}</span>
                 <span class="from">
-                  {counted(tag.vars.length, 'value')}, {counted(hosts, 'host')}
+                  {counted(tag.vars.length + (tag.defaults?.length ?? 0), 'value')},{' '}
+                  {counted(hosts, 'host')}
                 </span>
               </a>
             )}
@@ -70,6 +71,7 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
           />
         </Section>
       )}
+      <Defaults model={model} settings={model.data.defaults} hosts={model.data.hosts.length} />
     </>
   );
 }
@@ -98,6 +100,7 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
       {tag.services.length > 0 && <AssignedServices services={tag.services} />}
       {tag.transport && <TagTransport model={model} fields={tag.transport} />}
       <TagValues model={model} tag={tag} hosts={hosts.length} />
+      <Defaults model={model} settings={tag.defaults} hosts={hosts.length} />
       <Section title="Hosts" note={counted(hosts.length, 'host')}>
         {hosts.length === 0 ? (
           <Empty>{model.say('No host has this tag.')}</Empty>
@@ -226,7 +229,40 @@ function TagValues({
   );
 }
 
+function Defaults({
+  model,
+  settings,
+  hosts,
+}: {
+  readonly model: Model;
+  readonly settings: PageTag['defaults'];
+  readonly hosts: number;
+}): JSX.Element | null {
+  if (settings === undefined) return null;
+  return (
+    <Section title="Defaults" note="overridden by all vars and variables files">
+      <List
+        items={model.settings(settings)}
+        label="Defaults"
+        height={37}
+        empty="There are no defaults."
+        row={(setting, tabIndex) => (
+          <SettingRow
+            model={model}
+            setting={setting}
+            tag={undefined}
+            hosts={hosts}
+            tabIndex={tabIndex}
+            isDefault
+          />
+        )}
+      />
+    </Section>
+  );
+}
+
 interface SettingProps {
+  readonly isDefault?: boolean;
   readonly model: Model;
   readonly setting: Setting;
   /** The tag that sets it; undefined for the inventory itself. */
@@ -236,7 +272,14 @@ interface SettingProps {
   readonly tabIndex: 0 | -1;
 }
 
-function SettingRow({ model, setting, tag, hosts, tabIndex }: SettingProps): JSX.Element {
+function SettingRow({
+  model,
+  setting,
+  tag,
+  hosts,
+  tabIndex,
+  isDefault,
+}: SettingProps): JSX.Element {
   const wins = useMemo(
     () =>
       model
@@ -245,7 +288,7 @@ function SettingRow({ model, setting, tag, hosts, tabIndex }: SettingProps): JSX
           (sum, { leaf, hosts: outcomeHosts }) =>
             sum +
             ([...leaf.winners, ...(leaf.remover === undefined ? [] : [leaf.remover])].some((part) =>
-              model.data.isOrdinary
+              (isDefault ?? model.data.isOrdinary)
                 ? part.location === setting.location
                 : part.kind === (tag === undefined ? 'inventory' : 'tag') && part.name === tag,
             )
@@ -253,7 +296,7 @@ function SettingRow({ model, setting, tag, hosts, tabIndex }: SettingProps): JSX
               : 0),
           0,
         ),
-    [model, setting.path, setting.location, tag],
+    [model, setting.path, setting.location, tag, isDefault],
   );
   return (
     <a class="row link" href={linkTo('variable', setting.path)} data-row tabIndex={tabIndex}>

@@ -126,7 +126,7 @@ export interface StandIn {
   readonly groups: readonly (Pick<OrdinaryGroup, 'name' | 'hosts' | 'children'> & {
     readonly priority?: number | undefined;
   })[];
-  /** JSON with the variables of each host. They are not among the assignments. */
+  /** JSON with the variables of each group and host. They are not among the assignments. */
   readonly values?: string;
 }
 

@@ -90,7 +90,7 @@ function toolVariables(resolved: ResolvedHost, inventory: Inventory): MapNode {
   ]);
 }
 
-type LayerOwner = Pick<Layer, 'kind' | 'name' | 'order' | 'amendsTag'>;
+type LayerOwner = Pick<Layer, 'kind' | 'name' | 'order' | 'amendsTag' | 'isDefaults'>;
 
 /** The description of a layer: "tag `home` (order 20)". */
 export function describeLayer(layer: LayerOwner): string {
@@ -106,6 +106,8 @@ export function describeLayer(layer: LayerOwner): string {
       return order === undefined ? "the host's vars" : amendment;
     case 'transport':
       return order === undefined ? "the host's transport" : `transport in ${amendment}`;
+    case 'group':
+      return layer.isDefaults ? `defaults of ${name}` : `group ${name}`.trimEnd();
     case 'group_vars':
       return `group_vars of ${name}`;
     case 'compose':
@@ -129,7 +131,6 @@ function describeTagLayer({ kind, name = '', order = 0, amendsTag }: LayerOwner)
 }
 
 const otherLayers = {
-  group: 'group',
   tool: 'inventory-script',
   ansible: "Ansible's own variable",
   play_vars: "the play's vars",

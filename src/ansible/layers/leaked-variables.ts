@@ -1,6 +1,6 @@
 /**
  * Finds the variables that reach the hosts of another typed inventory if Ansible reads both (`-i a -i b`).
- * Ansible merges the groups of one name, so two things get across: what `group_variables` puts on a group,
+ * Ansible merges the groups of one name, so two things get across: what `defaults` and `group_variables` put on a group,
  * and the `group_vars` beside an inventory. Messages contain names, never values.
  */
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ import { agreeing, someNames } from '../../base/text/some-names.js';
 import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Resolution } from '../../inventory/pipeline.js';
-import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
+import { findInlineVariables } from '../../inventory/resolve/inline-variables.js';
 import { listFiles } from '../../inventory/resolve/host-files.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -24,6 +24,8 @@ import { addLinks, rankGroups } from '../vars-files/precedence.js';
 import { openTyped, type OpenInventory } from './open-inventory.js';
 import { viewAsPlay } from './play-view.js';
 import { indexSecondNames } from '../../inventory/model/tag-groups.js';
+import { listAllDefaults } from '../../inventory/resolve/defaults.js';
+import { findDecidingLayer } from './fold.js';
 
 /** One of the inventories that Ansible reads together. */
 interface Member {
@@ -32,14 +34,14 @@ interface Member {
   readonly resolution: Resolution;
   readonly inventory: OpenInventory;
   readonly hosts: ReadonlySet<string>;
-  /** What `group_variables` puts on each group. */
+  /** What `defaults` and `group_variables` put on each group. */
   readonly groupValues: ReadonlyMap<string, ReadonlyMap<string, Node>>;
 }
 
 /** The variables that a host gets from a group or a variables file of another inventory. */
 interface Crossing {
   readonly owner: Member;
-  /** The setting `group_variables`, or the start of the file. */
+  /** The first of the group's `defaults`, the setting `group_variables`, or the start of the file. */
   readonly span: Span;
   /** The group that carries the variables. Undefined if they come from a file. */
   readonly group?: string;
@@ -72,9 +74,7 @@ export function findLeakedVariables(
   const members = [...inventories].map(([file, resolution]): Member => {
     const { loaded, resolved } = resolution;
     const inventory = openTyped(files, loaded, { whole: resolved });
-    const groupValues = loaded.inventory.ansible.groupVariables
-      ? findGroupVariables(resolved)
-      : new Map<string, never>();
+    const groupValues = findInlineVariables(resolved);
     return { file, resolution, inventory, hosts: new Set(inventory.listHosts()), groupValues };
   });
   const warnings = new Map<string, Diagnostic[]>();
@@ -145,14 +145,24 @@ function* findCrossings(
   const { ansible } = receiver.resolution.loaded.inventory;
   const before = valuesByAnsibleName(alone, ansible);
   const after = valuesByAnsibleName(together, ansible);
+  // A value on a group loses to every value that the host has already, except for a default that ranks no higher.
+  const reaches = (group: string, name: string, value: Node): boolean => {
+    const own = before.get(name);
+    if (own === undefined) return true;
+    const layer = findDecidingLayer(alone.files?.listLayers() ?? [], name);
+    const isBeaten = layer?.isDefaults && groups.indexOf(layer.name ?? '') <= groups.indexOf(group);
+    return isBeaten === true && !identical(own, value);
+  };
   for (const owner of owners) {
-    const span = owner.resolution.loaded.inventory.ansible.groupVariables;
-    const secondNames = indexSecondNames(owner.resolution.loaded.inventory);
+    const { inventory } = owner.resolution.loaded;
+    const secondNames = indexSecondNames(inventory);
     for (const group of groups) {
       if (groups.includes(secondNames.get(group) ?? '')) continue;
-      // A value on a group of an inventory loses to every value that the host has already.
-      const carried = [...(owner.groupValues.get(group)?.keys() ?? [])];
-      const names = carried.filter((name) => !before.has(name));
+      const carried = [...(owner.groupValues.get(group) ?? [])];
+      const names = carried.flatMap(([name, value]) => (reaches(group, name, value) ? name : []));
+      const defaults = listAllDefaults(inventory).find((each) => each.group.name === group)?.vars;
+      const entry = defaults?.entries.find(({ key }) => names.includes(key));
+      const span = entry ?? inventory.ansible.groupVariables ?? defaults;
       if (span !== undefined && names.length > 0) yield { owner, span, group, names };
     }
   }
@@ -193,10 +203,11 @@ function report({ owner, span, group, names, hosts, receivers }: Leak): Diagnost
       ? `the variables in ${origin}, which was not read, also reach`
       : `${quoted.join(', ')} in ${origin} also ${agreeing(quoted, 'reaches', 'reach')}`;
   const target = `${someNames([...hosts])} of ${someNames([...receivers].map(({ file }) => file))}`;
-  const cure =
-    group === undefined
-      ? 'move such values to the `vars` of each inventory'
-      : 'set such variables in each inventory, turn off `group_variables`';
+  const ofGroup =
+    span === owner.resolution.loaded.inventory.ansible.groupVariables
+      ? 'set such variables in each inventory, turn off `group_variables`'
+      : 'set such variables in the `vars` of each inventory';
+  const cure = group === undefined ? 'move such values to the `vars` of each inventory' : ofGroup;
   return diagnostic('ansible/leaked-variable', span, `${subject} ${target}`, {
     help: `${cure}, or run a play for each inventory`,
   });

@@ -25,6 +25,8 @@ export function explainLoss(
 ): { readonly rule: AnsibleRule['rule']; readonly why: string } | undefined {
   const winner = decidingIn(leaf).at(-1)?.layer;
   if (winner?.rank === undefined || layer.kind === 'role_defaults') return undefined;
+  if (winner.isDefaults && layer.rank === undefined)
+    return { rule: 'later', why: '`!unset` does not remove a default' };
   // The layers of a typed inventory have no rank, and lose to inline values of other sources by their order.
   const isMerged = layer.rank === undefined && (winner.kind === 'host' || winner.kind === 'group');
   const { rule, text } = isMerged ? bySource : findAnsibleRule(winner, layer);
@@ -37,18 +39,28 @@ export function findAnsibleRule(winner: Layer, loser: Layer): AnsibleRule {
   if (winner.kind === 'unattributed') return { rule: 'unknown', text: 'the reason is not known' };
   if (high === undefined && low !== undefined)
     return { rule: 'host', text: "a host's value wins over a group's" };
-  if (winner.kind !== loser.kind)
-    return winner.kind === 'group'
-      ? bySetting
-      : { rule: 'file', text: 'a variables file wins over an inline value' };
+  if (winner.kind !== loser.kind) return compareKinds(winner, loser);
   const isOfAll = low?.name === 'all' && high?.name !== 'all';
   if (!isOfAll && winner.kind.endsWith('_vars') && findFolder(winner) !== findFolder(loser))
     return { rule: 'folder', text: `a later ${winner.kind} folder wins` };
   if (!isOfAll && winsByPlugin(winner, loser))
     return { rule: 'later', text: 'the vars plugin that is enabled later wins' };
   if (high === undefined || low === undefined || high.name === low.name)
-    return { rule: 'later', text: 'it is set again later' };
+    return compareWithinOwner(winner, loser);
   return compareGroups(high, low);
+}
+
+function compareKinds(winner: Layer, { isDefaults }: Layer): AnsibleRule {
+  const text = `a variables file wins over ${isDefaults ? 'defaults' : 'an inline value'}`;
+  return winner.kind === 'group' ? bySetting : { rule: 'file', text };
+}
+
+function compareWithinOwner(winner: Layer, loser: Layer): AnsibleRule {
+  const isAmended = winner.isDefaults && loser.isDefaults;
+  return {
+    rule: 'later',
+    text: isAmended ? 'an amendment of the tag overrides it' : 'it is set again later',
+  };
 }
 
 function winsByPlugin(winner: Layer, loser: Layer): boolean {

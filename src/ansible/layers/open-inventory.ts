@@ -31,6 +31,7 @@ import { splitLayers } from './split-layers.js';
 import type { UnknownHosts } from './unknown-hosts.js';
 import type { Files } from '../files/files.js';
 import { indexSecondNames } from '../../inventory/model/tag-groups.js';
+import { hasInlineVariables } from '../../inventory/model/has-defaults.js';
 
 export interface OpenInventory {
   readonly format: 'typed' | 'ansible';
@@ -73,7 +74,7 @@ export interface OpenInventory {
   readSettings(playbookDir: string | undefined): PlaySettings;
   /** What the inventory itself sets on a group, lowest first. Equal calls return the same layers. */
   listGroupLayers(group: RankedGroup, settings: PlaySettings): readonly Layer[];
-  /** Set under `group_variables`: the part of those layers that can change a host which the inventory lists in the group. */
+  /** Set with `defaults` or `group_variables`: the part of those layers that can change a host which the inventory lists in the group. */
   readonly listLayersForMembers?: GroupLayers['listForMembers'] | undefined;
   /** The variables of a host that reach it through a carrier group, each with that group. */
   findCarried: CarriedVariables;
@@ -118,7 +119,9 @@ export function openTyped(
     ),
   );
   const carried = once(() => carriedVariables(resolveAll().value));
-  const groupLayers = inventory.ansible.groupVariables && openGroupLayers(() => resolveAll().value);
+  const groupLayers = hasInlineVariables(inventory)
+    ? openGroupLayers(() => resolveAll().value)
+    : undefined;
   return {
     format: 'typed',
     files,

@@ -38,6 +38,7 @@ import type { OpenInventory, OtherLayers } from './open-inventory.js';
 import { reduceLayers } from './reduce-layers.js';
 import { warnAboutSettings } from './setting-warnings.js';
 import { findSpellings } from './spellings.js';
+import { hasDefaults } from '../../inventory/model/has-defaults.js';
 
 export interface PlayRequest {
   /** The folder of the playbook. By default, it is guessed. */
@@ -118,6 +119,7 @@ function planPlay(
     folders.all.length > 0 ||
     isReadByAnsible(inventory) ||
     playLayers !== undefined ||
+    (inventory.loaded !== undefined && hasDefaults(inventory.loaded.inventory)) ||
     (inventory.listLayersForMembers !== undefined &&
       (settings.mergesMaps || addedGroups !== undefined || addedLinks.length > 0));
   const names = withoutFiles.map(({ host }) => host.name);
@@ -275,7 +277,7 @@ function createArranger(
       depth > 1 ||
       (priority === carrierPriority ? name > carrierPrefix : priority > carrierPriority);
     const listEach = (part: readonly RankedGroup[]): readonly Layer[] =>
-      part.flatMap((group) => listInline([group]));
+      part.flatMap((group) => listInline([group])).filter(isDistinct);
     const below = groups.filter((group) => !isAbove(group));
     return [...listEach(below), 'groups', ...listEach(groups.filter(isAbove))];
   };
@@ -292,4 +294,9 @@ function createArranger(
     ...(others?.last ?? []),
     'last',
   ];
+}
+
+/** Both names of a tag have the same `defaults`, which count once. */
+function isDistinct({ isDefaults, vars }: Layer, index: number, all: readonly Layer[]): boolean {
+  return !isDefaults || all.findLastIndex((other) => other.vars === vars) === index;
 }

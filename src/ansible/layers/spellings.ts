@@ -17,10 +17,18 @@ export interface Spellings {
 /** Found once for each inventory, because it takes all hosts, and `lint` asks for each variable in each play. */
 export const findSpellings = /* @__PURE__ */ oncePerObject(collectSpellings);
 
-function collectSpellings({ vars, tags, hosts, ansible }: Inventory): Spellings {
+function collectSpellings({
+  vars,
+  defaults,
+  ungrouped,
+  tags,
+  hosts,
+  ansible,
+}: Inventory): Spellings {
   const inAnsible = new Map<string, string>();
   const owners = [...tags.values(), ...new Set(hosts.map(({ definition }) => definition))];
-  for (const layer of [...vars, ...owners.map((owner) => owner.vars)])
+  const ofTags = [ungrouped, ...tags.values()].map((tag) => tag?.defaults);
+  for (const layer of [...vars, ...defaults, ...ofTags, ...owners.map((owner) => owner.vars)])
     for (const { key } of layer?.entries ?? []) {
       const name = variableName(key, ansible);
       if (name !== key) inAnsible.set(key, name);

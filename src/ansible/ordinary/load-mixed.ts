@@ -24,6 +24,8 @@ import type { KeptAnswers } from './kept-answers.js';
 import { loadOrdinary } from './load-ordinary.js';
 import { mergeSources } from './merge-sources.js';
 import { findUnreadSources } from './unread-sources.js';
+import { jsonObject, nodeToJson } from '../../inventory/model/json.js';
+import { findInlineVariables } from '../../inventory/resolve/inline-variables.js';
 
 /** `request` has all sources. Ansible is started only if it can read one of the others. */
 export async function loadMixed(
@@ -133,7 +135,14 @@ function describeTyped(resolved: ResolvedInventory, withValues: boolean): StandI
   const members = resolved.hosts.map(
     (host) => `${JSON.stringify(host.host.name)}: ${emitHost(resolved, host, true)}`,
   );
-  return { groups, values: `{${members.join()}}` };
+  const style = { unit: '', redact: false, markTemplates: true };
+  const ofGroups = [...findInlineVariables(resolved)].map(([group, values]) => {
+    const entries = [...values].map(
+      ([name, value]) => [name, nodeToJson(value, style, '')] as const,
+    );
+    return `${JSON.stringify(group)}: ${jsonObject(entries, style, '')}`;
+  });
+  return { groups, values: `{${[...ofGroups, ...members].join()}}` };
 }
 
 function reportUnmerged(

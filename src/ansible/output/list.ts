@@ -10,7 +10,7 @@ import {
   namePunctuation,
   type JsonStyle,
 } from '../../inventory/model/json.js';
-import { hasDefaults } from '../../inventory/model/has-defaults.js';
+import { hasInlineVariables } from '../../inventory/model/has-defaults.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { buildGroups, groupOfAll, type Group } from './groups.js';
@@ -89,11 +89,11 @@ export function planList(resolvedInventory: ResolvedInventory, style: JsonStyle)
       : { carriers: [], ownEntries: undefined };
   const groups = [...definedGroups, ...carriers].sort(byName);
   const withAll = [...groups, groupOfAll(resolved, groups)].sort(byName);
-  const carriesVariables =
-    resolved.inventory.ansible.groupVariables !== undefined || hasDefaults(resolved.inventory);
   return {
     resolved,
-    groups: carriesVariables ? withGroupVariables(resolved, withAll, style) : withAll,
+    groups: hasInlineVariables(resolved.inventory)
+      ? withGroupVariables(resolved, withAll, style)
+      : withAll,
     ownEntries,
   };
 }

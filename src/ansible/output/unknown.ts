@@ -2,7 +2,7 @@
  * Adds `inventory_unknown`, which lists the values that are not known yet (`docs/ansible.md`, "Values
  * that are not known yet").
  *
- * With `group_variables`, a play can give a host more such values, by putting it into groups. Ansible
+ * With `defaults` or `group_variables`, a host also gets such values from its groups. Ansible
  * does not merge the maps of groups. So a variable that is unknown on any group has a companion,
  * `inventory_unknown_DIGEST`, on each group that sets it. Ansible picks the companion as it picks the
  * variable, and `inventory_unknown` is a template that joins the companions.
@@ -19,12 +19,14 @@ import { pathText } from '../../base/text/path-text.js';
 import type { Entry, MapNode, Node, UnknownNode } from '../../formats/yaml/node.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { listExports } from '../../inventory/model/unknown-template.js';
-import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
+import { findInlineVariables } from '../../inventory/resolve/inline-variables.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { ComposedVariable } from '../../inventory/resolve/resolved-host.js';
 import { variablesIn, withSecretVariables } from './secret-variables.js';
 import { gapsOfHost, gapsOfVariable, type Gap } from './unknown-paths.js';
+import { hasInlineVariables } from '../../inventory/model/has-defaults.js';
+import { listAllDefaults } from '../../inventory/resolve/defaults.js';
 
 const listName = 'inventory_unknown';
 
@@ -36,8 +38,8 @@ type GroupVariables = ReadonlyMap<string, ReadonlyMap<string, Node>>;
 /** Gives the hosts `inventory_unknown`, and variables for the secrets embedded in strings. */
 export function withUpstreamVariables(resolved: ResolvedInventory): ResolvedInventory {
   const { inventory } = resolved;
-  const onGroups = inventory.ansible.groupVariables
-    ? listUnknownNames(findGroupVariables(resolved))
+  const onGroups = hasInlineVariables(inventory)
+    ? listUnknownNames(findInlineVariables(resolved))
     : [];
   const hosts = resolved.hosts.map((host) => {
     const added = describeHost(host, inventory, onGroups);
@@ -123,9 +125,13 @@ function describeGaps(gaps: readonly Gap[], span: Span): MapNode {
 /** One error for each unknown value, as `unknown: error` requires. */
 export function findUnknown({ hosts, inventory }: ResolvedInventory): Diagnostic[] {
   const byPosition = new Map<string, UnknownNode>();
-  for (const host of hosts)
-    for (const node of gapsOfHost(host, inventory).flatMap(({ nodes }) => nodes))
+  const defaults = listAllDefaults(inventory).flatMap(({ vars }) => vars.entries);
+  const add = (gaps: readonly Gap[]): void => {
+    for (const node of gaps.flatMap(({ nodes }) => nodes))
       byPosition.set(`${node.source.path} ${node.start}`, node);
+  };
+  for (const { key, value } of defaults) add(gapsOfVariable(key, value));
+  for (const host of hosts) add(gapsOfHost(host, inventory));
   return [...byPosition.values()].map((node) =>
     diagnostic(
       'upstream/not-known',

@@ -171,6 +171,7 @@ function describe(subject: UseTarget): string {
     case 'variable': {
       const { layer, name, keys } = subject;
       const owner = {
+        group: `the defaults of ${name ?? ''}`,
         inventory: "the inventory's vars",
         tag: `tag ${name ?? ''}`,
         host: `host ${name ?? ''}`,

@@ -19,6 +19,7 @@ import type { Difference } from './node-differences.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { listTagEntries } from '../../inventory/model/tag-entries.js';
+import { listAllDefaults } from '../../inventory/resolve/defaults.js';
 
 /** A secret, or a word in a template, which may be the name of one. Must not be printed. */
 interface Candidate {
@@ -170,18 +171,21 @@ const listLayers = /* @__PURE__ */ oncePerObject(
 
 /** All variables and transport settings as they are written, even if no host receives them. */
 function listWritten(
-  { vars, tags, hosts }: Inventory,
+  inventory: Inventory,
   resolved: readonly ResolvedHost[],
 ): readonly NamedLayer[] {
+  const { vars, tags, hosts } = inventory;
   const layers: NamedLayer[] = [];
   const add = (name: string, map: MapNode | undefined): void => {
     if (map !== undefined) layers.push([name, map.entries]);
   };
   for (const map of vars) add('vars', map);
+  for (const { group, vars: map } of listAllDefaults(inventory)) add(`group ${group.name}`, map);
   const inline = new Map<MapNode, string>();
   for (const { host, files } of resolved)
-    for (const { kind, name = host.name, vars: map, rank } of files?.listLayers() ?? [])
-      if (rank !== undefined && !kind.endsWith('_vars')) inline.set(map, `${kind} ${name}`);
+    for (const { kind, name = host.name, vars: map, rank, isDefaults } of files?.listLayers() ?? [])
+      if (rank !== undefined && !isDefaults && !kind.endsWith('_vars'))
+        inline.set(map, `${kind} ${name}`);
   for (const [map, name] of inline) add(name, map);
   for (const tag of [...tags.values()].flatMap(listTagEntries))
     add(`${tag.amendment ? 'amendment' : 'tag'} ${tag.name}`, tag.vars);

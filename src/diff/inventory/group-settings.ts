@@ -1,4 +1,4 @@
-/** Compares what only groups show: the order of their children, and their variables under `group_variables`. */
+/** Compares what only groups show: the order of their children, and their variables. */
 import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
 import { buildGroups, type Group } from '../../ansible/output/groups.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -14,6 +14,8 @@ import { jsonValue, nodeValue } from './compared-values.js';
 import type { TagRenames } from './match-tags.js';
 import { actionOf, type Change, type Side } from '../model.js';
 import { differences } from './node-differences.js';
+import { hasDefaults } from '../../inventory/model/has-defaults.js';
+import { listAllDefaults, listDefaults } from '../../inventory/resolve/defaults.js';
 
 /** Maps the old name of a group to its new one. */
 export function groupRenamer(
@@ -73,12 +75,20 @@ export function compareGroupVariables(
   hostChanges: readonly Change[],
 ): Change[] {
   const sides = [old, current].map(({ resolved }) => resolved.inventory.ansible.groupVariables);
-  if (sides.includes(undefined)) return [];
+  if ([old, current].some(({ resolved }) => resolved.ordinaryGroups)) return [];
   const rename = groupRenamer(old.resolved, current.resolved, renames);
+  // Where a group has hosts, their values show what its `defaults` do.
+  const filled = new Set([
+    ...listFilled(old.resolved).map(rename),
+    ...listFilled(current.resolved),
+  ]);
+  const carries = !sides.includes(undefined);
   const before = new Map(
-    [...findMainVariables(old.resolved)].map(([group, values]) => [rename(group), values]),
+    [...findMainVariables(old.resolved, carries, (group) => filled.has(rename(group)))].map(
+      ([group, values]) => [rename(group), values],
+    ),
   );
-  const after = findMainVariables(current.resolved);
+  const after = findMainVariables(current.resolved, carries, (group) => filled.has(group));
   const shown = { old: locateAll(hostChanges, 'old'), new: locateAll(hostChanges, 'new') };
   const { ansible } = current.resolved.inventory;
   const changedNames = new Set(hostChanges.map(({ keys }) => variableName(keys[0] ?? '', ansible)));
@@ -117,9 +127,31 @@ function listMainGroups(resolved: ResolvedInventory): readonly Group[] {
     .map((group) => ({ ...group, children: group.children.filter(isMain) }));
 }
 
-function findMainVariables(resolved: ResolvedInventory): ReturnType<typeof findGroupVariables> {
-  const secondNames = indexSecondNames(resolved.inventory);
-  return new Map([...findGroupVariables(resolved)].filter(([name]) => !secondNames.has(name)));
+/** The groups with `defaults` that have a host. */
+function listFilled({ inventory, hosts }: ResolvedInventory): readonly string[] {
+  if (!hasDefaults(inventory)) return [];
+  const reached = new Set(hosts.flatMap((host) => listDefaults(inventory, host)));
+  return [...reached].map(({ group }) => group.name);
+}
+
+/** The `defaults` of the groups without hosts, and the `vars` of all groups if they carry those. */
+function findMainVariables(
+  resolved: ResolvedInventory,
+  carries: boolean,
+  isFilled: (group: string) => boolean,
+): ReturnType<typeof findGroupVariables> {
+  const { inventory } = resolved;
+  const groups = new Map(carries ? findGroupVariables(resolved) : []);
+  for (const name of indexSecondNames(inventory).keys()) groups.delete(name);
+  for (const { group, vars } of listAllDefaults(inventory).filter(
+    (each) => !isFilled(each.group.name),
+  )) {
+    const defaults = vars.entries.map(
+      ({ key, value }) => [variableName(key, inventory.ansible), value] as const,
+    );
+    groups.set(group.name, new Map([...defaults, ...(groups.get(group.name) ?? [])]));
+  }
+  return groups;
 }
 
 function locateAll(changes: readonly Change[], side: 'old' | 'new'): ReadonlySet<string> {

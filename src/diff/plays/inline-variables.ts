@@ -8,6 +8,7 @@ import { mapBoth, type Both } from '../both.js';
 import { findChangedInMaps } from './changed-names.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { haveSameText } from './changed-folders.js';
+import { hasInlineVariables } from '../../inventory/model/has-defaults.js';
 
 export function listInlineVariables({
   inventory,
@@ -63,8 +64,8 @@ export const listEditedGroups = oncePerObject((sides: Both<PlaySide>): readonly 
 
 /** The groups of the tags with edited values that a task may put hosts into. */
 export function listEditedTags(sides: Both<PlaySide>): readonly string[] {
-  const hasValues = [sides.old, sides.new].some(
-    ({ side }) => side.resolved.inventory.ansible.groupVariables !== undefined,
+  const hasValues = [sides.old, sides.new].some(({ side }) =>
+    hasInlineVariables(side.resolved.inventory),
   );
   return (hasValues ? listEditedGroups(sides) : []).flatMap((edited) =>
     edited.isTyped && edited.group !== 'all' && edited.listFillers().length > 0 ? edited.group : [],

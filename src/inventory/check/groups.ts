@@ -110,13 +110,16 @@ function reserved(definition: Name, label: string, group: string): Diagnostic {
     isReservedKey(group)
       ? `${label} would become the group \`${group}\`, a name that Ansible reserves for its own values`
       : `${label} would become the group \`${group}\`, which Ansible creates itself`,
-    {
-      help:
-        group === 'all'
-          ? 'put the variables of all hosts below the top-level `vars`, or choose another name'
-          : 'choose another name',
-    },
+    { help: adviseOnReserved(label, group) },
   );
+}
+
+function adviseOnReserved(label: string, group: string): string {
+  if (group === 'all')
+    return 'put the variables of all hosts below the top-level `vars`, or choose another name';
+  return label === 'tag `ungrouped`'
+    ? 'give it `defaults` and nothing else, or choose another name'
+    : 'choose another name';
 }
 
 function groupsOf({ tags, services, ansible }: Inventory): GroupClaim[] {

@@ -16,9 +16,14 @@ function checkOutsideVariables(
   node: Node,
   region: FieldRole | undefined,
   diagnostics: Diagnostic[],
+  section = '',
 ): void {
   if (region === 'variables') {
-    rejectMarker(node, 'is only valid on a variable, not on `vars` as a whole', diagnostics);
+    rejectMarker(
+      node,
+      `is only valid on a variable, not on \`${section}\` as a whole`,
+      diagnostics,
+    );
     checkInVariables(node, diagnostics);
     return;
   }
@@ -27,7 +32,7 @@ function checkOutsideVariables(
     for (const item of node.items) checkOutsideVariables(item, roleAt(region, '*'), diagnostics);
   if (node.kind === 'map')
     for (const { key, value } of node.entries)
-      checkOutsideVariables(value, roleAt(region, key), diagnostics);
+      checkOutsideVariables(value, roleAt(region, key), diagnostics, key);
 }
 
 function checkInVariables(node: Node, diagnostics: Diagnostic[]): void {

@@ -14,6 +14,8 @@ import { checkTransports } from './transport.js';
 import { checkVariableNames } from './variables.js';
 import type { Workspace } from '../load/load.js';
 import { checkRemovals } from './unit-owners.js';
+import { checkDefaults } from './written-defaults.js';
+import { hasDefaults } from '../model/has-defaults.js';
 
 /**
  * Returns the diagnostics of all rules. `withDefaults` are the files with the hosts of sources, and with default
@@ -47,6 +49,7 @@ export function checkInventory(
     ...documents.flatMap(checkMarkerPlacement),
     ...checkGroupNames(inventory),
     ...checkGroupVariables(inventory.ansible),
+    ...(hasDefaults(inventory) ? checkDefaults(inventory, files) : []),
     ...checkExpressions(inventory.ansible),
     ...checkState(files[0]),
   ];

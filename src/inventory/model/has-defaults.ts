@@ -8,3 +8,8 @@ export const hasDefaults = /* @__PURE__ */ oncePerObject(
     ungrouped !== undefined ||
     [...tags.values()].some((tag) => tag.defaults !== undefined),
 );
+
+/** Whether `all` or the groups of tags may carry variables. */
+export function hasInlineVariables(inventory: Inventory): boolean {
+  return inventory.ansible.groupVariables !== undefined || hasDefaults(inventory);
+}

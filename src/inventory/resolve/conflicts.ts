@@ -58,10 +58,13 @@ export function findConflicts(
 }
 
 /**
- * Reports conflicts between the `vars` of different files. They affect every host, so the messages
+ * Reports conflicts between the `vars`, or the `defaults`, of different files. They affect every host, so the messages
  * do not list hosts.
  */
-export function findVarsConflicts({ vars }: Inventory): Diagnostic[] {
+export function findFileConflicts(
+  section: 'vars' | 'defaults',
+  vars: Inventory['vars'],
+): Diagnostic[] {
   if (vars.length < 2) return [];
   const entries = vars.flatMap((by) => by.entries.map((entry) => ({ by, entry })));
   return [...byKey(entries, undefined)].flatMap(([path, setters]) =>
@@ -69,10 +72,10 @@ export function findVarsConflicts({ vars }: Inventory): Diagnostic[] {
       diagnostic(
         'resolve/vars-conflict',
         second.value,
-        `the \`vars\` of \`${first.by.source.name}\` and \`${second.by.source.name}\` both set \`${variablePath(path)}\``,
+        `the \`${section}\` of \`${first.by.source.name}\` and \`${second.by.source.name}\` both set \`${variablePath(path).replace('vars', section)}\``,
         {
           related: [{ span: first.value, message: `\`${first.by.source.name}\` sets it here` }],
-          help: 'set it in only one file; to override it, use a tag that `host_defaults` assigns to the hosts',
+          help: `set it in only one file; to override it, use ${section === 'vars' ? 'a tag that `host_defaults` assigns to the hosts' : '`vars`'}`,
         },
       ),
     ),

@@ -12,20 +12,22 @@ import type { Span } from '../../base/source/source.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { parseSshOptions, type SshOption } from '../../base/text/ssh-options.js';
 import { transportVariables, type TransportVariable } from './transport.js';
+import { hasDefaults } from '../model/has-defaults.js';
+import { listDefaultNames, listDefaults } from './defaults.js';
 
 /** A variable in the layer that wins. */
 export interface WrittenVariable {
   readonly name: string;
   readonly value: Node;
   readonly span: Span;
-  readonly layer: 'inventory' | Tag | 'host' | 'transport';
+  readonly layer: 'defaults' | 'inventory' | Tag | 'host' | 'transport';
 }
 
 export interface WrittenConnection extends Connection<WrittenVariable> {
   readonly transport: readonly TransportVariable[];
   /** Looks up a variable that the host's transport sets. */
   inTransport(name: string): WrittenVariable | undefined;
-  /** Looks up a variable in the `vars` of the inventory, the tags and the host. */
+  /** Looks up a variable in the `vars` of the inventory, the tags and the host, and then in `defaults`. */
   inLayers(name: string): WrittenVariable | undefined;
 }
 
@@ -48,6 +50,9 @@ export function connectionReader(
     layers.set(vars, variables);
     for (const name of variables.keys()) names.add(name);
   };
+  const defaultNames = hasDefaults(inventory) ? listDefaultNames(inventory) : [];
+  for (const name of defaultNames) names.add(name);
+  const defaultsOf = oncePerObject((tags: readonly Tag[]) => indexDefaults(inventory, tags));
   for (const vars of inventory.vars) add(vars, 'inventory');
   for (const tag of inventory.tags.values()) add(tag.vars, tag);
   for (const { definition } of inventory.hosts) add(definition.vars, 'host');
@@ -57,6 +62,8 @@ export function connectionReader(
     let winner = lookUp(host.definition.vars);
     winner ??= lookUp(tagsOf(host).findLast(({ vars }) => lookUp(vars))?.vars);
     for (const vars of inventory.vars) winner ??= lookUp(vars);
+    if (defaultNames.length > 0 && (winner === undefined || winner.value.kind === 'unset'))
+      winner = defaultsOf(tagsOf(host)).get(name);
     return winner?.value.kind === 'unset' || winner?.value.kind === 'null' ? undefined : winner;
   };
   return (host) => {
@@ -74,6 +81,12 @@ export function connectionReader(
     );
     return { plugin, chosenBy, variables, get, transport, inTransport, inLayers };
   };
+}
+
+/** No expression has been evaluated yet, so a host is only in the groups of its tags. */
+function indexDefaults(inventory: Inventory, tags: readonly Tag[]): Variables {
+  const defaults = listDefaults(inventory, { tags, constructedGroups: () => [] });
+  return new Map(defaults.flatMap(({ vars }) => [...indexLayer(vars, 'defaults', inventory)]));
 }
 
 function isForAnsible({ key }: Entry): boolean {
@@ -119,5 +132,6 @@ export const writtenOptions = oncePerObject((value: Node): readonly SshOption[] 
 /** Names a layer in a message. */
 export function describeOwner({ layer }: WrittenVariable): string {
   if (typeof layer !== 'string') return `tag \`${layer.name}\``;
+  if (layer === 'defaults') return '`defaults`';
   return layer === 'transport' ? 'the transport' : `the ${layer}'s \`vars\``;
 }

@@ -8,7 +8,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import type { Inventory, Tag } from '../model/inventory.js';
-import { tagGroup } from '../model/safe-name.js';
+import { tagGroup, variableName } from '../model/safe-name.js';
 import { indexTagsByGroup } from '../model/tag-groups.js';
 import type { RankedGroup } from './layer.js';
 import type { ResolvedHost } from './resolved-host.js';
@@ -44,6 +44,12 @@ export function listDefaults(
 /** The `defaults` of all groups that have any, lowest first. */
 export function listAllDefaults(inventory: Inventory): readonly GroupDefaults[] {
   return rankDefaults(inventory);
+}
+
+/** The names in Ansible of the variables that any `defaults` set. */
+export function listDefaultNames(inventory: Inventory): readonly string[] {
+  const entries = rankDefaults(inventory).flatMap(({ vars }) => vars.entries);
+  return [...new Set(entries.map(({ key }) => variableName(key, inventory.ansible)))];
 }
 
 const rankDefaults = /* @__PURE__ */ oncePerObject(

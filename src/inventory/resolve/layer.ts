@@ -49,6 +49,8 @@ export interface Layer {
   readonly order: number | undefined;
   /** Set for an amendment of the tag. It lies above the tag's own layer, but not above other tags of that order. */
   readonly amendsTag?: true | undefined;
+  /** Set for the `defaults` of a typed inventory, which are of the kind `group`. */
+  readonly isDefaults?: true | undefined;
   readonly vars: MapNode;
   /**
    * Set if Ansible combines the layer with its neighbours, to its `hash_behaviour`. Such a layer has

@@ -21,7 +21,7 @@ import { memo, once } from '../../base/data/memo.js';
 import type { DeclaredVariable } from '../types/declared-variables.js';
 import type { ReferenceTypeOf } from '../upstream/as-references.js';
 import type { LacksLayer } from './broken-layers.js';
-import { findConflicts, findVarsConflicts } from './conflicts.js';
+import { findConflicts, findFileConflicts } from './conflicts.js';
 import { construct, type Construction, type ConstructOptions } from './construct.js';
 import { checkDeclaredVariables } from './declared-variables.js';
 import { leaveOutDisabled } from './leave-out-disabled.js';
@@ -39,6 +39,8 @@ import { tagSetsOf, type TagSet } from './tag-sets.js';
 import { createMerger, type Variable, type VariableMerger } from './variables.js';
 
 export type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
+import { hasDefaults } from '../model/has-defaults.js';
+import { listDefaultNames } from './defaults.js';
 
 export interface ResolveOptions {
   readonly selection: Selection;
@@ -110,10 +112,13 @@ function resolveSelected(
     badAppend: badAppendReporter(diagnostics),
   });
   const { names } = merger;
+  const allNames = hasDefaults(original) ? [...names, ...listDefaultNames(original)] : names;
 
   // 1. Complete the transports, as with the arguments for jump hosts.
-  const inventory = needsConnecting(original, names)
-    ? collect(connectHosts(original, { selection, names, omitsDisabled, findSocketFolder }))
+  const inventory = needsConnecting(original, allNames)
+    ? collect(
+        connectHosts(original, { selection, names: allNames, omitsDisabled, findSocketFolder }),
+      )
     : original;
 
   // 2. Give each selected host its tags, services and variables. The variables are merged on demand,
@@ -125,7 +130,7 @@ function resolveSelected(
 
   // 3. Check that the tags and services of each host agree.
   const describeHosts = hostDescriber(inventory.hosts);
-  pushAll(diagnostics, findVarsConflicts(inventory));
+  pushAll(diagnostics, findFileConflicts('vars', inventory.vars));
   pushAll(diagnostics, findConflicts(inventory, members, describeHosts));
   if ([...inventory.tags.values()].some((tag) => tag.transportLayer))
     pushAll(diagnostics, findTransportConflicts(members, describeHosts));

@@ -29,7 +29,7 @@ export function reachTester(inventory: Inventory, holds: ValueTest): ValueTest {
 
 /** The variables that pass such a test on some host. */
 function findHolders(
-  { vars, tags, hosts, ansible }: Inventory,
+  { vars, defaults, ungrouped, tags, hosts, ansible }: Inventory,
   holds: ValueTest,
 ): ReadonlySet<string> {
   const holders = new Set<string>();
@@ -40,7 +40,9 @@ function findHolders(
   };
   const layers = new Set([
     ...vars,
-    ...[...tags.values()].map((tag) => tag.vars),
+    ...defaults,
+    ungrouped?.defaults,
+    ...[...tags.values()].flatMap((tag) => [tag.vars, tag.defaults]),
     ...hosts.map(({ definition }) => definition.vars),
   ]);
   for (const layer of layers)

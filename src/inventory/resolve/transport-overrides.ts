@@ -58,8 +58,12 @@ export function overrideAliases(
   for (const alias of strongerAliases(connection)) {
     const written = connection.inLayers(alias.name);
     if (written === undefined) continue;
-    if (!identical(written.value, alias.of.value))
-      warn(host, aliasWarning(host, alias, written.span, describeOwner(written)));
+    const differs = !identical(written.value, alias.of.value);
+    if (written.layer === 'defaults') {
+      if (differs) warn(host, aliasError(host, alias, written.span));
+      continue;
+    }
+    if (differs) warn(host, aliasWarning(host, alias, written.span, describeOwner(written)));
     overridden.push({ name: alias.name, value: alias.of.value });
   }
   return overridden;
@@ -78,7 +82,9 @@ export function passPortToHttpapi(host: Host, connection: WrittenConnection): Tr
   );
   const rival = connection.inLayers(httpapiPort);
   const wins =
-    rival === undefined || (rival.layer !== 'host' && isWrittenBy(host.definition, value));
+    rival === undefined ||
+    rival.layer === 'defaults' ||
+    (rival.layer !== 'host' && isWrittenBy(host.definition, value));
   return isField && wins ? [{ name: httpapiPort, value }] : [];
 }
 
@@ -102,6 +108,18 @@ export function aliasWarning(
   };
 }
 
+/** An alias in `defaults` cannot get the value of the transport, because that would also override it in `group_vars`. */
+function aliasError({ definition }: Host, { name, of }: Alias, span: Span): HostWarning {
+  return {
+    code: 'resolve/alias-in-defaults',
+    span,
+    message: (hosts) =>
+      `\`${name}\` in \`defaults\` is another name for \`${of.name}\`, and would override the transport on ${hosts}`,
+    related: [place(definition, of.span)],
+    help: `rename it to \`${of.name}\``,
+  };
+}
+
 function place(definition: HostDefinition, span: Span): HostWarning['related'][number] {
   return { span, message: `${describeTransportOwner(definition, span)} sets it here` };
 }
@@ -118,7 +136,7 @@ export function reportLostValues(host: Host, connection: WrittenConnection, warn
       hasFields(definition.transport) &&
       !writtenOptions(lost.value).some(isRoute) &&
       writtenOptions(lost.value).length > 0;
-    if (!dropsArguments && !(isDefault && lost.layer !== 'inventory')) continue;
+    if (!dropsArguments && !(isDefault && typeof lost.layer === 'object')) continue;
     const layer = findTransportLayer(definition, value);
     const isOfTag = layer?.owner === 'tag';
     // The author has ranked the variable above the transport that beats it.

@@ -33,7 +33,7 @@ export function checkAlphabet(
       related: [{ span: spanOf(low.entry), message: `\`${first}\` sets it here` }],
       help: isOneTag
         ? 'both are names of one tag, so keep its values in one file'
-        : adviseRank(isTyped),
+        : adviseRank(isTyped, high.layer.isDefaults),
     },
   );
   // Two encrypted values may be equal.
@@ -48,7 +48,8 @@ export function checkAlphabet(
   ];
 }
 
-function adviseRank(isTyped: boolean): string {
+function adviseRank(isTyped: boolean, isDefaults = false): string {
+  if (isDefaults) return 'set `priority` on the tag that should win';
   return isTyped
     ? 'set `priority` on the tag that should win, or move the values to tags, whose `order` decides'
     : 'set `ansible_group_priority` on the group that should win, in the inventory file';

@@ -7,7 +7,7 @@ import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listWarningsOfCopies } from '../written/duplicate-hosts.js';
 import { openDoubts } from './doubts.js';
 import { typedOverrideChecker } from './overridden-by-typed.js';
-import { identify } from './overrides.js';
+import { identify, type Setting } from './overrides.js';
 import { findReplacedMaps } from './replaced-maps.js';
 import { checkAlphabet } from './alphabetical-order.js';
 import { unusedValueChecker } from './unused-values.js';
@@ -28,14 +28,19 @@ export function findLosingValues(files: LintedFiles, hosts: LintedHosts): readon
   });
   const checkUnused = unusedValueChecker(context);
   const checkTyped = typedOverrideChecker(context, inventory.listHosts());
-  const losses = unused.flatMap((value) =>
-    (checkTyped(value) ?? checkUnused(value)).map((finding) => ({
-      ...finding,
-      explainedBy: [
-        ...(alphabetical.get(identify(value)) ?? []),
-        ...listWarningsOfCopies(scanned, value.entry),
-      ],
-    })),
-  );
+  // Other inventories may need the `defaults` of a file that this one includes.
+  const mayBeShared = ({ layer, entry }: Setting): boolean =>
+    layer.isDefaults === true && entry.source.path !== inventory.path;
+  const losses = unused
+    .filter((value) => !mayBeShared(value))
+    .flatMap((value) =>
+      (checkTyped(value) ?? checkUnused(value)).map((finding) => ({
+        ...finding,
+        explainedBy: [
+          ...(alphabetical.get(identify(value)) ?? []),
+          ...listWarningsOfCopies(scanned, value.entry),
+        ],
+      })),
+    );
   return [...surprises, ...findReplacedMaps(files, hosts, context), ...losses];
 }

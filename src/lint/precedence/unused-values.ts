@@ -92,7 +92,7 @@ function report(
   const describe = (names: readonly string[]): string =>
     `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, ...verdict)}`;
   const text = isTypedLayer(winner.layer)
-    ? 'the values of this inventory win over `group_vars`'
+    ? `the values of this inventory win over \`${layer.isDefaults ? 'defaults' : 'group_vars'}\``
     : findAnsibleRule(winner.layer, layer).text;
   const finding = diagnostic('import/unused-value', spanOf(entry), describe([entry.key]), {
     related: [{ span: spanOf(winner.entry), message: `this value wins: ${text}` }],

@@ -5,12 +5,11 @@ import type { Node } from '../../formats/yaml/node.js';
 import { hideSecrets } from '../language/hide-secrets.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
+import { variableLayers } from '../../inventory/model/variable-layers.js';
 
 /** Each layer's value at a path. Sensitive values are omitted, since even their keys are secret. */
 function assignedValues({ definitions }: InventoryIndex, keys: ValueKeys): readonly Node[] {
-  const layers = definitions
-    .flatMap((file) => [file, ...file.tags, ...file.hosts, ...file.amendments])
-    .flatMap(({ vars }) => vars ?? []);
+  const layers = variableLayers(definitions);
   return keys.reduce<readonly Node[]>(
     (nodes, key) =>
       nodes

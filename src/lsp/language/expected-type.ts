@@ -14,11 +14,12 @@ export function expectedTypeAt(
 }
 
 /**
- * Returns `path` relative to the enclosing `vars` or transport `options`; undefined outside them.
+ * Returns `path` relative to the enclosing `vars`, `defaults` or transport `options`; undefined outside them.
  */
 export function stepsBelowVars(path: readonly CursorStep[]): readonly CursorStep[] | undefined {
   const [section, , field] = path;
-  if (section === 'vars') return path.slice(1);
+  if (section === 'vars' || section === 'defaults') return path.slice(1);
+  if (section === 'tags' && field === 'defaults') return path.slice(3);
   const options = section === 'hosts' || section === 'tags' ? 3 : 2;
   if (path[options - 1] === 'transport' && path[options] === 'options')
     return path.slice(options + 1);

@@ -38,6 +38,7 @@ interface KeyWalk extends KeySearch {
 
 /** Precedence of the layers. A tag uses its order, which falls between the inventory and a host. */
 const strengths = {
+  defaults: -Number.MAX_VALUE,
   inventory: Number.MIN_SAFE_INTEGER,
   host: Number.MAX_SAFE_INTEGER,
   compose: Number.MAX_VALUE,
@@ -77,6 +78,8 @@ function searchLayers(walk: KeyWalk, { root }: Draft): void {
   const hosts = itemsOf(nodeAt(root, 'hosts'));
   for (const host of hosts) searchValue(walk, nodeAt(host, 'vars'), variables, strengths.host);
   const tags = entriesOf(nodeAt(root, 'tags')).map(({ value }) => value);
+  for (const owner of [root, ...tags])
+    searchValue(walk, nodeAt(owner, 'defaults'), variables, strengths.defaults);
   for (const owner of [...hosts, ...tags, nodeAt(root, 'host_defaults')]) {
     for (const field of entriesOf(nodeAt(owner, 'transport'))) {
       if (field.key === 'options') searchValue(walk, field.value, variables, strengths.host);

@@ -29,9 +29,11 @@ export interface LensContent {
 /** The lenses of a file, without their contents, which take longer to compute. */
 export function lensesIn({ draft: { kind, root } }: LocatedDocument): readonly Lens[] {
   if (kind === 'service_file') return [];
+  const variablesOf = (owner: Node): readonly Entry[] =>
+    ['defaults', 'vars'].flatMap((key) => entriesBelow(owner, key));
   const withHosts = [
-    ...entriesBelow(root, 'vars'),
-    ...entriesBelow(root, 'tags').flatMap((tag) => [tag, ...entriesBelow(tag.value, 'vars')]),
+    ...variablesOf(root),
+    ...entriesBelow(root, 'tags').flatMap((tag) => [tag, ...variablesOf(tag.value)]),
     ...entriesBelow(root, 'services'),
   ];
   const withReferences = ['exports', 'types', 'variables']

@@ -174,7 +174,9 @@ export function linksIn(system: System, { draft }: LocatedDocument): readonly Fi
     else if (node.kind === 'map')
       for (const entry of node.entries)
         if (
-          !['vars', 'tags', 'exports', 'types', 'variables', 'ansible'].includes(entry.key) ||
+          !['vars', 'defaults', 'tags', 'exports', 'types', 'variables', 'ansible'].includes(
+            entry.key,
+          ) ||
           path.length > 0
         )
           visit(entry.value, [...path, entry.key]);

@@ -58,8 +58,8 @@ export function workspaceSymbols(
  */
 function* definitionsOf(names: InventoryIndex): Generator<Omit<WorkspaceName, 'owner'>> {
   yield* names.mentions().filter(({ isDefinition }) => isDefinition);
-  for (const { variables, vars, tags, ansible } of names.definitions) {
-    const layers = [vars, ...tags.map((tag) => tag.vars)];
+  for (const { variables, vars, defaults, tags, ansible } of names.definitions) {
+    const layers = [vars, defaults, ...tags.flatMap((tag) => [tag.vars, tag.defaults])];
     for (const entry of [...variables, ...layers.flatMap((layer) => layer?.entries ?? [])])
       yield { name: entry.key, kind: 'variable', span: entry };
     for (const composed of ansible.compose)

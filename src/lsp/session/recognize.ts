@@ -14,7 +14,8 @@ export function isIncludable(text: string): boolean {
   const allowed = schemaOf('included_file').properties ?? {};
   return (
     [...sections.keys()].every((name) => Object.hasOwn(allowed, name)) &&
-    (hasOwnSection(text) || ['vars', 'types', 'variables'].some((name) => sections.has(name)))
+    (hasOwnSection(text) ||
+      ['vars', 'defaults', 'types', 'variables'].some((name) => sections.has(name)))
   );
 }
 

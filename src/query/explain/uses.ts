@@ -29,6 +29,7 @@ export type UseTarget =
   | {
       readonly kind: 'variable';
       readonly layer:
+        | 'group'
         | 'inventory'
         | 'tag'
         | 'host'
@@ -79,12 +80,14 @@ export function useTargetsAt(
       span,
     }));
   if (first.key === 'vars') return [variable('inventory', undefined, steps, span)];
+  if (first.key === 'defaults') return [variable('group', 'all', steps, span)];
   if (second === undefined) return [];
   const name = String(second.key);
   switch (first.key) {
     case 'tags':
       if (third?.key === 'transport' && rest.length > 0)
         return [transportField('tag_transport', name, [third, ...rest], span)];
+      if (third?.key === 'defaults') return [variable('group', name, [third, ...rest], span)];
       return third?.key === 'vars'
         ? [variable('tag', name, [third, ...rest], span)]
         : [{ kind: 'tag', name, span }];
@@ -104,7 +107,7 @@ export function useTargetsAt(
  * in the layer.
  */
 function variable(
-  layer: 'inventory' | 'tag' | 'host',
+  layer: 'group' | 'inventory' | 'tag' | 'host',
   name: string | undefined,
   steps: readonly PathStep[],
   span: Span,

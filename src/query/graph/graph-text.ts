@@ -18,7 +18,9 @@ import { byCodePoint } from '../../base/data/order.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Focus } from './picture-focus.js';
 import { isTooLarge, maxDepth } from './tree-bound.js';
-import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
+import { findInlineVariables } from '../../inventory/resolve/inline-variables.js';
+import { rankAllGroups, rankOfAll } from '../../ansible/vars-files/precedence.js';
+import { buildGroups } from '../../ansible/output/groups.js';
 
 /** The kinds of elements in the tree, for colouring. */
 export type TreePart = 'frame' | 'group' | 'host' | 'variable';
@@ -168,7 +170,7 @@ interface VariableLines {
 /** `{name = value}` for each variable, by name. Hosts include the variables of their groups. */
 function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): VariableLines {
   const hosts = new Map(resolved.hosts.map((host) => [host.host.name, host]));
-  const carried = resolved.inventory.ansible.groupVariables && findGroupVariables(resolved);
+  const carried = findInlineVariables(resolved);
   const variablesByGroup = new Map(
     [...inventory.groups.values()].map(({ name, vars }) => [
       name,
@@ -176,12 +178,13 @@ function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): V
         ...Object.entries(vars ?? {}).map(
           ([key, value]) => [key, pythonTextOfData(redactTemplates(value))] as const,
         ),
-        ...[...(carried?.get(name) ?? [])].map(([key, value]) => [key, pythonText(value)] as const),
+        ...[...(carried.get(name) ?? [])].map(([key, value]) => [key, pythonText(value)] as const),
       ],
     ]),
   );
   const inherited = new Map<string, Map<string, string>>();
-  for (const [group, variables] of variablesByGroup) {
+  for (const { name: group } of [rankOfAll, ...rankAllGroups(buildGroups(resolved))]) {
+    const variables = variablesByGroup.get(group) ?? [];
     if (variables.length === 0) continue;
     for (const host of inventory.membersOf(group)) {
       const inheritedValues = inherited.get(host) ?? new Map<string, string>();

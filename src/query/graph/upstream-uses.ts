@@ -38,7 +38,7 @@ export function upstreamUses(documents: readonly Document[], inventory: Inventor
       else if (key === 'hosts')
         for (const item of value.kind === 'list' ? value.items : [])
           gather(item, upstreamNames, setOf(hosts, nameOf(item)));
-      else if (key === 'vars' || key === 'exports' || key === 'host_defaults')
+      else if (['vars', 'defaults', 'exports', 'host_defaults'].includes(key))
         gather(value, upstreamNames, inventoryUses);
     }
   }

@@ -83,6 +83,9 @@ export function pageData({
     everywhere: [...inventory.vars, ...(groupVars.get('all') ?? [])].flatMap((vars) =>
       settingsOf(vars, ledger),
     ),
+    ...(inventory.defaults.length > 0 && {
+      defaults: inventory.defaults.flatMap((map) => settingsOf(map, ledger)),
+    }),
     secretSources: sources.map((source) => ({
       name: source.name,
       location: ledger.location(source),

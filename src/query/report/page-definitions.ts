@@ -74,6 +74,7 @@ export function pageTags(
     vars: [tag.vars, ...(groupVars.get(tag.name) ?? [])].flatMap((vars) =>
       settingsOf(vars, ledger),
     ),
+    ...(tag.defaults && { defaults: settingsOf(tag.defaults, ledger) }),
     ...(tag.transportLayer && { transport: transportSettings(tag, ledger) }),
   }));
 }

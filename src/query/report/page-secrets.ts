@@ -37,7 +37,7 @@ function quotedIn(text: string): string[] {
 }
 
 /**
- * Collects the scalars that the page must not show. Skips `vars`, whose secrets are recognised by
+ * Collects the scalars that the page must not show. Skips `vars` and `defaults`, whose secrets are recognised by
  * their values.
  */
 function secretNodesIn(root: Node): Node[] {
@@ -57,7 +57,7 @@ function secretNodesIn(root: Node): Node[] {
       for (const definition of valuesIn(value))
         for (const field of definition.kind === 'map' ? definition.entries : [])
           visit(field.value, field.key !== 'type');
-    else if (key !== 'vars') visit(value, false);
+    else if (key !== 'vars' && key !== 'defaults') visit(value, false);
   }
   return secretNodes;
 }

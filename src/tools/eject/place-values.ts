@@ -8,7 +8,7 @@
  * 2. Each remaining group gets the value of the hosts for which it wins. It keeps what its tag says
  *    if any of them has that, and otherwise takes the most frequent value.
  * 3. A host gets a value of its own if it has set one, if its groups give it another, or if a rival
- *    file would beat them.
+ *    file or a default would beat them.
  *
  * The values in copied files of `group_vars` and `host_vars` take part, but never move.
  */
@@ -37,6 +37,8 @@ export interface PlacementInput {
   readonly groupsOf: (host: string) => readonly string[];
   readonly copied: CopiedFiles;
   readonly findRival: FindRival;
+  /** Set if the values stand inline, where they compete with these `defaults`. */
+  readonly inline?: TypedValues['defaults'];
   /** Whether `group_vars` override the inventory's value today, as they can with `variables: groups`. */
   readonly yieldsToFiles: (host: string, variable: string) => boolean;
   /** True with `hash_behaviour = merge`. */
@@ -162,6 +164,10 @@ function placeVariable(contest: Contest): VariablePlacement {
   const { input, settings, receivers } = contest;
   if (![...settings.values()].some(({ jump }) => jump === 'sets'))
     for (const [group, { jump }] of settings) if (jump === 'drops') settings.delete(group);
+  // A value would replace the default of its group, into which Ansible must merge it.
+  for (const [group, defaults] of input.inline ?? [])
+    if (input.mergesMaps && defaults.get(contest.variable)?.value.kind === 'map')
+      settings.delete(group);
   for (const receiver of receivers) if (receiver.wanted === undefined) spare(contest, receiver);
   let chosen = chooseGroupValues(contest);
   while (input.mergesMaps && dropUnwantedKeys(contest, chosen)) chosen = chooseGroupValues(contest);
@@ -319,6 +325,8 @@ function needsOwnValue(contest: Contest, chosen: ChosenValues, receiver: Receive
   if (receiver.hasRival) return !contest.input.yieldsToFiles(receiver.name, contest.variable);
   const winner = findWinner(contest, chosen, receiver);
   if (winner === undefined) return wanted?.isNoJump !== true;
+  const higher = receiver.groups.slice(receiver.groups.indexOf(winner) + 1);
+  if (higher.some((group) => contest.input.inline?.get(group)?.has(contest.variable))) return true;
   const { value } = chosen.get(winner) ?? {};
   const inherited = value && contest.input.mergesMaps ? mergeGroups(chosen, receiver) : value;
   return !isSameInOrder(inherited, wanted?.value);

@@ -97,7 +97,7 @@ export async function planSingleFile(
     group === undefined ? [] : { path, group, names },
   );
   const findRival = rivalFinder(rivals, rules.groupsOf);
-  const placement = placeValues({ ...rules, copied: noCopies, findRival });
+  const placement = placeValues({ ...rules, copied: noCopies, findRival, inline: typed.defaults });
   const definitions = listDefinitions(groups);
   const plan = { typed, placement, copied: noCopies, findRival, groups, definitions };
   const file = writeSingleFile({ ...plan, ...listSources(inventory, resolved) }, name);

@@ -4,7 +4,7 @@
  * whose name sorts after its own. Where the depths differ, no priority helps.
  *
  * A declared `priority` ranks the copied files of `group_vars`. It stays, and so do the groups that it
- * ranks against, which are those of its depth with a common host.
+ * ranks against, which are those of its depth with a common host. Groups whose `defaults` compete keep their ranks too.
  */
 import { rankGroups, type GroupLinks } from '../../ansible/vars-files/precedence.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -26,7 +26,11 @@ export function addPriorities(
     groups.flatMap(({ name, priority }) => (priority === undefined ? [] : name)),
   );
   const fixed = new Set(
-    peerLists.filter((peers) => peers.some((name) => declared.has(name))).flat(),
+    peerLists
+      .filter(
+        (peers) => peers.some((name) => declared.has(name)) || haveRivalDefaults(peers, typed),
+      )
+      .flat(),
   );
   const priorities = new Map<string, number>();
   // `typed.groups` is sorted by order, so each rival has its priority already.
@@ -43,6 +47,13 @@ export function addPriorities(
     ...group,
     priority: group.priority ?? priorities.get(group.sameAs ?? group.name),
   }));
+}
+
+/** The second name of a tag gets the priority of the main one, which ranks above it. */
+function haveRivalDefaults(peers: readonly string[], { defaults }: TypedValues): boolean {
+  const maps = new Set(peers.flatMap((name) => defaults.get(name) ?? []));
+  const names = [...maps].flatMap((map) => [...map.keys()]);
+  return new Set(names).size < names.length;
 }
 
 /** Each list has the names of the groups of one depth that some host is in. */

@@ -14,7 +14,7 @@ import { isWrittenBy } from '../../inventory/model/host-owner.js';
 import type { Host, Inventory, Name, Tag } from '../../inventory/model/inventory.js';
 import { ownJump } from '../../inventory/model/jumps.js';
 import { constructedGroup, variableName } from '../../inventory/model/safe-name.js';
-import { listTagGroups } from '../../inventory/model/tag-groups.js';
+import { listNamesOfGroup, listTagGroups } from '../../inventory/model/tag-groups.js';
 import { hasFields, type TransportLayer } from '../../inventory/model/transport.js';
 import { derivedSocketValue } from '../../inventory/resolve/control-path.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
@@ -23,6 +23,8 @@ import { transportVariables, writtenVariables } from '../../inventory/resolve/tr
 import { createMerger } from '../../inventory/resolve/variables.js';
 import { listKeptTransports } from '../../inventory/resolve/transport-kinds.js';
 import { valueKey } from './values.js';
+import { listAllDefaults } from '../../inventory/resolve/defaults.js';
+import { splitDefaults } from '../../ansible/layers/default-layers.js';
 
 export const jumpVariable = 'ansible_ssh_common_args';
 
@@ -65,6 +67,8 @@ export interface TypedHost {
 export interface TypedValues {
   /** `all` and the groups of tags. */
   readonly groups: ReadonlyMap<string, TypedGroup>;
+  /** Group → its `defaults`, which stay inline. Both names of a tag have them. */
+  readonly defaults: ReadonlyMap<string, ReadonlyMap<string, Entry>>;
   readonly hosts: readonly TypedHost[];
   /** What a host without `ansible_ssh_common_args` passes to ssh: the `ssh_common_args` of Ansible's settings, or nothing. */
   readonly directArguments: string;
@@ -101,7 +105,19 @@ export function readTypedValues(
     groups.set(main, { tag, settings });
     if (second !== undefined) groups.set(second, { tag: undefined, sameAs: main, settings });
   }
-  return { groups, hosts: typedHosts, directArguments };
+  return { groups, defaults: readDefaults(resolved), hosts: typedHosts, directArguments };
+}
+
+function readDefaults({ inventory, hasRenamedGroups }: ResolvedInventory): TypedValues['defaults'] {
+  return new Map(
+    listAllDefaults(inventory).flatMap((defaults) => {
+      const entries = splitDefaults(inventory, defaults).flatMap((map) => map.entries);
+      const byName = new Map(entries.map((entry) => [entry.key, entry]));
+      return listNamesOfGroup(defaults.group.name, inventory).map(
+        (name) => [hasRenamedGroups === true ? constructedGroup(name) : name, byName] as const,
+      );
+    }),
+  );
 }
 
 /**

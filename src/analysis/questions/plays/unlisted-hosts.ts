@@ -1,6 +1,6 @@
 /**
  * The hosts of plays that a typed inventory does not list: the implicit `localhost`, and those from `add_host`.
- * Such a host gets only what `group_variables` puts on its groups, and Ansible combines that by its own rules.
+ * Such a host gets only what `defaults` and `group_variables` put on its groups, and Ansible combines that by its own rules.
  */
 import { textAt, type Span } from '../../../base/source/source.js';
 import { controllerNames } from '../../../base/text/ansible-names.js';
@@ -64,8 +64,9 @@ export function listDifferences(
     .flatMap((entry) => {
       const [name, listed] = [variableName(entry.key, ansible), foldValue(layers, entry.key)];
       if (listed === undefined) return [];
-      if (!ansible.groupVariables) return { name, entry, hasOther: false };
       const unlisted = foldValue(ofGroups, name);
+      // Without `group_variables`, that is a default, which is meant for such hosts.
+      if (!ansible.groupVariables) return unlisted ? [] : { name, entry, hasOther: false };
       // `ansible/not-on-group` reports what `group_variables` leaves out.
       if (unlisted === undefined || (unlisted.kind === 'map' && mergesMaps)) return [];
       return keyOfValue(unlisted) === keyOfValue(listed) ? [] : { name, entry, hasOther: true };

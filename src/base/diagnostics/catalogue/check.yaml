@@ -317,15 +317,15 @@ check/include-cycle:
 check/group-variables:
   severity: error
   cause: >-
-    The section `ansible` has both `variables: groups` and `group_variables`, which cannot be combined. With `variables:
-    groups`, hosts get their merged values from generated groups. `group_variables` would also put the variables of each tag
+    The section `ansible` has `variables: groups`, which cannot be combined with `group_variables` or with `defaults`. With `variables:
+    groups`, hosts get their merged values from generated groups. The other two would put the variables of each tag
     on its group, where they could override the merged values.
   example: |
     ansible: {variables: groups, group_variables: true}
     hosts:
       - {name: web1}
   fix: >-
-    Remove one of the two settings. The inventory plugin starts large inventories quickly without `variables: groups`.
+    Remove one of them. The inventory plugin starts large inventories quickly without `variables: groups`.
   corrected: |
     ansible: {group_variables: true}
     hosts:
@@ -806,7 +806,7 @@ check/damaged-vault:
 check/misplaced-marker:
   severity: error
   cause: >-
-    A `!replace`, `!append` or `!unset` is used where nothing is merged: outside variables, or inside a list.
+    A `!replace`, `!append` or `!unset` is used where nothing is merged: outside variables, in `defaults`, or inside a list.
   example: |
     vars: !replace {timeout: 5}
     hosts: []

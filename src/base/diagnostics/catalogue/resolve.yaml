@@ -42,7 +42,7 @@ resolve/equal-order-conflict:
 resolve/vars-conflict:
   severity: error
   cause: >-
-    The top-level `vars` of two files set a variable to different values. The `vars` of all files of an inventory have the
+    The top-level `vars`, or `defaults`, of two files set a variable to different values. All files of an inventory have the
     same precedence, so neither value wins.
   example:
     inventory.yaml: |
@@ -73,6 +73,22 @@ resolve/required-variable:
       listen: {type: port, required: true}
     hosts:
       - {name: web1, vars: {listen: 80}}
+
+resolve/alias-in-defaults:
+  severity: error
+  cause: >-
+    A variable in `defaults` is another name for a setting of a host's transport, such as `ansible_ssh_user` for `user`.
+    Ansible prefers that name wherever it is set, so the default would override the transport.
+  example: |
+    defaults: {ansible_ssh_user: root}
+    hosts:
+      - {name: web1, transport: {user: deploy}}
+  fix: >-
+    Use the name that the transport sets.
+  corrected: |
+    defaults: {ansible_user: root}
+    hosts:
+      - {name: web1, transport: {user: deploy}}
 
 resolve/append-to-non-list:
   severity: error

@@ -61,6 +61,8 @@ export function hostsFileFields(writer: VariableWriter, input: HostsFileInput): 
   const children = topGroups
     .filter((name) => name !== 'ungrouped')
     .map((name) => groupField(context, name));
+  // Ansible fills this group itself.
+  children.push(...section('ungrouped:', section('vars:', input.varsOf('ungrouped'))));
   const fields = [...vars, ...[...hosts, ...section('children:', children)].map(spaced)];
   return [createField('all:', { children: fields, text: fields.length === 0 ? ' {}' : '' })];
 }

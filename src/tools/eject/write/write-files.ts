@@ -73,7 +73,9 @@ export function writeFiles(input: WriteInput): readonly EjectedFile[] {
     ...groups.flatMap(({ name }) => groupFile(context, layout, name) ?? []),
     ...typed.hosts.flatMap((host) => hostFile(context, layout, host) ?? []),
     ...copies,
-    inventoryFile(context, hostsFile, () => []),
+    inventoryFile(context, hostsFile, (writer, group) =>
+      groupFields(context, writer, listDefaults(context, group)),
+    ),
   ];
 }
 
@@ -88,7 +90,12 @@ export function writeSingleFile(input: WriteInput, name: string): EjectedFile {
         ? `the group ${place.name}`
         : "the value beside the host's name",
   };
-  return inventoryFile(context, name, (writer, group) => groupFields(context, writer, group));
+  return inventoryFile(context, name, (writer, group) => {
+    const values = listGroupVariables(context, group);
+    const names = new Set(values.map((value) => value.name));
+    const defaults = listDefaults(context, group).filter((each) => !names.has(each.name));
+    return groupFields(context, writer, [...defaults, ...values]);
+  });
 }
 
 function toFile(name: string, writer: VariableWriter, fields: readonly OutputField[]): EjectedFile {
@@ -99,13 +106,21 @@ function toFile(name: string, writer: VariableWriter, fields: readonly OutputFie
 
 function groupFile(context: Context, layout: Layout, group: string): EjectedFile | undefined {
   const writer = new VariableWriter(context.comments);
-  const fields = groupFields(context, writer, group);
+  const fields = groupFields(context, writer, listGroupVariables(context, group));
   if (fields.length === 0) return undefined;
   return toFile(layout.fileOf({ kind: 'group', name: group }), writer, fields);
 }
 
-function groupFields(context: Context, writer: VariableWriter, group: string): OutputField[] {
-  const { typed, placement, definitions, comments } = context;
+function listDefaults({ typed }: Context, group: string): OutputVariable[] {
+  return [...(typed.defaults.get(group) ?? [])].map(([name, span]) => ({
+    name,
+    value: span.value,
+    span,
+  }));
+}
+
+function listGroupVariables(context: Context, group: string): OutputVariable[] {
+  const { typed, placement, definitions } = context;
   const placed = placement.groups.get(group);
   const sameAs = typed.groups.get(group)?.sameAs;
   const variables = [...(typed.groups.get(group)?.settings.keys() ?? [])].flatMap(
@@ -122,6 +137,14 @@ function groupFields(context: Context, writer: VariableWriter, group: string): O
   );
   for (const [name, value] of definitions.get(group) ?? [])
     variables.push({ name, value, span: undefined, sharedKey: `definition of ${group}` });
+  return variables;
+}
+
+function groupFields(
+  { comments }: Context,
+  writer: VariableWriter,
+  variables: readonly OutputVariable[],
+): OutputField[] {
   if (variables.length === 0) return [];
   const sections = variables.flatMap(({ span }) => listSections(span && comments.itemAt(span)));
   const heads = [...new Set(sections)].sort((left, right) => left.start - right.start);
@@ -138,7 +161,9 @@ function groupFields(context: Context, writer: VariableWriter, group: string): O
 /** The keys above a variable whose comments describe all variables of its group. */
 function listSections(item: Item | undefined): readonly Item[] {
   const parent = item?.parent;
-  const isSection = ['vars', 'transport', 'options', 'host_defaults'].includes(parent?.key ?? '');
+  const isSection = ['vars', 'defaults', 'transport', 'options', 'host_defaults'].includes(
+    parent?.key ?? '',
+  );
   return parent && isSection ? [parent, ...listSections(parent)] : [];
 }
 
@@ -192,6 +217,7 @@ const keptSections: ReadonlySet<string | undefined> = new Set([
   'hosts',
   'tags',
   'vars',
+  'defaults',
   'host_defaults',
   'compose',
   'groups',
