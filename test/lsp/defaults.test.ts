@@ -40,6 +40,6 @@ describe('the editor, for defaults,', () => {
     const { located, offset, session } = edit({
       'inventory.yaml': `${hosts}tags: {web: {defaults: {si|>ze: small}}}\n`,
     });
-    expect(hoverAt(located(), offset, session.analyses())?.text).to.equal('');
+    expect(hoverAt(located(), offset, session.analyses())?.text).to.match(/"small"[^]*defaults of web[^]*1 host: h\n[^]*"large"[^]*1 host: own/);
   });
 });

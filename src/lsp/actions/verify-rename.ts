@@ -17,6 +17,8 @@ import { embeddedCode, tokensWithSpans } from '../language/embedded-code.js';
 import { spanKey, type Mention } from '../navigate/mentions.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import type { Edit } from './edits.js';
+import { listDefaults } from '../../inventory/resolve/defaults.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
 
 export interface PlannedRename {
   readonly mention: Mention;
@@ -124,7 +126,7 @@ function nameMask(names: readonly string[]): Mask {
 
 function findChangedHost(before: Resolution, after: Resolution, mask: Mask): string | undefined {
   const describeAll = ({ resolved }: Resolution): (readonly [string, string])[] =>
-    resolved.hosts.flatMap((host) => describeHost(host, mask));
+    resolved.hosts.flatMap((host) => describeHost(host, resolved.inventory, mask));
   const [oldFacts, newFacts] = [describeAll(before), describeAll(after)];
   const missingFrom = (facts: typeof oldFacts, others: typeof oldFacts): string | undefined => {
     const texts = new Set(others.map(([, text]) => text));
@@ -136,8 +138,14 @@ function findChangedHost(before: Resolution, after: Resolution, mask: Mask): str
 }
 
 /** What a host gets: for each part, its name in messages and a text to compare. */
-function describeHost(host: ResolvedHost, mask: Mask): (readonly [string, string])[] {
+function describeHost(host: ResolvedHost, inventory: Inventory, mask: Mask): (readonly [string, string])[] {
   const { name } = host.host;
+  // The name of a tag ranks its `defaults`.
+  const defaults = new Map(
+    listDefaults(inventory, host).flatMap(({ vars }) => vars.entries.map(({ key, value }) => [key, { name: key, value }] as const)),
+  );
+  const own = [...host.variables(), ...host.composed];
+  for (const variable of own) defaults.delete(variable.name);
   const groups = [
     ...host.tags,
     ...host.services.map(({ service }) => service),
@@ -151,7 +159,7 @@ function describeHost(host: ResolvedHost, mask: Mask): (readonly [string, string
         .sort(byCodePoint)
         .join()}`,
     ],
-    ...[...host.variables(), ...host.composed].map(
+    ...[...own, ...defaults.values()].map(
       (variable) =>
         [
           `\`${variable.name}\` of \`${name}\``,

@@ -262,7 +262,7 @@ function hasLayer(
   { host, tags }: ResolvedHost,
   { layer, name, node }: Extract<UseTarget, { kind: 'variable' }>,
 ): boolean {
-  if (layer === 'inventory') return true;
+  if (layer === 'inventory' || layer === 'group') return true;
   if (layer === 'host_defaults')
     return host.definition.inherited?.some(({ owner }) => owner === layer) === true;
   if (layer === 'tag' || layer === 'tag_transport') return tags.some((tag) => tag.name === name);
