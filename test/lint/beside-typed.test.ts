@@ -64,8 +64,8 @@ const rows: readonly LintRow[] = [
       'group_vars/all.yml': 'limits: {a: 1, b: 1, c: 1}\n',
     },
     [
+      'inventory.yaml:1 error import/replaced-map: drops `c` on',
       'group_vars/all.yml:1 hint import/unused-value: `localhost` may still use',
-      'inventory.yaml:1 hint import/replaced-map: drops `c` on',
     ],
   ],
   [

@@ -175,7 +175,8 @@ async function check(
       : undefined;
   const options = lintOptionsFor(system, resolution, consumers, peers);
   const adapted = adaptRules(project, others);
-  const findings = findingsWithAdopted(resolution, { ...options, project: adapted.project });
+  const validated = withFileWarnings(system, resolution, reading.playbookDir);
+  const findings = findingsWithAdopted(validated, { ...options, project: adapted.project });
   const removable = findings.filter(({ fix }) => fix !== undefined).length;
   const hint =
     (removable === 0 || removed ? '' : `; --fix may remove ${removable}`) +
@@ -185,7 +186,6 @@ async function check(
     file,
     ...(others?.merged?.merged?.sourceFiles ?? []).map((source) => source.name),
   ].join(', ');
-  const validated = withFileWarnings(system, resolution, reading.playbookDir);
   const gaps = others?.gaps ?? [];
   const diagnostics = [
     ...withAllWarnings(findings, validated, project.levels),

@@ -19,8 +19,8 @@ import { escapeControls } from '../../base/text/terminal.js';
 import type { Focus } from './picture-focus.js';
 import { isTooLarge, maxDepth } from './tree-bound.js';
 import { findInlineVariables } from '../../inventory/resolve/inline-variables.js';
-import { rankAllGroups, rankOfAll } from '../../ansible/vars-files/precedence.js';
-import { buildGroups } from '../../ansible/output/groups.js';
+import { rankAllGroups, rankOfAll } from '../../inventory/vars-files/group-ranks.js';
+import { buildGroups } from '../../inventory/resolve/groups.js';
 
 /** The kinds of elements in the tree, for colouring. */
 export type TreePart = 'frame' | 'group' | 'host' | 'variable';

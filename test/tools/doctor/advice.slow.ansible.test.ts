@@ -3,6 +3,7 @@ import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
+import { acceptLosses } from '../../support/accept-losses.js';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
 import { findingsIn } from '../../support/doctor.js';
 import { writeFiles } from '../../support/repository.js';
@@ -38,7 +39,7 @@ const project = fc
       ),
       'inventory.yaml': `#!/usr/bin/env inventory-script
 plugin: inventory-script
-ansible: {${mode}}
+ansible: {${mode}, ${acceptLosses}}
 vars: ${all}
 tags: {web: {order: 1, vars: ${web}}, eu: {order: 2, vars: ${eu}}}
 hosts: [{name: h1, tags: [web, eu]}, {name: h2, tags: [web], vars: ${own}}, {name: h3, tags: [web, eu]}]

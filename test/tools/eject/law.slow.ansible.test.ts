@@ -5,6 +5,7 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
+import { acceptLosses } from '../../support/accept-losses.js';
 import { ansibleVersions, tool } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { projectWith, seenInPlay, shebang } from '../../support/eject.js';
@@ -99,7 +100,7 @@ function toProject({ vars, orders, tags, hosts, groupFile, hostFile, groupVariab
     includes.filter((name) => orderOf(name) < (orders[index] ?? 0)),
   );
   const text = [
-    `${shebang}ansible: {group_variables: ${groupVariables}}`,
+    `${shebang}ansible: {group_variables: ${groupVariables}, ${acceptLosses}}`,
     `vars: ${vars}`,
     'tags:',
     ...tags.map((tag, index) => {
