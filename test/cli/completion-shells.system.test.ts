@@ -200,10 +200,9 @@ describe('completion SHELL', () => {
         env: { ...env, INVENTORY_SCRIPT_FILE: join(folder, 'more/hosts/a.yaml') },
       },
     );
-    expect({ status, stdout, stderr }).to.deep.equal({
-      status: 0,
-      stdout: 'nothing\n',
-      stderr: 'cli.cjs complete.cjs\n',
-    });
+    expect({ status, stdout }).to.deep.equal({ status: 0, stdout: 'nothing\n' });
+    expect(stderr)
+      .to.match(/^cli\.cjs complete\.cjs /)
+      .and.not.include('program.cjs');
   });
 });
