@@ -8,6 +8,7 @@ const commonSections = [
   'include',
   'hosts',
   'vars',
+  'defaults',
   'tags',
   'services',
   'secret_sources',

@@ -26,8 +26,16 @@ describe('the editor, for defaults,', () => {
     });
 
   for (const [text, name, expected] of [
-    [`defaults: {si|>ze: 1, a: "{{ size }}"}\ntags: {web: {defaults: {size: 2}}}\n`, 'scale', '4 edits'],
-    ['tags: {w|>eb: {defaults: {a: 1}}, db: {includes: [], hosts: [h], defaults: {a: 2}}}\n', 'app', 'would change'],
+    [
+      `defaults: {si|>ze: 1, a: "{{ size }}"}\ntags: {web: {defaults: {size: 2}}}\n`,
+      'scale',
+      '4 edits',
+    ],
+    [
+      'tags: {w|>eb: {defaults: {a: 1}}, db: {includes: [], hosts: [h], defaults: {a: 2}}}\n',
+      'app',
+      'would change',
+    ],
   ] as const)
     it(`judges a rename to ${name}`, () => {
       const { session, located, offset } = edit({ 'inventory.yaml': hosts + text });
@@ -40,6 +48,8 @@ describe('the editor, for defaults,', () => {
     const { located, offset, session } = edit({
       'inventory.yaml': `${hosts}tags: {web: {defaults: {si|>ze: small}}}\n`,
     });
-    expect(hoverAt(located(), offset, session.analyses())?.text).to.match(/"small"[^]*defaults of web[^]*1 host: h\n[^]*"large"[^]*1 host: own/);
+    expect(hoverAt(located(), offset, session.analyses())?.text).to.match(
+      /"small"[^]*defaults of web[^]*1 host: h\n[^]*"large"[^]*1 host: own/,
+    );
   });
 });

@@ -6,7 +6,6 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { findEntry, markerOf, type MapNode, type Node } from '../../formats/yaml/node.js';
 import type { FileDefinitions, Inventory } from '../model/inventory.js';
 import { defaultsLayers } from '../model/variable-layers.js';
-import { findFileConflicts } from '../resolve/conflicts.js';
 
 export function checkDefaults(
   inventory: Inventory,
@@ -16,7 +15,6 @@ export function checkDefaults(
   return [
     ...layers.flatMap(({ entries }) => entries.flatMap(({ value }) => checkMarkers(value))),
     ...layers.flatMap(checkPriority),
-    ...findFileConflicts('defaults', inventory.defaults),
     ...(inventory.ansible.variables === 'groups' ? layers.slice(0, 1).map(reportCarriers) : []),
   ];
 }

@@ -130,7 +130,8 @@ function resolveSelected(
 
   // 3. Check that the tags and services of each host agree.
   const describeHosts = hostDescriber(inventory.hosts);
-  pushAll(diagnostics, findFileConflicts('vars', inventory.vars));
+  for (const section of ['vars', 'defaults'] as const)
+    pushAll(diagnostics, findFileConflicts(section, inventory[section]));
   pushAll(diagnostics, findConflicts(inventory, members, describeHosts));
   if ([...inventory.tags.values()].some((tag) => tag.transportLayer))
     pushAll(diagnostics, findTransportConflicts(members, describeHosts));

@@ -138,11 +138,17 @@ function findChangedHost(before: Resolution, after: Resolution, mask: Mask): str
 }
 
 /** What a host gets: for each part, its name in messages and a text to compare. */
-function describeHost(host: ResolvedHost, inventory: Inventory, mask: Mask): (readonly [string, string])[] {
+function describeHost(
+  host: ResolvedHost,
+  inventory: Inventory,
+  mask: Mask,
+): (readonly [string, string])[] {
   const { name } = host.host;
   // The name of a tag ranks its `defaults`.
   const defaults = new Map(
-    listDefaults(inventory, host).flatMap(({ vars }) => vars.entries.map(({ key, value }) => [key, { name: key, value }] as const)),
+    listDefaults(inventory, host).flatMap(({ vars }) =>
+      vars.entries.map(({ key, value }) => [key, { name: key, value }] as const),
+    ),
   );
   const own = [...host.variables(), ...host.composed];
   for (const variable of own) defaults.delete(variable.name);

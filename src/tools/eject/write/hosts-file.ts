@@ -62,8 +62,11 @@ export function hostsFileFields(writer: VariableWriter, input: HostsFileInput): 
     .filter((name) => name !== 'ungrouped')
     .map((name) => groupField(context, name));
   // Ansible fills this group itself.
-  children.push(...section('ungrouped:', section('vars:', input.varsOf('ungrouped'))));
-  const fields = [...vars, ...[...hosts, ...section('children:', children)].map(spaced)];
+  const ungrouped = section('ungrouped:', section('vars:', input.varsOf('ungrouped')));
+  const fields = [
+    ...vars,
+    ...[...hosts, ...section('children:', [...children, ...ungrouped])].map(spaced),
+  ];
   return [createField('all:', { children: fields, text: fields.length === 0 ? ' {}' : '' })];
 }
 
