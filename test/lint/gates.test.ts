@@ -36,7 +36,8 @@ describe('lint --strict fails where validate --strict does', () => {
     [
       'ansible/vars-file-type',
       {
-        'inventory.yaml': 'variables: {size: integer}\nhosts: [{name: a}]\nansible: {lint: {ansible/vars-file-type: warning}}\n',
+        'inventory.yaml':
+          'variables: {size: integer}\nhosts: [{name: a}]\nansible: {lint: {ansible/vars-file-type: warning}}\n',
         'host_vars/a.yml': 'size: large\n',
       },
     ],

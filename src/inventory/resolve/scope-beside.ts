@@ -45,7 +45,8 @@ export function widenScopes(
     /** The last template that was read beside the inventory. A name that nothing sets may be one of a vault. */
     let template: Entry | undefined;
     const doubt = (entry: Entry, unread: VarsFile | undefined): void => {
-      if (unread) memo(doubts, entry, () => ({ unread, hosts: new Set<Host>() })).hosts.add(host.host);
+      if (unread)
+        memo(doubts, entry, () => ({ unread, hosts: new Set<Host>() })).hosts.add(host.host);
     };
     const lookup = (name: string): Raw | undefined => {
       if (builtInVariables.has(name)) return own.lookup(name);

@@ -19,7 +19,9 @@ describe('the cache of an inventory that reads variables files', () => {
       mkdirSync(dirname(sandbox.pathOf(name)), { recursive: true });
       writeFileSync(sandbox.pathOf(name), `zone: z${index}\n`);
       const { text } = await run(sandbox);
-      expect(text).to.include(`"seen": "z${index}"`).and.equal(await fresh(sandbox));
+      expect(text)
+        .to.include(`"seen": "z${index}"`)
+        .and.equal(await fresh(sandbox));
     }
   });
 

@@ -121,7 +121,7 @@ describe('a value that SOPS has encrypted', () => {
       'inventory.yaml': 'variables: {listen: port, debugs: boolean}\nhosts: [{name: web1}]\n',
       'host_vars/web1.sops.yml': file,
     });
-    const text = await answer(project, 'validate');
+    const text = await answer(project, 'validate', 1);
     expect(text).to.match(/`debugs`.*an integer that SOPS has encrypted/);
     expect(text).to.not.include('`listen`');
   });

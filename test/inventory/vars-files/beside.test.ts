@@ -28,19 +28,86 @@ function open(inventory: string, files: Files): ReturnType<typeof memorySystem> 
 const run = (inventory: string, files: Files, line: string) =>
   runCommandLine(open(inventory, files), line.split(' '));
 
-const mistakes: [title: string, inventory: string, files: Files, code: string, words: string[]][] = [
-  ['the file of a group loses to the top-level vars', `vars: {ntp: a}\n${web()}`, { 'group_vars/web.yml': 'ntp: b\n' }, 'import/unused-value', ['group_vars/web.yml:1', 'inventory.yaml:1', '`defaults`']],
-  ['the file of a tag loses to one that it includes', nested('{ntp: a}'), { 'group_vars/web/main.yml': 'ntp: b\n' }, 'import/unused-value', ['tag `linux`', 'tag `web`']],
-  ['a map drops keys of a file', web('vars: {app: {tls: {on_: 1}}}'), { 'group_vars/all.yml': 'app: {port: 1, tls: {key: k}}\n' }, 'import/replaced-map', ['`port` and `tls.key`', 'import --variable app']],
-  ['a map drops keys of defaults', `defaults: {app: {port: 1}}\n${web('vars: {app: {a: 1}}')}`, {}, 'import/replaced-map', ['`port`', '`defaults`']],
-  ['!append finds a list only in a file', web('vars: {ports: !append [443]}'), { 'group_vars/all.yml': 'ports: [22]\n' }, 'resolve/marker-no-effect', ['group_vars/all.yml:1', 'import --variable ports']],
-  ['!unset finds a key only in defaults', 'defaults: {app: {a: 1}}\nhosts: [{name: web1, vars: {app: {a: !unset }}}]\n', {}, 'resolve/marker-no-effect', ['`app.a`']],
-  ['a file has a wrong type', `variables: {port: port}\n${web()}`, { 'group_vars/web.yml': 'port: 80800\n' }, 'ansible/vars-file-type', ['group_vars/web.yml:1']],
-  ['host_vars replace a map with a required key', `variables: {app.port: {type: port, required: true}}\nvars: {app: {port: 1}}\n${web()}`, { 'host_vars/db1.yml': 'app: {}\n' }, 'ansible/vars-file-type', ['`app.port`', '`db1`']],
-  ['a vault may override what an expression reads', `${keyed}defaults: {zone: eu}\n${web()}`, { 'group_vars/web.yml': vault }, 'resolve/unread-override', ['`group_vars/web.yml` is encrypted', '`web1`']],
-  ['an expression reads a template that a vault may fill', keyed + web(), { 'group_vars/web.yml': 'zone: "{{ vault_zone }}"\n', 'group_vars/all.yml': vault }, 'resolve/unread-override', ['`group_vars/all.yml`']],
-  ['vaults rank against the order of two logins', logins(), vaults, 'lint/vault-order', ['`priority: 2` on `prod`']],
-];
+const mistakes: [title: string, inventory: string, files: Files, code: string, words: string[]][] =
+  [
+    [
+      'the file of a group loses to the top-level vars',
+      `vars: {ntp: a}\n${web()}`,
+      { 'group_vars/web.yml': 'ntp: b\n' },
+      'import/unused-value',
+      ['group_vars/web.yml:1', 'inventory.yaml:1', '`defaults`'],
+    ],
+    [
+      'the file of a tag loses to one that it includes',
+      nested('{ntp: a}'),
+      { 'group_vars/web/main.yml': 'ntp: b\n' },
+      'import/unused-value',
+      ['tag `linux`', 'tag `web`'],
+    ],
+    [
+      'a map drops keys of a file',
+      web('vars: {app: {tls: {on_: 1}}}'),
+      { 'group_vars/all.yml': 'app: {port: 1, tls: {key: k}}\n' },
+      'import/replaced-map',
+      ['`port` and `tls.key`', 'import --variable app'],
+    ],
+    [
+      'a map drops keys of defaults',
+      `defaults: {app: {port: 1}}\n${web('vars: {app: {a: 1}}')}`,
+      {},
+      'import/replaced-map',
+      ['`port`', '`defaults`'],
+    ],
+    [
+      '!append finds a list only in a file',
+      web('vars: {ports: !append [443]}'),
+      { 'group_vars/all.yml': 'ports: [22]\n' },
+      'resolve/marker-no-effect',
+      ['group_vars/all.yml:1', 'import --variable ports'],
+    ],
+    [
+      '!unset finds a key only in defaults',
+      'defaults: {app: {a: 1}}\nhosts: [{name: web1, vars: {app: {a: !unset }}}]\n',
+      {},
+      'resolve/marker-no-effect',
+      ['`app.a`'],
+    ],
+    [
+      'a file has a wrong type',
+      `variables: {port: port}\n${web()}`,
+      { 'group_vars/web.yml': 'port: 80800\n' },
+      'ansible/vars-file-type',
+      ['group_vars/web.yml:1'],
+    ],
+    [
+      'host_vars replace a map with a required key',
+      `variables: {app.port: {type: port, required: true}}\nvars: {app: {port: 1}}\n${web()}`,
+      { 'host_vars/db1.yml': 'app: {}\n' },
+      'ansible/vars-file-type',
+      ['`app.port`', '`db1`'],
+    ],
+    [
+      'a vault may override what an expression reads',
+      `${keyed}defaults: {zone: eu}\n${web()}`,
+      { 'group_vars/web.yml': vault },
+      'resolve/unread-override',
+      ['`group_vars/web.yml` is encrypted', '`web1`'],
+    ],
+    [
+      'an expression reads a template that a vault may fill',
+      keyed + web(),
+      { 'group_vars/web.yml': 'zone: "{{ vault_zone }}"\n', 'group_vars/all.yml': vault },
+      'resolve/unread-override',
+      ['`group_vars/all.yml`'],
+    ],
+    [
+      'vaults rank against the order of two logins',
+      logins(),
+      vaults,
+      'lint/vault-order',
+      ['`priority: 2` on `prod`'],
+    ],
+  ];
 
 for (const [title, inventory, files, code, words] of mistakes)
   describe(`if ${title},`, () => {
@@ -72,21 +139,78 @@ for (const [title, inventory, files, code, words] of mistakes)
 
 const required = 'variables: {domain: {type: hostname, required: true}}\n';
 const sound: [title: string, inventory: string, files: Files][] = [
-  ['a narrower file with the same value', `vars: {a: 1}\n${web()}`, { 'group_vars/web.yml': 'a: 1\n' }],
-  ['a file of the same group', nested('{a: 1}', 'vars: {a: 2}'), { 'group_vars/web.yml': 'a: 3\n' }],
+  [
+    'a narrower file with the same value',
+    `vars: {a: 1}\n${web()}`,
+    { 'group_vars/web.yml': 'a: 1\n' },
+  ],
+  [
+    'a file of the same group',
+    nested('{a: 1}', 'vars: {a: 2}'),
+    { 'group_vars/web.yml': 'a: 3\n' },
+  ],
   ['a file of a wider group', nested('{}', 'vars: {a: 2}'), { 'group_vars/linux.yml': 'a: 3\n' }],
-  ['a narrower file that host_vars override', `vars: {a: 1}\n${web()}`, { 'group_vars/web.yml': 'a: 2\n', 'host_vars/web1.yml': 'a: 3\n' }],
-  ['a narrower file under `variables: groups`', `ansible: {variables: groups}\nvars: {a: 1}\n${web()}`, { 'group_vars/web.yml': 'a: 2\n' }],
-  ['files that cannot be read', `variables: {a: integer}\nvars: {a: 1}\n${web()}`, { 'group_vars/web.yml': vault, 'host_vars/db1.yml': '[' }],
-  ['a map with !replace', web('vars: {app: !replace {a: 1}}'), { 'group_vars/all.yml': 'app: {b: 1}\n' }],
-  ["a host's own map", 'hosts: [{name: web1, vars: {app: {a: 1}}}]\n', { 'group_vars/all.yml': 'app: {b: 1}\n' }],
-  ['maps that Ansible merges', `variables: {app.b: {type: integer, required: true}}\nvars: {app: {a: 1}}\n${web()}`, { ...merging, 'group_vars/all.yml': 'app: {b: 1}\n', 'group_vars/web.yml': 'app: {c: 1}\n', 'host_vars/db1.yml': 'app: {d: 1}\n' }],
-  ['an !append with a list in vars', `vars: {a: [1]}\n${web('vars: {a: !append [2]}')}`, { 'group_vars/all.yml': 'a: [1]\n' }],
-  ['a required value in files', required + web(), { 'group_vars/web.yml': 'domain: a.example\n', 'host_vars/db1.yml': 'domain: b.example\n' }],
+  [
+    'a narrower file that host_vars override',
+    `vars: {a: 1}\n${web()}`,
+    { 'group_vars/web.yml': 'a: 2\n', 'host_vars/web1.yml': 'a: 3\n' },
+  ],
+  [
+    'a narrower file under `variables: groups`',
+    `ansible: {variables: groups}\nvars: {a: 1}\n${web()}`,
+    { 'group_vars/web.yml': 'a: 2\n' },
+  ],
+  [
+    'files that cannot be read',
+    `variables: {a: integer}\nvars: {a: 1}\n${web()}`,
+    { 'group_vars/web.yml': vault, 'host_vars/db1.yml': '[' },
+  ],
+  [
+    'a map with !replace',
+    web('vars: {app: !replace {a: 1}}'),
+    { 'group_vars/all.yml': 'app: {b: 1}\n' },
+  ],
+  [
+    "a host's own map",
+    'hosts: [{name: web1, vars: {app: {a: 1}}}]\n',
+    { 'group_vars/all.yml': 'app: {b: 1}\n' },
+  ],
+  [
+    'maps that Ansible merges',
+    `variables: {app.b: {type: integer, required: true}}\nvars: {app: {a: 1}}\n${web()}`,
+    {
+      ...merging,
+      'group_vars/all.yml': 'app: {b: 1}\n',
+      'group_vars/web.yml': 'app: {c: 1}\n',
+      'host_vars/db1.yml': 'app: {d: 1}\n',
+    },
+  ],
+  [
+    'an !append with a list in vars',
+    `vars: {a: [1]}\n${web('vars: {a: !append [2]}')}`,
+    { 'group_vars/all.yml': 'a: [1]\n' },
+  ],
+  [
+    'a required value in files',
+    required + web(),
+    { 'group_vars/web.yml': 'domain: a.example\n', 'host_vars/db1.yml': 'domain: b.example\n' },
+  ],
   ['a required value in defaults', `${required}defaults: {domain: a.example}\n${web()}`, {}],
-  ['a wrong type that loses', `variables: {a: integer}\n${web('vars: {a: 1}')}`, { 'group_vars/web.yml': 'a: x\n' }],
-  ["a name in one host's file that resembles another", `ansible: {compose: {a: zones}}\nvars: {zoner: 1}\n${web()}`, { 'host_vars/db1.yml': 'zones: 1\n' }],
-  ['a vault below what an expression reads', keyed + web(), { 'group_vars/web.yml': 'zone: eu\n', 'group_vars/all.yml': vault }],
+  [
+    'a wrong type that loses',
+    `variables: {a: integer}\n${web('vars: {a: 1}')}`,
+    { 'group_vars/web.yml': 'a: x\n' },
+  ],
+  [
+    "a name in one host's file that resembles another",
+    `ansible: {compose: {a: zones}}\nvars: {zoner: 1}\n${web()}`,
+    { 'host_vars/db1.yml': 'zones: 1\n' },
+  ],
+  [
+    'a vault below what an expression reads',
+    keyed + web(),
+    { 'group_vars/web.yml': 'zone: eu\n', 'group_vars/all.yml': vault },
+  ],
   ['vaults with a written priority', logins('priority: 1'), vaults],
   ['vaults of a host with a login of its own', logins('', 'transport: {user: me}'), vaults],
 ];
@@ -143,7 +267,8 @@ describe('the files beside an inventory', () => {
 
   it('keep `lint --fix` from removing a marker that was meant for them', async () => {
     const inventory = `ansible: {lint: {resolve/marker-no-effect: warning}}\n${web('vars: {a: !append [2]}')}`;
-    const fix = async (files: Files) => (await run(inventory, files, 'lint --fix --dry-run')).stdout;
+    const fix = async (files: Files) =>
+      (await run(inventory, files, 'lint --fix --dry-run')).stdout;
     expect(await fix({})).to.include('would remove `!append`');
     expect(await fix({ 'group_vars/all.yml': 'a: [1]\n' })).not.to.include('would remove');
   });

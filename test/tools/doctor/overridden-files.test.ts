@@ -73,7 +73,10 @@ describe('doctor, checking an encrypted file,', () => {
 });
 
 describe('lint, for a value that the inventory overrides on every host,', () => {
-  const ofWeb = { 'inventory.yaml': inventory.replace('web: {}', 'web: {vars: {motto: zqv-tag}}'), 'group_vars/web.yml': 'motto: zqv-file\n' };
+  const ofWeb = {
+    'inventory.yaml': inventory.replace('web: {}', 'web: {vars: {motto: zqv-tag}}'),
+    'group_vars/web.yml': 'motto: zqv-file\n',
+  };
   const ofAll = { 'group_vars/all.yml': 'motto: zqv-file\n' };
   const lint = async (files: Files): Promise<readonly string[]> =>
     (await run('lint --vault-id key', files))
