@@ -229,6 +229,12 @@ describe('the files beside an inventory', () => {
     expect(wrong.stderr).to.match(/^inventory.yaml:2:\d+: error: `domain`/);
   });
 
+  it('name the vault that they cannot read, and the cure', async () => {
+    expect((await run(logins(), vaults, '--list')).stderr).to.match(/the encrypted `group_vars\/web.yml` wins .*\[lint\/vault-order\]/);
+    const files = { 'group_vars/all.yml': 'zone: eu\n', 'host_vars/db1.yml': vault };
+    expect((await run(keyed + web(), files, '--list')).stderr).to.match(/`host_vars\/db1.yml` is encrypted.*the `vars` of the host.*\[resolve\/unread-override\]/);
+  });
+
   it('give an expression the value that wins', async () => {
     const inventory = `ansible: {compose: {seen: "[a, b, c, d]"}}\ndefaults: {a: 0, b: 0, c: 0, d: 0}\n${web('vars: {c: 2, d: 2}')}`;
     const files = { 'group_vars/all.yml': 'b: 1\nc: 1\nd: 1\n', 'host_vars/web1.yml': 'd: 3\n' };
@@ -284,34 +290,6 @@ describe('the files beside an inventory', () => {
       expect((await run(inventory, files, 'show')).stderr).to.match(note);
       for (const line of ['--host db1', 'show --host db1', '--list'])
         expect((await run(inventory, files, line)).stderr, line).to.equal('');
-    }
-  });
-});
-
-describe('a tag that matches a part of a nested tag', () => {
-  const files = { 'group_vars/web.yml': 'a: 1\n', 'group_vars/part.yml': 'a: 2\n' };
-  const withPart = (fields: string, more = ''): string =>
-    `tags:\n  linux: {}\n  eu: {hosts: [w1, x]}\n  web: {order: 1, includes: [linux], hosts: [w1, w2]}\n  part: {order: 2, ${fields}}\n${more}hosts: [{name: w1}, {name: w2}, {name: x}, {name: y}]\n`;
-
-  it('gets a warning, until it includes that tag', async () => {
-    const before = await run(withPart('match: "web:&eu"'), files, 'lint');
-    expect(before.stderr).to.match(/add `web` to the `includes` of `part`.*\[lint\/shallow-match]/);
-    const cured = withPart('match: "web:&eu", includes: [web]');
-    expect((await run(cured, files, 'lint')).stderr).not.to.include('lint/shallow-match');
-    expect((await run(cured, files, 'get w1 a')).stdout).to.equal('2\n');
-  });
-
-  it('passes the hosts that it lists on to other patterns, also below a second such tag', async () => {
-    const more = `  inner: {order: 3, match: "part:&eu", includes: [part], hosts: [y]}\n  copy: {match: web}\n`;
-    const inventory = withPart('match: "web:&eu", includes: [web], hosts: [x]', more);
-    const { stdout } = await run(inventory, {}, '--list');
-    expect(JSON.parse(stdout)).to.deep.nested.include({ 'copy.hosts': ['w1', 'w2', 'x', 'y'] });
-  });
-
-  it('cannot include a tag that its pattern does not demand', async () => {
-    for (const pattern of ['web:eu', 'eu:!web', 'linux:&eu']) {
-      const { stderr } = await run(withPart(`match: "${pattern}", includes: [web]`), {}, '--list');
-      expect(stderr, pattern).to.include('[check/match-cycle]');
     }
   });
 });

@@ -166,17 +166,17 @@ check/match-cycle:
     tags:
       web: {}
       eu: {}
-      web_eu: {order: 10, match: "web:&eu", includes: [web]}
+      web_eu: {order: 10, match: "web:eu", includes: [web]}
     hosts:
       - {name: web1, tags: [web, eu]}
   fix: >-
-    Remove a part of the pattern, or an item of `includes`. In the example, `includes: [web]` is not needed, because every
-    host that `web:&eu` selects already has the tag `web`.
+    Remove a part of the pattern, or an item of `includes`. A tag may include one that its pattern demands of every host, as
+    `web:&eu` demands `web`.
   corrected: |
     tags:
       web: {}
       eu: {}
-      web_eu: {order: 10, match: "web:&eu"}
+      web_eu: {order: 10, match: "web:&eu", includes: [web]}
     hosts:
       - {name: web1, tags: [web, eu]}
 

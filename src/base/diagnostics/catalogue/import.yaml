@@ -275,10 +275,8 @@ import/unused-value:
   severity: warning
   cause: >-
     No host gets a value, usually because other values override it on every host. It is a likely mistake if the `vars` of a typed
-    inventory or of a wider tag override the `group_vars` of a narrower group; `defaults` do not.
-    `import` omits such a value if a later
-    definition for the same group or host replaces it, if keeping it would change a host's variables, or if you pass
-    `--drop-losing`. With `--keep-files`, it omits a value of the inventory file that `group_vars` override.
+    inventory or of a wider tag override the `group_vars` of a narrower group. `import` omits such a value if a later
+    definition for the same group or host replaces it, if keeping it would change a host's variables, or if you pass `--drop-losing`.
   example:
     hosts.yml: |
       web:
@@ -303,9 +301,9 @@ import/replaced-map:
   severity: warning
   cause: >-
     A map replaces the map of a lower-precedence group, as Ansible does by default, so keys of the lower map are lost. A typed
-    inventory merges maps, so `import` marks the higher map with `!replace`. `lint` gives a warning if the project reads a
-    lost key, and otherwise a hint. It is a likely mistake if the `vars` of a typed inventory or of a tag drop keys of a
-    variables file or of `defaults` without `!replace`.
+    inventory merges maps, so `import` marks the higher map with `!replace`. It is a likely mistake if the `vars` of a typed
+    inventory or of a tag drop keys of a variables file or of `defaults` without that marker; otherwise `lint` gives a warning if the
+    project reads a lost key, and a hint if not.
   example:
     hosts.yml: |
       all:
