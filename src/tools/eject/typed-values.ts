@@ -25,6 +25,7 @@ import { listKeptTransports } from '../../inventory/resolve/transport-kinds.js';
 import { valueKey } from './values.js';
 import { listAllDefaults } from '../../inventory/resolve/defaults.js';
 import { splitDefaults } from '../../ansible/layers/default-layers.js';
+import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
 
 export const jumpVariable = 'ansible_ssh_common_args';
 
@@ -108,10 +109,15 @@ export function readTypedValues(
   return { groups, defaults: readDefaults(resolved), hosts: typedHosts, directArguments };
 }
 
-function readDefaults({ inventory, hasRenamedGroups }: ResolvedInventory): TypedValues['defaults'] {
+/** Ansible never gets a default that the `vars` of its group replace. */
+function readDefaults(resolved: ResolvedInventory): TypedValues['defaults'] {
+  const { inventory, hasRenamedGroups } = resolved;
+  const carried = inventory.ansible.groupVariables && findGroupVariables(resolved);
   return new Map(
     listAllDefaults(inventory).flatMap((defaults) => {
-      const entries = splitDefaults(inventory, defaults).flatMap((map) => map.entries);
+      const entries = splitDefaults(inventory, defaults)
+        .flatMap((map) => map.entries)
+        .filter(({ key }) => carried?.get(defaults.group.name)?.has(key) !== true);
       const byName = new Map(entries.map((entry) => [entry.key, entry]));
       return listNamesOfGroup(defaults.group.name, inventory).map(
         (name) => [hasRenamedGroups === true ? constructedGroup(name) : name, byName] as const,

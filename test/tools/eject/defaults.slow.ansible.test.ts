@@ -43,6 +43,19 @@ describe('eject, for defaults,', function () {
     expect(text).to.match(/# Two weeks\.\n +days: 15/);
   });
 
+  it('leaves out one that the vars of its group replace, even if Ansible merges maps', async () => {
+    const inventory = `ansible: {group_variables: true}
+tags: {web: {defaults: {map: {a: 1}, size: 1}, vars: {map: {b: 2}}}}
+hosts: [{name: h, tags: [web]}]
+`;
+    const written = await ejected(
+      fleet(inventory, { 'ansible.cfg': '[defaults]\nhash_behaviour = merge\n' }),
+    );
+    expect(parse(written['hosts.yml'] ?? '')).to.deep.nested.include({
+      'all.children.web.vars': { size: 1 },
+    });
+  });
+
   it('moves a value to its host if a default would override it in a single file', async () => {
     const cwd = projectWith(files);
     const args = ['eject', 'fleet', '--keep-files', '-o', 'fleet/hosts.yml'];
