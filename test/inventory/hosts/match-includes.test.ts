@@ -4,7 +4,10 @@ import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
 
 const run = (inventory: string, files: Readonly<Record<string, string>>, line: string) =>
-  runCommandLine(memorySystem({ ...files, '/p/inventory.yaml': inventory }, { cwd: '/p' }), line.split(' '));
+  runCommandLine(
+    memorySystem({ ...files, '/p/inventory.yaml': inventory }, { cwd: '/p' }),
+    line.split(' '),
+  );
 
 describe('a tag that matches a part of a nested tag', () => {
   const files = { '/p/group_vars/web.yml': 'a: 1\n', '/p/group_vars/part.yml': 'a: 2\n' };

@@ -230,9 +230,13 @@ describe('the files beside an inventory', () => {
   });
 
   it('name the vault that they cannot read, and the cure', async () => {
-    expect((await run(logins(), vaults, '--list')).stderr).to.match(/the encrypted `group_vars\/web.yml` wins .*\[lint\/vault-order\]/);
+    expect((await run(logins(), vaults, '--list')).stderr).to.match(
+      /the encrypted `group_vars\/web.yml` wins .*\[lint\/vault-order\]/,
+    );
     const files = { 'group_vars/all.yml': 'zone: eu\n', 'host_vars/db1.yml': vault };
-    expect((await run(keyed + web(), files, '--list')).stderr).to.match(/`host_vars\/db1.yml` is encrypted.*the `vars` of the host.*\[resolve\/unread-override\]/);
+    expect((await run(keyed + web(), files, '--list')).stderr).to.match(
+      /`host_vars\/db1.yml` is encrypted.*the `vars` of the host.*\[resolve\/unread-override\]/,
+    );
   });
 
   it('give an expression the value that wins', async () => {
