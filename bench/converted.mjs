@@ -1,5 +1,5 @@
 /**
- * The start of a play after `import --keep-files`, against the INI inventory that it was made from. Each of 10,000
+ * The start of a play after `import`, against the INI inventory that it was made from. Each of 10,000
  * hosts is in three of 100 groups, and each group has a file with 30 variables. `bench` holds the paths and
  * environments of `run.mjs`.
  */
@@ -38,7 +38,7 @@ export async function measureConverted(bench, rounds) {
     });
     return [ansible.version, cost(ini), ...cells];
   });
-  return `## After \`import --keep-files\`
+  return `## After \`import\`
 
 How long a play takes on one of ${hostCount.toLocaleString('en')} hosts with \`group_vars\` (limits on the newest core: ${limits.script} and ${limits.plugin} times
 the INI inventory). The import took ${importSeconds.toFixed(0)} s.
@@ -68,7 +68,7 @@ function writeProject(folder) {
 /** Returns the seconds that the import took. */
 function convert(bench, folder, ansible) {
   const start = performance.now();
-  execFileSync(bench.tool, ['import', '--keep-files', '-i', 'hosts', '-o', 'inventory.yaml'], {
+  execFileSync(bench.tool, ['import', '-i', 'hosts', '-o', 'inventory.yaml'], {
     cwd: folder,
     env: provideCore(bench, ansible),
   });

@@ -140,10 +140,6 @@ export interface AnsibleSession {
   readonly folder: string;
   /** Reads the sources as `--list` and `--list --export` do. */
   readSources(args: readonly string[], scope?: SourcesScope): Promise<DriverAnswer<AnsibleReading>>;
-  /** Removes inline values from the groups that `readSources` has read, and reads them again. */
-  omitValues(
-    values: readonly (readonly [group: string, variable: string])[],
-  ): Promise<DriverAnswer<AnsibleReading>>;
   /** Runs `--list` with variables files, after `readSources` has hidden some. Returns the JSON. */
   readMarked(request: MarkedRequest): Promise<DriverAnswer<string>>;
   /** Reads the sources with every value that they set. A variables file that stays encrypted is empty. */
@@ -225,7 +221,6 @@ function createSession(
     settings,
     folder,
     readSources: (args, scope) => ask({ method: 'read_sources', arguments: args, ...scope }),
-    omitValues: (values) => ask({ method: 'omit_values', values }),
     readMarked: (request) => ask({ method: 'read_marked', ...request }),
     readLayers: (args, request) => ask({ method: 'read_layers', arguments: args, ...request }),
     readRecords: (args) => ask({ method: 'read_records', arguments: args }),

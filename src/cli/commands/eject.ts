@@ -17,31 +17,27 @@ export const ejectCommand = defineCommand({
       short: 'o',
       value: 'PATH',
       description:
-        'the new or empty folder for hosts.yml, group_vars and host_vars, or with --keep-files the new file; required',
+        'a new file that ends in .yml or .yaml, or a new or empty folder for hosts.yml, group_vars and host_vars; required',
       offers: 'files',
     },
     'keep-files': {
       kind: 'boolean',
       description:
-        'write only a YAML inventory, with the values of tags inline; group_vars and host_vars stay as they are',
+        'write only a YAML inventory, with the values of tags inline; group_vars and host_vars stay as they are; the default if --output ends in .yml or .yaml',
     },
     ...playFlags,
     format: formatFlag('text', 'json'),
   },
-  examples: [
-    'inventory-script eject --keep-files --output hosts.yml',
-    'inventory-script eject --output plain',
-  ],
+  examples: ['inventory-script eject --output hosts.yml', 'inventory-script eject --output plain'],
   prints: printsByFormat({ json: 'json' }),
   logsProgress: true,
   run(context, options) {
-    const { output, format, 'keep-files': keepsFiles } = options;
+    const { output, format } = options;
     if (output === undefined || output === '')
       throw new Misuse(
-        keepsFiles
-          ? 'eject --keep-files requires --output FILE, such as hosts.yml beside the typed inventory'
-          : 'eject requires --output DIR, the folder for the ordinary inventory',
+        'eject requires --output FILE, such as hosts.yml beside the typed inventory, or --output DIR for a new folder',
       );
+    const keepsFiles = options['keep-files'] || /\.ya?ml$/.test(output);
     if (output.includes('\0')) throw new Misuse('a name cannot contain a NUL character');
     const { playbookDir } = readPlayFlags(context.system, options);
     const { system, flags: vault } = passPipes(context.system, vaultArguments(options));

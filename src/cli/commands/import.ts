@@ -37,7 +37,7 @@ export const importCommand = defineCommand({
     'playbook-dir': {
       kind: 'text',
       value: 'DIR',
-      description: 'the playbook folder: its group_vars and host_vars are imported too',
+      description: 'the playbook folder: its group_vars and host_vars count too',
       offers: 'folders',
     },
     'vault-id': {
@@ -83,10 +83,15 @@ export const importCommand = defineCommand({
       kind: 'boolean',
       description: 'rename variables whose names Ansible cannot use, such as my-var',
     },
+    'all-variables': {
+      kind: 'boolean',
+      description:
+        'copy the values of group_vars and host_vars into the inventory; implied by --json, --keep-encrypted, --drop-losing and --rename-variables',
+    },
     'keep-files': {
       kind: 'boolean',
       description:
-        'convert only the inventory sources, and leave all group_vars and host_vars in place',
+        'convert only the inventory sources, and leave all group_vars and host_vars in place; the default if there are any',
     },
     'keep-encrypted': {
       kind: 'boolean',
@@ -99,8 +104,8 @@ export const importCommand = defineCommand({
     },
   },
   examples: [
-    'inventory-script import --keep-files -i hosts -o inventory.yaml',
     'inventory-script import -i hosts -o inventory.yaml',
+    'inventory-script import --all-variables -i hosts -o inventory.yaml',
     'inventory-script import --check -i hosts -o inventory.yaml',
   ],
   prints: [...printsByFormat({ json: 'json' }), { flag: 'output', is: false, kind: 'verbatim' }],
@@ -111,6 +116,11 @@ export const importCommand = defineCommand({
         ? options.inventory
         : findDefaultSources(system);
     const output = options.output ?? (options.check ? 'inventory.yaml' : undefined);
+    const impliesAll =
+      options.json !== undefined ||
+      options['keep-encrypted'] ||
+      options['drop-losing'] ||
+      options['rename-variables'];
     const request: ImportOptions = {
       ...options,
       colour,
@@ -125,6 +135,7 @@ export const importCommand = defineCommand({
       vault: vaultArguments(options),
       renameVariables: options['rename-variables'],
       allowDecrypted: options['allow-decrypted'],
+      allVariables: options['all-variables'] || (impliesAll && !options['keep-files']),
       keepFiles: options['keep-files'],
       // With --keep-files, the encrypted files stay in place like all others.
       keepEncrypted: options['keep-encrypted'] && !options['keep-files'],
@@ -146,6 +157,8 @@ function misuseOf(options: ImportOptions): string | undefined {
   if (names.some((name) => name?.includes('\0'))) return 'a name cannot contain a NUL character';
   if (options.check && (split || options.dropLosing))
     return `--check does not write an inventory; remove ${split ? '--split' : '--drop-losing'}`;
+  if (options.keepFiles && options.allVariables)
+    return '--keep-files and --all-variables exclude each other; remove one of them';
   if (options.keepFiles && json !== undefined)
     return '--keep-files converts only static files, and not the output of a script; remove --json or --keep-files';
   if (options.keepFiles && options.renameVariables)

@@ -42,22 +42,26 @@ export function summaryOf(options: ImportOptions, result: ImportResult): readonl
       : [
           `not imported: ${omitted}${report === undefined ? ' (for a list, use --report FILE)' : ''}`,
         ]),
-    ...(options.keepFiles
+    ...(keepsFiles(result)
       ? describeKeptFiles(result)
       : describeOldFiles(output === undefined ? 'the new inventory' : name, result)),
     ...describeLocked(result),
     ...describeSideEffects(result),
     ...describeEnclosingSource(options),
-    ...suggestKeeping(result),
+    ...adviseOnLaterFiles(options, result),
     ...suggestSplit(options, inventory.text),
   ];
+}
+
+function keepsFiles({ plan }: ImportResult): boolean {
+  return plan?.groupKey === 'defaults';
 }
 
 function describeKeptFiles({ oldFiles = [] }: ImportResult): readonly string[] {
   return oldFiles.length === 0
     ? []
     : [
-        `kept in group_vars and host_vars, where Ansible loads them as before: ${counted(oldFiles.length, 'file')}`,
+        `still needed, because their values were not copied: ${counted(oldFiles.length, 'file')} in group_vars and host_vars`,
       ];
 }
 
@@ -103,14 +107,15 @@ function describeEnclosingSource({
       ];
 }
 
-/** With more variables files than this, their owner may prefer to keep them. */
-const maxDissolvedFiles = 5;
-
-function suggestKeeping({ oldFiles = [] }: ImportResult): readonly string[] {
-  const count = oldFiles.filter(({ status }) => status !== 'kept').length;
-  return count > maxDissolvedFiles
+/** A project without variables files gets the values of its groups as `vars`, unasked. */
+function adviseOnLaterFiles(
+  { allVariables }: ImportOptions,
+  { plan }: ImportResult,
+): readonly string[] {
+  if (allVariables || plan?.groupKey !== 'vars') return [];
+  return [plan, ...plan.tags].some(({ vars }) => vars.length > 0)
     ? [
-        `the result has the values of ${count} variables files; --keep-files converts only the inventory sources, and leaves these files in use`,
+        'the values of groups are in `vars`, which beat group_vars; if a later file there should override one, move it to `defaults`',
       ]
     : [];
 }
@@ -163,10 +168,8 @@ function suggestSplit({ split }: ImportOptions, text: string): readonly string[]
  * Returns the shell commands to run next, each with a comment above it. Empty unless a verified
  * inventory was written.
  */
-export function nextSteps(
-  options: ImportOptions,
-  { inventory, plan, isEqual }: ImportResult,
-): readonly string[] {
+export function nextSteps(options: ImportOptions, result: ImportResult): readonly string[] {
+  const { inventory, plan, isEqual } = result;
   const { output, json, playbookDir } = options;
   if (output === undefined || inventory === undefined || !isEqual) return [];
   const command = commandFor(output);
@@ -179,6 +182,7 @@ export function nextSteps(
     ...options.vault.map(shellWord),
     ...(options.renameVariables ? ['--rename-variables'] : []),
     ...(options.keepFiles ? ['--keep-files'] : []),
+    ...(options.allVariables ? ['--all-variables'] : []),
     ...(options.keepEncrypted ? ['--keep-encrypted'] : []),
     ...(options.force ? ['--force'] : []),
   ];
@@ -186,11 +190,11 @@ export function nextSteps(
     ...(host === undefined
       ? ['# check the new file', command('validate')]
       : ['# see where the values of a host come from', command(`explain ${shellWord(host)}`)]),
-    options.keepFiles
+    keepsFiles(result)
       ? "# check Ansible's settings, which must now name the new file"
       : "# check Ansible's settings, and find old variables files that still apply",
     command(['doctor', ...playbookFlag, ...options.vault.map(shellWord)].join(' ')),
-    `# in CI, until you remove the ${options.keepFiles ? 'old lists of hosts' : 'sources'}: report drift`,
+    `# in CI, until you remove the ${keepsFiles(result) ? 'old lists of hosts' : 'sources'}: report drift`,
     `inventory-script import --check ${sourceFlags.join(' ')} -o ${fileWord(output)}`,
   ];
 }

@@ -20,6 +20,7 @@ import { readSettingsFile, type AnsibleConfig } from '../../formats/ansible-conf
 import { settings } from '../../formats/ansible-config/settings.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
 import type { CheckResult } from './finding.js';
+import { orderSources } from './source-order.js';
 
 /** A project can have several environments, so it is no problem in itself if the setting names another. */
 export function inspectInventorySetting(
@@ -45,6 +46,7 @@ export function inspectInventorySetting(
   const isSuspect = isDefault || sharesHosts;
   if (!isSuspect && findFormat(system, setting.value) === 'typed') return [];
   const configFile = config.file?.path === setting.origin ? setting.origin : undefined;
+  const sources = sharesHosts ? orderSources(inventory, path, setting.value).sources : [path];
   return [
     {
       subject: 'ansible-cfg',
@@ -52,8 +54,8 @@ export function inspectInventorySetting(
       message: `without -i, Ansible ${sharesHosts ? 'still ' : ''}uses ${describeSetting(system, setting)}, and not \`${name}\``,
       remedy:
         configFile === undefined
-          ? `to switch, set \`${setting.origin}\` to \`${name}\``
-          : `to switch, set \`inventory = ${relativePath(dirname(configFile), path)}\` in the section \`[defaults]\` of \`${displayName(system, configFile)}\``,
+          ? `to switch, set \`${setting.origin}\` to \`${sources.map((source) => displayName(system, source)).join(',')}\``
+          : `to switch, set \`inventory = ${sources.map((source) => relativePath(dirname(configFile), source)).join(',')}\` in the section \`[defaults]\` of \`${displayName(system, configFile)}\``,
     },
   ];
 }
@@ -96,23 +98,35 @@ function inspectOldSources(
 
 /** The scripts and plugins of a folder were not imported, so the setting must go on naming them. */
 function adviseSetting(
-  { files }: OpenInventory,
+  inventory: OpenInventory,
   path: string,
   configured: readonly string[],
 ): string {
-  const { system } = files;
+  const { system } = inventory.files;
+  const show = (paths: readonly string[]): readonly string[] =>
+    paths.map((source) => displayName(system, source));
   const folder = configured.find(
     (source) => system.kindOf(source) === 'folder' && isNamedBy(system, [source], path),
   );
-  if (folder === undefined) return "remove the old sources from Ansible's `inventory` setting";
-  const dynamic = listSourceFiles(system, [folder]).filter((source) => {
-    const read = files.read(source);
-    return read.ok && findKindOfSource(read.value) === 'dynamic';
-  });
-  const names = [...new Set([path, ...dynamic])].map(
-    (source) => `\`${displayName(system, source)}\``,
+  const { sources, overtaken, enclosed } = orderSources(
+    inventory,
+    path,
+    folder === undefined ? configured : [folder],
   );
-  return `name ${names.join(' and ')} instead of the folder in Ansible's \`inventory\` setting`;
+  const names = show(sources)
+    .map((name) => `\`${name}\``)
+    .join(', then ');
+  const replaced = folder === undefined ? 'the present sources' : 'the folder';
+  const clauses = [`name ${names} instead of ${replaced} in Ansible's \`inventory\` setting`];
+  if (folder !== undefined && overtaken.length > 0)
+    clauses.push(
+      `removing the old sources is not enough, because the name of the new file sorts on the other side of ${someNames(show(overtaken))}`,
+    );
+  if (enclosed.length > 0)
+    clauses.push(
+      `check the values that ${someNames(show(enclosed))} ${agreeing(enclosed, 'sets', 'set')}, because old sources were read both before and after that`,
+    );
+  return clauses.join('; ');
 }
 
 /** Many projects always pass `-i`, so this is only a note. */

@@ -1,4 +1,4 @@
-/** Warns about the values that change for plays because of their folder, or of a group that they fill. */
+/** Warns about the values that a full import changes for plays because of their folder, or of a group that they fill. */
 import { dirname, join } from 'node:path';
 import type { Analysis } from '../../analysis/questions/analysis.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
@@ -15,12 +15,7 @@ import { fileWord } from '../../base/text/shell-word.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { hasOtherGroups, hasRivalFiles, hasRivalGroups } from './may-differ.js';
 import type { PlayFolder } from './play-folders.js';
-import {
-  listJoinable,
-  openComparison,
-  type FolderChanges,
-  type ValueChange,
-} from './play-values.js';
+import { listJoinable, openComparison, type ValueChange } from './play-values.js';
 import type { Sources, SourcesRequest } from './read-sources.js';
 
 export interface Migration {
@@ -49,9 +44,7 @@ export async function findFolderCaveats(migration: Migration): Promise<readonly 
   const before = await openSources(migration);
   if (before === undefined) return reportUncompared(migration, folders);
   const compare = openComparison(before, result, sources.playbookFolder);
-  const compared = folders
-    .map((folder) => ({ folder: folder.path, ...compare(folder) }))
-    .map((folder) => (sources.keptFiles ? onlyInlineRivals(sources, folder) : folder));
+  const compared = folders.map((folder) => ({ folder: folder.path, ...compare(folder) }));
   const changes = compared
     .flatMap(({ folder, changes: own }) => own.map((change): Change => ({ ...change, folder })))
     .filter(({ group }) => group === undefined || !reportedGroups.has(group));
@@ -65,23 +58,11 @@ export async function findFolderCaveats(migration: Migration): Promise<readonly 
   ];
 }
 
-/** For kept files, the proof has compared each folder, and `kept/joined-groups.ts` reports what the files override. */
-function onlyInlineRivals<Compared extends FolderChanges>(
-  { files }: Sources,
-  compared: Compared,
-): Compared {
-  const changes = compared.changes.filter(
-    ({ group, span }) => group !== undefined && files.includes(span.source.path),
-  );
-  return { ...compared, changes, unread: [] };
-}
-
 /** In a JSON document, the values of groups may already stand on the hosts. */
 function mayDiffer(migration: Migration, folder: PlayFolder): boolean {
   const { analysis, request, sources, result } = migration;
   const { files } = analysis;
   if (request.json !== undefined || hasRivalGroups(sources.inventory)) return true;
-  if (sources.keptFiles !== undefined) return false;
   const isImported = sources.varsParents.some((own) => files.system.realPath(own) === folder.path);
   const own = isImported ? [] : [folder.path];
   const { extensions } = result.readSettings(undefined);
@@ -111,7 +92,6 @@ function listUnsharedVars(
   { analysis, sources, result }: Migration,
   { path }: PlayFolder,
 ): readonly VarsFolder[] {
-  if (sources.keptFiles !== undefined) return [];
   const { system } = analysis.files;
   const toReal = (folder: string): string => system.realPath(folder);
   const shared = new Set(sources.sourceFolders.map(toReal));

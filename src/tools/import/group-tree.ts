@@ -51,7 +51,7 @@ export interface GroupTree {
   readonly ancestors: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
-const priorityName = 'ansible_group_priority';
+export const priorityName = 'ansible_group_priority';
 
 export function buildGroupTree(inventory: AnsibleInventory): GroupTree {
   const links = [...inventory.groups.values()].filter(({ name }) => name !== 'ungrouped');
@@ -81,12 +81,6 @@ export function buildGroupTree(inventory: AnsibleInventory): GroupTree {
     new Map(groups.slice(1).map((group) => [group.name, group.parents])),
   );
   return { groups, ancestors, memberships: [...memberships.values()], membershipOf };
-}
-
-/** All groups, each with the priority that takes effect. */
-export function listPrioritizedGroups(inventory: AnsibleInventory): readonly GroupLinks[] {
-  const groups = [...inventory.groups.values()];
-  return withPriorities(groups, effectivePriorities(inventory, rankGroups(groups)));
 }
 
 function withPriorities(

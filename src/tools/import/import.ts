@@ -17,10 +17,11 @@ import { checkRepresentable } from './check-representable.js';
 import { findDrift } from './drift.js';
 import { encryptValues } from './encrypt-values.js';
 import { findingsOf } from './findings.js';
+import { foldWarnings } from './fold-warnings.js';
 import type { ImportOrigin } from './import-origin.js';
 import type { Omission } from '../../ansible/ask/omission.js';
 import { overwrittenValues, printedDifferently } from './overwritten.js';
-import { planImport, withPriorities, type Plan } from './plan.js';
+import { planImport, type Plan } from './plan.js';
 import { proveEqual, type Proof } from './proof.js';
 import {
   findImportedSources,
@@ -39,8 +40,9 @@ import { findEncryptedAgain, findMovedPaths } from './play-caveats.js';
 import { findProjectCaveats } from './project-caveats.js';
 import { once } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
-import { keepFiles } from './kept/keep-files.js';
+import { hasVariablesFiles, keepFiles } from './kept/keep-files.js';
 import { listLocked } from './kept/kept-files.js';
+import { planDefaults } from './kept/plan-defaults.js';
 import { refuseSources } from './kept/refuse-sources.js';
 import { openPlaybooks, type Playbooks } from './play-folders.js';
 import { proveKept } from './kept-proof.js';
@@ -54,6 +56,8 @@ export interface ImportRequest extends SourcesRequest {
   readonly check: string | undefined;
   /** The path that the result will have, if it is known. */
   readonly output: string | undefined;
+  /** Copy the values of the variables files. Without this and `keepFiles`, the files are kept if there are any. */
+  readonly allVariables: boolean;
   readonly allowDecrypted: boolean;
   readonly dropLosing: boolean;
   readonly split: boolean;
@@ -117,10 +121,17 @@ export async function importInventory(
 ): Promise<ImportResult> {
   const { check } = request;
   const ownFiles = check === undefined ? [] : listOwnFiles(system, check);
-  const result = await withAnsible(system, (session) =>
-    importWith(system, session, { ...request, ownFiles }),
-  );
-  return result.ok ? result.value : failedImport([result.error]);
+  const result = await withAnsible(system, (session) => {
+    const listFiles = (): readonly string[] =>
+      findImportedSources(system, session, { ...request, ownFiles }).read;
+    const playbooks = once(() => openPlaybooks(system, request.sources, listFiles()));
+    const keepsFiles =
+      request.keepFiles === true ||
+      (!request.allVariables && hasVariablesFiles(system, session, request, playbooks));
+    return importWith(system, session, { ...request, ownFiles, keepFiles: keepsFiles }, playbooks);
+  });
+  if (!result.ok) return failedImport([result.error]);
+  return { ...result.value, diagnostics: foldWarnings(result.value.diagnostics) };
 }
 
 /** The real paths of an inventory and of the files that it includes. */
@@ -133,13 +144,12 @@ async function importWith(
   system: System,
   session: AnsibleSession,
   request: ImportRequest,
+  playbooks: () => Playbooks,
 ): Promise<ImportResult> {
   const { check, program, renameVariables } = request;
   const target = locateResult(system, request.output);
-  const playbooks = once(() =>
-    openPlaybooks(system, request.sources, findImportedSources(system, session, request).read),
-  );
-  const obstacles = request.keepFiles ? refuseSources(system, session, request, target) : [];
+  const knownTarget = request.output === undefined ? undefined : target;
+  const obstacles = request.keepFiles ? refuseSources(system, session, request, knownTarget) : [];
   if (obstacles.length > 0) return failedImport(obstacles);
   const reading = await readWithPlays(system, session, request, playbooks);
   if (reading.value === undefined) return failedImport(reading.diagnostics);
@@ -249,13 +259,17 @@ async function convert(
 ): Promise<Omit<ImportResult, 'hosts' | 'tags' | 'encrypted' | 'origin'>> {
   const { system, sources } = proof;
   const { hashBehaviour } = proof.session.settings;
-  const planned = planImport(sources.inventory, hashBehaviour, request.dropLosing);
-  const plan = request.keepFiles ? withPriorities(planned) : planned;
+  const plan = request.keepFiles
+    ? planDefaults(sources.inventory)
+    : planImport(sources.inventory, hashBehaviour, request.dropLosing);
   const { split, folders } = request;
   const layout = { sources: request.sources.concat(request.json ?? []), split, folders };
   const inventory = writeInventory(plan, sources.outline, layout);
   const differences = await completeProof(proof, request, await proveEqual(proof, inventory));
-  const findings = [findingsOf(plan, sources), overwrittenValues(sources, hashBehaviour)];
+  const findings = [
+    ...(request.keepFiles ? [] : [findingsOf(plan, sources)]),
+    overwrittenValues(sources, hashBehaviour),
+  ];
   const lostOverrides = findLostOverrides(system, plan, sources, hashBehaviour);
   const conversion = {
     sources: original,

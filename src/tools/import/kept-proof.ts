@@ -149,19 +149,20 @@ function compareWinners(
     const hosts = someNames(cause.map(({ host }) => host));
     if (path === undefined) return reportUnmarked(sources, variable, hosts);
     const span = fileStart(system, path);
-    const flag = sources.keptFiles === undefined ? '--keep-encrypted' : '--keep-files';
+    const otherWay =
+      sources.keptFiles === undefined ? 'omit `--keep-encrypted`' : 'pass `--all-variables`';
     return diagnostic(
       'import/mismatch',
       span,
       `\`${span.source.name}\` cannot be kept, because another definition of \`${variable}\` would win on ${hosts}`,
       {
-        help: `remove the definition that loses today, or omit \`${flag}\`; the inventory wins over \`group_vars\`, and loses to \`host_vars\``,
+        help: `remove the definition that loses today, or ${otherWay}; the inventory wins over \`group_vars\`, and loses to \`host_vars\``,
       },
     );
   });
 }
 
-/** Reports a difference in which no kept file wins on either side, so that a plugin must be the cause. */
+/** Reports a difference in which no kept file wins on either side. */
 function reportUnmarked({ span, keptFiles }: Sources, variable: string, hosts: string): Diagnostic {
   const subject = variable === '' ? 'groups' : `\`${variable}\``;
   return keptFiles === undefined
@@ -174,8 +175,7 @@ function reportUnmarked({ span, keptFiles }: Sources, variable: string, hosts: s
     : diagnostic(
         'import/mismatch',
         span,
-        `${subject} would change on ${hosts}, because a vars plugin no longer overrides the inventory`,
-        { help: 'if the sources set it for a group, move it to `group_vars`' },
+        `${subject} would change on ${hosts} once vars plugins run`,
       );
 }
 

@@ -53,7 +53,7 @@ export interface PlannedHost {
   readonly name: string;
   /** The tags that list it. */
   readonly tags: readonly string[];
-  /** The host's effective variables, whether set on the host or on a group. */
+  /** The host's effective variables, whether set on the host or on a group. Without them, it gets no transport. */
   readonly effective: ReadonlyMap<string, Node> | undefined;
   readonly vars: readonly PlannedVariable[];
 }
@@ -72,6 +72,8 @@ export interface MovedVariable {
 
 /** Tags and hosts are in the order in which they are written, which for hosts is that of `groups.all`. */
 export interface Plan {
+  /** The key under which the `vars` of the plan and of its tags are written. */
+  readonly groupKey: 'vars' | 'defaults';
   readonly vars: readonly PlannedVariable[];
   readonly tags: readonly PlannedTag[];
   readonly hosts: readonly PlannedHost[];
@@ -108,14 +110,20 @@ export function planImport(
   return partial.moved.length <= minimal.moved.length ? partial : minimal;
 }
 
-/** Gives each tag the `ansible_group_priority` of its group. */
-export function withPriorities(plan: Plan): Plan {
-  const priorities = new Map(plan.tree.groups.map(({ name, priority }) => [name, priority]));
-  const tags = plan.tags.map((tag) => {
-    const priority = priorities.get(tag.name) ?? 1;
-    return priority === 1 ? tag : { ...tag, priority };
-  });
-  return { ...plan, tags };
+/** The hosts in the order of `groups.all`. */
+export function orderHosts({ hosts, plays }: AnsibleInventory): readonly string[] {
+  const steps = numberSteps(plays?.members.get('all') ?? []);
+  return hosts.toSorted((a, b) => (steps.get(a) ?? 0) - (steps.get(b) ?? 0));
+}
+
+/** Sorts tags as the sources have them, as far as each parent keeps the order of its children. */
+export function orderTags({ groups }: AnsibleInventory, tags: readonly PlannedTag[]): PlannedTag[] {
+  const tagsByName = new Map(tags.map((tag) => [tag.name, tag]));
+  const parents = [...groups.values()].filter(({ name }) => name !== 'all');
+  return orderToFit(
+    [...groups.keys()],
+    parents.map(({ children }) => children),
+  ).flatMap((name) => tagsByName.get(name) ?? []);
 }
 
 function planLayers(
@@ -133,22 +141,15 @@ function planLayers(
     includes: group.parents,
     vars: retainedVariables(group, retained, layers),
   }));
-  const tagsByName = new Map(tags.map((tag) => [tag.name, tag]));
   const direct = directGroups(inventory);
   const moved: MovedVariable[] = [];
   const hostVariablesOf = ownVariables(inventory, layers, behaviour, moved);
-  const groups = [...inventory.groups.values()].filter(({ name }) => name !== 'all');
-  const steps = numberSteps(inventory.plays?.members.get('all') ?? []);
-  const hosts = inventory.hosts.toSorted((a, b) => (steps.get(a) ?? 0) - (steps.get(b) ?? 0));
-  const tagNames = orderToFit(
-    [...inventory.groups.keys()],
-    groups.map(({ children }) => children),
-  );
   return {
     ...values,
+    groupKey: 'vars',
     vars: allGroup?.vars ?? [],
-    tags: dropUnneededOrders(tagNames.flatMap((name) => tagsByName.get(name) ?? [])),
-    hosts: hosts.map((name) => ({
+    tags: dropUnneededOrders(orderTags(inventory, tags)),
+    hosts: orderHosts(inventory).map((name) => ({
       name,
       tags: direct.get(name) ?? [],
       effective: inventory.final.get(name),

@@ -8,7 +8,6 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { findFolderCaveats } from './folder-caveats.js';
-import { findLossesOnJoining } from './kept/joined-groups.js';
 import { describeMove, listMovedBuiltIns } from './play-caveats.js';
 import type { Playbooks, PlayFolder } from './play-folders.js';
 import type { Sources, SourcesRequest } from './read-sources.js';
@@ -42,13 +41,15 @@ export async function findProjectCaveats(
       .map(({ span }) => span.source.name),
   );
   if (folders.length === 0) return ofKeys;
-  const path = resolve(system.cwd, output ?? 'inventory.yaml');
-  const changed = [...(written?.included ?? [])].reduce(
-    (earlier, [name, text]) => earlier.change(join(dirname(path), name), text),
-    written === undefined ? analysis : analysis.change(path, written.text),
-  );
-  const { value: result } = await changed.openTyped(path);
-  const migration = { analysis, request, sources, result, folders, reportedGroups };
+  const compareFolders = async (): Promise<readonly Diagnostic[]> => {
+    const path = resolve(system.cwd, output ?? 'inventory.yaml');
+    const changed = [...(written?.included ?? [])].reduce(
+      (earlier, [name, text]) => earlier.change(join(dirname(path), name), text),
+      written === undefined ? analysis : analysis.change(path, written.text),
+    );
+    const { value: result } = await changed.openTyped(path);
+    return await findFolderCaveats({ analysis, request, sources, result, folders, reportedGroups });
+  };
   return [
     ...ofKeys,
     ...listMovedBuiltIns(system, sources, output).flatMap((name) =>
@@ -60,8 +61,8 @@ export async function findProjectCaveats(
         help: `write \`${safeName(name)}\` there`,
       }),
     ),
-    ...(await findFolderCaveats(migration)),
-    ...(sources.keptFiles ? findLossesOnJoining(sources, sources.keptFiles, result, folders) : []),
+    // With kept files, every value ranks as before, in each folder and in each group that a play fills.
+    ...(sources.keptFiles === undefined ? await compareFolders() : []),
   ];
 }
 

@@ -69,7 +69,10 @@ export async function proveEqual(
       );
   const output = parseAnsibleDocument([...emitList(resolution.resolved, true)].join(''));
   if (output === undefined) throw new Error('the output of --list is not valid JSON');
-  const differences = findDifferences(sources.inventory, output);
+  // `defaults` are not among the printed values of hosts. Only Ansible combines them.
+  const { inventory, keptFiles } = sources;
+  const printed = keptFiles === undefined ? inventory : { ...inventory, final: inventory.hostVars };
+  const differences = findDifferences(printed, output);
   if (differences.length > 0) return mismatches(sources, differences);
   const errors = await confirmOutput(proof, path, output);
   if (errors.length > 0) return errors;
@@ -176,6 +179,8 @@ export async function readCopy(
   };
 }
 
+const copiedHelp = 'if the import copied the variables files, pass `--all-variables` here too';
+
 /**
  * Reports one error for each set of hosts or groups that differ in the same way. `inventorySpan`
  * locates a difference in the inventory.
@@ -188,6 +193,10 @@ export function mismatches(
   if (differences.length === 0) return [];
   const tree = buildGroupTree(sources.inventory);
   const encryptedNames = new Set(sources.encrypted.flatMap(({ variables = [] }) => [...variables]));
+  const keptFiles = [...(sources.keptFiles?.byPath.values() ?? [])];
+  const keptNames = new Set<string | undefined>(
+    keptFiles.flatMap(({ vars }) => vars.entries.map(({ key }) => key)),
+  );
   const sourceSpan = ({ owner, variable, group }: ImportDifference): Span => {
     if (variable !== undefined) return hostValueSpan(sources, tree, owner.name, variable);
     const { mentions } = sources.outline.of(owner);
@@ -203,7 +212,9 @@ export function mismatches(
       const message = `${first.owner.kind}${agreeing(names, '', 's')} ${someNames(names)}: ${first.text}`;
       const span = inventorySpan?.(first);
       if (span !== undefined && first.onlyIn === 'inventory')
-        return diagnostic('import/mismatch', span, message);
+        return diagnostic('import/mismatch', span, message, {
+          help: keptNames.has(first.variable) ? copiedHelp : undefined,
+        });
       const related: Related[] = span === undefined ? [] : [{ span, message: 'in the inventory' }];
       const help =
         first.onlyIn === 'sources' && encryptedNames.has(first.variable)

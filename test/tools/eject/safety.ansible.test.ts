@@ -328,7 +328,7 @@ hosts: [{name: a, tags: [web]}, {name: b, tags: [web], vars: {url: none}}]`,
       const system = server.systemIn(projectWith(fleet(inventory)));
       const { exitCode, stderr } = await runCommandLine(system, ['eject', 'fleet'], tool);
       expect(exitCode).to.equal(2);
-      expect(stderr).to.include('eject requires --output DIR');
+      expect(stderr).to.include('eject requires --output FILE');
     });
   });
 });

@@ -140,7 +140,7 @@ import/mismatch:
   severity: error
   cause: >-
     The imported inventory does not give every host exactly what the sources give it, or Ansible could not verify that it
-    does. The message lists the differences. With `--keep-files` or `--keep-encrypted`, it is also a difference if another
+    does. The message lists the differences. If variables files stay in place, it is also a difference if another
     definition of a variable would win, even one with an equal value.
   situation: >-
     A host was added to the sources after the import, and `import --check` compares both.
@@ -166,7 +166,7 @@ import/needs-running:
   severity: error
   cause: >-
     An inventory script or a plugin was not run, so the hosts and values that it provides are unknown. Commands that read an
-    ordinary Ansible inventory run nothing from the project by default, and `import --keep-files` converts only static files.
+    ordinary Ansible inventory run nothing from the project by default, and `import` converts only static files if it keeps the variables files.
     This is an error for an inventory source, and a warning for other plugins that Ansible would load, such as vars plugins.
   example:
     groups.yml: |
@@ -179,50 +179,18 @@ import/needs-running:
 import/wrong-folder:
   severity: error
   cause: >-
-    `import --keep-files` would write the new inventory to a folder where Ansible does not find the same `group_vars` and
-    `host_vars` as before. Ansible looks for them beside the inventory, so the hosts would get other values.
+    `import` keeps `group_vars` and `host_vars`, but has no `--output`, or would write to a folder where Ansible does not find
+    the same ones as before. Ansible looks for them beside the inventory, so the hosts would get other values.
   example:
     production/hosts: |
       web1
     production/group_vars/all.yml: |
       http_port: 80
-  command: import --keep-files -i production/hosts -o inventory.yaml
+  command: import -i production/hosts -o inventory.yaml
   fix: >-
-    Write the inventory beside the sources. If the source is a folder, write it inside that folder.
-  correctedCommand: import --keep-files -i production/hosts -o production/inventory.yaml
-
-import/inline-conflict:
-  severity: error
-  cause: >-
-    An inventory file sets a variable for a group, and a file in `group_vars` overrides it only in some cases. That file wins
-    only on some of the hosts, in some plays, or after a `group_by`. A typed inventory overrides `group_vars`, so after
-    `import --keep-files`, the value of the inventory would win in those cases too.
-  example:
-    hosts: |
-      [web]
-      web1
-      web2
-      [eu]
-      web1
-      [web:vars]
-      http_port=8080
-    group_vars/eu.yml: |
-      http_port: 80
-  command: import --keep-files -i hosts -o inventory.yaml
-  fix: >-
-    Move the value to the file of its group in `group_vars`. Among groups of the same depth, `ansible_group_priority` and then
-    the name decide which file wins, so run `diff` to check that no host changes.
-  corrected:
-    hosts: |
-      [web]
-      web1
-      web2
-      [eu]
-      web1
-      [eu:vars]
-      ansible_group_priority=2
-    group_vars/web.yml: |
-      http_port: 8080
+    Write the inventory beside the sources. If the source is a folder, write it inside that folder. To copy all values into
+    the inventory instead, pass `--all-variables`.
+  correctedCommand: import -i production/hosts -o production/inventory.yaml
 
 import/alphabetical-order:
   severity: warning
@@ -267,7 +235,7 @@ import/file-over-inline:
       http_port=8080
     group_vars/all.yml: |
       http_port: 80
-  command: import -i hosts
+  command: import -i hosts --all-variables
   fix: >-
     Check that the right value wins. If not, move the other value into `group_vars` too. After an import, change it in the result.
 
@@ -276,7 +244,7 @@ import/unused-value:
   cause: >-
     No host gets a value, usually because other values override it on every host. `import` omits such a value if a later
     definition for the same group or host replaces it, if keeping it would change a host's variables, or if you pass
-    `--drop-losing`. With `--keep-files`, it omits a value of the inventory file that `group_vars` override.
+    `--drop-losing`.
   example:
     hosts.yml: |
       web:
@@ -319,7 +287,7 @@ import/unused-vars-file:
   cause: >-
     Ansible does not load a file of `group_vars` or `host_vars` for any host that the inventory lists. There is no group or
     host with its name, Ansible ignores its extension, or Ansible reads another folder or file of the same name instead. If
-    the file is for an unknown group, `import` keeps its values in case `group_by` or `add_host` creates that group, and only
+    the file is for an unknown group, a full import keeps its values in case `group_by` or `add_host` creates that group, and only
     warns if the name looks misspelled.
   example:
     hosts: |
@@ -327,7 +295,7 @@ import/unused-vars-file:
       web1
     group_vars/webserver.yml: |
       http_port: 80
-  command: import -i hosts
+  command: import -i hosts --all-variables
   fix: >-
     Rename the file, or remove it if the message calls it unused.
 

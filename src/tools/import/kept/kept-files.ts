@@ -1,5 +1,5 @@
 /**
- * The `group_vars` and `host_vars` that `import --keep-files` leaves in place: those beside the sources, and those
+ * The `group_vars` and `host_vars` that `import` leaves in place: those beside the sources, and those
  * beside each folder of playbooks. They are read only to learn which variables they set.
  */
 import { resolve } from 'node:path';
@@ -29,8 +29,6 @@ export interface KeptFiles {
   readonly byPath: ReadonlyMap<string, VarsFile>;
   /** The folders of playbooks. One stands for all that read the same variables files. */
   readonly folders: readonly FolderOfPlays[];
-  /** Finds what the plays of any folder read, also of one that is not in `folders`. */
-  openFolder(path: string): FolderOfPlays;
   /** True with `hash_behaviour = merge`. */
   readonly mergesMaps: boolean;
 }
@@ -58,7 +56,7 @@ export async function readKeptFiles(
     if (!byPath.has(file.path))
       byPath.set(file.path, await decryptVarsFile(files, readVarsFile(files, file), keyring));
   const folders = [...alike.values()].map(([first]) => first);
-  return { byPath, folders, openFolder, mergesMaps: settings.mergesMaps };
+  return { byPath, folders, mergesMaps: settings.mergesMaps };
 }
 
 /** Whether a file is encrypted, and there is no password or key for it. */

@@ -1,4 +1,5 @@
-/** The reasons to stop `import --keep-files` before Ansible reads anything. */
+/** The reasons to stop an import that keeps the variables files, before Ansible reads anything. */
+import { join } from 'node:path';
 import { fileStart } from '../../../ansible/ask/log-diagnostics.js';
 import type { AnsibleSession } from '../../../ansible/ask/session.js';
 import { refuseRunning } from '../../../ansible/ordinary/confine.js';
@@ -11,24 +12,35 @@ import { nowhere } from '../../../base/source/source.js';
 import { fileWord } from '../../../base/text/shell-word.js';
 import { findImportedSources, type SourcesRequest } from '../read-sources.js';
 
+const otherWay = 'or pass `--all-variables` to copy all values into the inventory';
+
 /**
- * Reports the sources that are not static, or else a wrong folder for `target`, which is the absolute path of the new
- * inventory.
+ * Reports the sources that are not static, or else a wrong place for `target`. That is the absolute path of the new
+ * inventory, or undefined for standard output. Each error names both ways on.
  */
 export function refuseSources(
   system: System,
   session: AnsibleSession,
   request: SourcesRequest,
-  target: string,
+  target: string | undefined,
 ): readonly Diagnostic[] {
   const { read } = findImportedSources(system, session, request);
   const dynamic = refuseDynamic(system, read);
   // Ansible names a missing source better than a complaint about its folder would.
   if (dynamic.length > 0 || read.length === 0) return dynamic;
-  const wrong = checkKeptFolders(system, findSourceFolders(system, request.sources), target);
-  return wrong === undefined
-    ? []
-    : [diagnostic('import/wrong-folder', nowhere, wrong.message, { help: wrong.help })];
+  const folders = findSourceFolders(system, request.sources);
+  const example = displayName(system, join(folders[0] ?? system.cwd, 'inventory.yaml'));
+  const wrong =
+    target === undefined
+      ? {
+          message:
+            'the import keeps `group_vars` and `host_vars`, so it must know where the inventory will be',
+          help: `write it beside the sources with \`-o ${fileWord(example)}\``,
+        }
+      : checkKeptFolders(system, folders, target);
+  if (wrong === undefined) return [];
+  const help = `${wrong.help}; ${otherWay}`;
+  return [diagnostic('import/wrong-folder', nowhere, wrong.message, { help })];
 }
 
 /**
@@ -46,7 +58,7 @@ function refuseDynamic(system: System, paths: readonly string[]): readonly Diagn
       : `import only the static files, with \`${flags.join(' ')}\`, and give Ansible this source beside the result`;
   return [...dynamic].map((path) => {
     const span = fileStart(system, path);
-    const message = `\`${span.source.name}\` is a script or needs a plugin, and \`--keep-files\` converts only static files`;
-    return diagnostic('import/needs-running', span, message, { help });
+    const message = `\`${span.source.name}\` is a script or needs a plugin, and an import that keeps the variables files converts only static files`;
+    return diagnostic('import/needs-running', span, message, { help: `${help}; ${otherWay}` });
   });
 }

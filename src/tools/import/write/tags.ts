@@ -3,7 +3,7 @@ import { textToYaml } from '../../../inventory/model/yaml.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import type { Comment } from '../../../formats/inventory-text/item.js';
 import type { SourceMention } from '../../../ansible/ask/outline/outline.js';
-import type { PlannedTag } from '../plan.js';
+import type { Plan, PlannedTag } from '../plan.js';
 import {
   collectionField,
   createField,
@@ -16,7 +16,7 @@ import {
 import { includesFields, listedHostFields } from './members.js';
 import { commentFields, varsFields, type ValueWriter } from './values.js';
 
-export interface TagContext {
+export interface TagContext extends Pick<Plan, 'groupKey'> {
   /** Tag → the lines of its commented-out children. */
   readonly formerChildren: ReadonlyMap<string, readonly string[]>;
   /** Whether to add a comment that lists each group's source files. */
@@ -58,6 +58,8 @@ function tagField(writer: ValueWriter, tag: PlannedTag, context: TagContext): Ou
   const { comments } = writer;
   const outline = writer.outline.of({ kind: 'group', name: tag.name });
   const { mentions, variables } = outline;
+  const writeVars = (): OutputField[] => varsFields(writer, tag.vars, outline, context.groupKey);
+  if (tag.name === 'ungrouped') return createField('ungrouped:', { children: writeVars() });
   const headings = mentions.filter(({ role }) =>
     ['definition', 'hosts', 'children'].includes(role),
   );
@@ -76,21 +78,25 @@ function tagField(writer: ValueWriter, tag: PlannedTag, context: TagContext): Ou
     ...comments.take(sections.flatMap(({ item }) => item.below)),
   ];
   const notes = comments.notesOf(headings.map(({ item }) => item));
-  // The comments of a priority go to `order`, unless the tag keeps the priority.
+  // The comments of a priority go to `order`, unless the variables files are kept.
   const priority =
     tag.priority === undefined
       ? []
       : [wordField('priority:', String(tag.priority), comments.notesOf(priorities))];
-  const order = wordField('order:', String(tag.order), comments.notesOf(priorities));
+  const order = wordField(
+    'order:',
+    String(tag.order),
+    comments.notesOf(context.groupKey === 'vars' ? priorities : []),
+  );
   const head = [
     ...description,
-    ...(tag.order === 0 && !hasComments(order) ? [] : [order]),
+    ...(context.groupKey === 'vars' && (tag.order !== 0 || hasComments(order)) ? [order] : []),
     ...priority,
     ...includesFields(writer, tag.includes, mentions),
     ...listedHostFields(writer, tag),
     ...commentFields(members.length === 0 ? [] : ['# In its list of members:', ...members]),
   ];
-  const vars = varsFields(writer, tag.vars, outline);
+  const vars = writeVars();
   return collectionField(`${textToYaml(tag.name)}:`, [...head, ...vars], {
     ...notes,
     above: [...notes.above, ...(context.namesFiles ? fileComment(mentions) : [])],

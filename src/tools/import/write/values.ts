@@ -13,7 +13,7 @@ import { escapeControls } from '../../../base/text/terminal.js';
 import { commentsIn, subtreeOf, type Item } from '../../../formats/inventory-text/item.js';
 import { notationOf, readNotation } from '../../../ansible/ask/outline/notation.js';
 import type { Outline, OwnerOutline } from '../../../ansible/ask/outline/outline.js';
-import type { PlannedVariable } from '../plan.js';
+import type { Plan, PlannedVariable } from '../plan.js';
 import type { CommentLedger } from './comment-ledger.js';
 import { collectionField, createField, spaced, type OutputField, type Notes } from './field.js';
 
@@ -28,11 +28,12 @@ export interface ValueWriter {
   readonly anchors: Map<string, { readonly source: Source; readonly notations: readonly string[] }>;
 }
 
-/** Writes the `vars` of a group or host. If there are no variables, writes only the comments. */
+/** Writes the `vars` or `defaults` of a group or host. If there are no variables, writes only the comments. */
 export function varsFields(
   writer: ValueWriter,
   vars: readonly PlannedVariable[],
   { mentions, variables }: OwnerOutline,
+  key: Plan['groupKey'] = 'vars',
 ): OutputField[] {
   const { comments } = writer;
   const keys = mentions.filter(({ role }) => role === 'vars').map(({ item }) => item);
@@ -56,7 +57,7 @@ export function varsFields(
   const prefersInline =
     variables.length > 0 && variables.every(({ parent }) => parent?.form === 'flow');
   const notes = { above: above[0] === '' ? above.slice(1) : above, beside, below };
-  return [collectionField('vars:', children, { ...notes, prefersInline })];
+  return [collectionField(`${key}:`, children, { ...notes, prefersInline })];
 }
 
 /** Wraps comment lines in a field. Returns no field if `lines` is empty. */

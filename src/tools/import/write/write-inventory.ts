@@ -1,5 +1,6 @@
 /** Writes a plan as inventory files, preserving the order, notation and comments of the sources. */
 import { safeName, tagGroup } from '../../../inventory/model/safe-name.js';
+import { byCodePoint } from '../../../base/data/order.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import { commentsIn, type Item } from '../../../formats/inventory-text/item.js';
 import type { SourceMention, Outline } from '../../../ansible/ask/outline/outline.js';
@@ -52,6 +53,7 @@ export function writeInventory(
     formerChildren: new Map(
       plan.tags.map(({ name }) => [name, comments.take(children.get(name) ?? [])]),
     ),
+    groupKey: plan.groupKey,
     namesFiles: layout.sources.length > 1,
   };
   const { split, folders = usualFolders } = layout;
@@ -68,7 +70,7 @@ export function writeInventory(
   const inlineTags = plan.tags.filter((tag) => !pathsByTag.has(tag));
   const sections = [
     [headField(writer, layout)],
-    [settingsField(plan)],
+    settingsFields(plan),
     section(
       writer,
       'include:',
@@ -148,7 +150,7 @@ function globalVars(writer: ValueWriter, plan: Plan, { namesFiles }: TagContext)
   const outline = writer.outline.of({ kind: 'group', name: 'all' });
   return [
     ...commentFields(namesFiles && plan.vars.length > 0 ? fileComment(outline.mentions) : []),
-    ...varsFields(writer, plan.vars, outline),
+    ...varsFields(writer, plan.vars, outline, plan.groupKey),
   ];
 }
 
@@ -159,7 +161,7 @@ function hostsSection(writer: ValueWriter, entries: readonly HostEntry[]): Outpu
 }
 
 /** The settings that keep what plays see: the variables and order of groups, and unusual names. */
-function settingsField({ tags, hosts, vars }: Plan): OutputField {
+function settingsFields({ groupKey, tags, hosts, vars }: Plan): OutputField[] {
   const hostNames = new Set(hosts.map(({ name }) => name));
   const keepsGroups = tags.some(
     ({ name }) => tagGroup(name, { groupNames: 'safe' }) !== name || hostNames.has(name),
@@ -168,14 +170,25 @@ function settingsField({ tags, hosts, vars }: Plan): OutputField {
     owner.vars.some(({ name }) => safeName(name) !== name),
   );
   const kinds = [...(keepsGroups ? ['group'] : []), ...(keepsVariables ? ['variable'] : [])];
-  return createField('ansible:', {
-    above: ['# Plays see the same groups and variables as before the import.'],
-    children: [
-      wordField('group_variables:', 'true'),
-      wordField('child_order:', 'written'),
-      ...kinds.map((kind) => wordField(`${kind}_names:`, 'verbatim')),
-    ],
-  });
+  const isFull = groupKey === 'vars';
+  const children = [
+    ...(isFull ? [wordField('group_variables:', 'true')] : []),
+    ...(isFull || hasUnsortedChildren(tags) ? [wordField('child_order:', 'written')] : []),
+    ...kinds.map((kind) => wordField(`${kind}_names:`, 'verbatim')),
+  ];
+  const above = ['# Plays see the same groups and variables as before the import.'];
+  return children.length === 0 ? [] : [createField('ansible:', { above, children })];
+}
+
+/** Whether the children of a tag, or of `all`, are written in another order than that of their names. */
+function hasUnsortedChildren(tags: Plan['tags']): boolean {
+  const lastChild = new Map<string, string>();
+  for (const { name, includes } of tags.filter((tag) => tag.name !== 'ungrouped'))
+    for (const parent of includes.length === 0 ? ['all'] : includes) {
+      if (byCodePoint(lastChild.get(parent) ?? name, name) > 0) return true;
+      lastChild.set(parent, name);
+    }
+  return false;
 }
 
 /** Explains the orders that do not follow from the depth of a group. */
