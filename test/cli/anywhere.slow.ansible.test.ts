@@ -188,8 +188,8 @@ describe("Ansible's spellings", () => {
     ['INI', 'explain app_port -l web', /web1 +8080/],
     ['INI', 'show web1', /app_port/],
     ['typed', 'show web1', /"web1"/],
-    ['a folder', 'import inventory', /name: web1/],
-    ['a folder', 'import .', /name: web1/],
+    ['a folder', 'import inventory --all-variables', /name: web1/],
+    ['a folder', 'import . --all-variables', /name: web1/],
   ] as const)
     it(`\`${line}\` with ${kind} prints a command that works`, async () => {
       const root = create(kind, {

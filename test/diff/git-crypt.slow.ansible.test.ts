@@ -96,6 +96,8 @@ describe('with git-crypt,', () => {
     expect(await answer(repository, 'lint --strict', 0)).to.include('git-crypt unlock');
     expect(await answer(repository, 'tasks web1', 0)).to.include('since it is encrypted');
     expect(await answer(repository, 'diff --tasks', 0)).to.include('no differences');
-    expect(await answer(repository, 'import', 1)).to.include('encrypted with git-crypt');
+    expect(await answer(repository, 'import --all-variables', 1)).to.include(
+      'encrypted with git-crypt',
+    );
   });
 });

@@ -30,7 +30,14 @@ describe('an imported project with group_by', () => {
     this.timeout(120_000);
     const repository = testRepository({ ...sources, ...naming('hosts.ini'), 'site.yml': playbook });
     const system = server.realSystemIn(repository.root);
-    const imported = await importIn(system, '-i', 'hosts.ini', '-o', 'inventory.yaml');
+    const imported = await importIn(
+      system,
+      '--all-variables',
+      '-i',
+      'hosts.ini',
+      '-o',
+      'inventory.yaml',
+    );
     expect(imported.stdout, imported.stderr).to.include('verified');
     expect(imported.stdout).to.match(/until they are removed.*heat_wood\.yml/);
     repository.git('rm', '--quiet', ...Object.keys(sources));

@@ -61,6 +61,7 @@ function checkIncludeOrders(
     const isCycle =
       includedTag === tag || (group !== undefined && groups.get(include.name) === group);
     if (includedTag === undefined || isCycle) continue;
+    if (isUnranked(tag, includedTag)) continue;
     if (tag.orderKnown && includedTag.orderKnown && includedTag.order >= tag.order) {
       diagnostics.push(
         diagnostic(
@@ -76,6 +77,13 @@ function checkIncludeOrders(
     }
   }
   return diagnostics;
+}
+
+/** Two tags need no order as long as one of them has nothing that an order ranks, such as only hosts and `defaults`. */
+function isUnranked(...tags: readonly Tag[]): boolean {
+  const isBare = ({ vars, transportLayer, services }: Tag): boolean =>
+    vars === undefined && transportLayer === undefined && services.length === 0;
+  return tags.every(({ order }) => order === 0) && tags.some(isBare);
 }
 
 function checkServices(tag: Tag, services: Inventory['services']): Diagnostic[] {

@@ -111,10 +111,14 @@ describe('the limits for ordinary inventories', () => {
       /^in\/a.yml:5:9/,
     ],
   ] as const)
-    for (const command of ['hosts', 'import'])
+    for (const command of ['hosts', 'import --all-variables'])
       it(`stop ${command} with ${expected}`, async () => {
         const system = oldest.systemIn(createProject(files));
-        const { exitCode, stderr } = await runCommandLine(system, [command, '-i', 'in']);
+        const { exitCode, stderr } = await runCommandLine(system, [
+          ...command.split(' '),
+          '-i',
+          'in',
+        ]);
         expect(stderr).to.match(expected);
         expect(exitCode).to.equal(1);
       });

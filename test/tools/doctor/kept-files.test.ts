@@ -154,12 +154,52 @@ describe('doctor, for a typed inventory in the folder of its sources,', () => {
     ]);
   });
 
-  it('names a disabled host that comes back, and keeps a plugin in the setting', async () => {
+  it('names a disabled host that comes back, and keeps the other sources in the setting', async () => {
     const plugin = { 'inv/cloud.aws_ec2.yml': 'plugin: amazon.aws.aws_ec2\n' };
     expect((await project('inv', '{name: w1, disabled: true}, {name: "n[1:5]"}', plugin)).join())
       .to.include('the disabled `w1` comes back')
-      .and.include('name `inv/inventory.yaml` and `inv/cloud.aws_ec2.yml` instead');
+      .and.include(
+        'name `inv/cloud.aws_ec2.yml`, then `inv/db.ini`, then `inv/inventory.yaml` instead',
+      );
   });
+
+  const script = '#!/bin/sh\necho {}\n';
+  for (const [title, setting, name, advice] of [
+    [
+      'after a script',
+      'inv',
+      'inv/cmdb.sh',
+      /name `inv.cmdb.sh`, then `inv.inventory.yaml` instead of the folder[^;]*$/,
+    ],
+    [
+      'before a script',
+      'inv',
+      'inv/zone.sh',
+      /name `inv.inventory.yaml`, then `inv.zone.sh` instead of the folder/,
+    ],
+    [
+      'before a script that its name sorts after',
+      'inv',
+      'inv/extra.sh',
+      /name `inv.inventory.yaml`, then `inv.extra.sh` .* sorts on the other side of `inv.extra.sh`; check the values that `inv.extra.sh` sets/,
+    ],
+    [
+      'in a list',
+      'inv/db.ini,a.sh,inv/inventory.yaml',
+      'a.sh',
+      /name `inv.inventory.yaml`, then `a.sh` instead of the present sources/,
+    ],
+    [
+      'in a list without it',
+      'a.sh,inv/web.ini,inv/db.ini',
+      'a.sh',
+      /set `inventory = a.sh,inv.inventory.yaml`/,
+    ],
+  ] as const)
+    it(`gives it the place of the old sources ${title}`, async () => {
+      const hosts = '{name: w1}, {name: d1, disabled: true}';
+      expect((await project(setting, hosts, { [name]: script })).join()).to.match(advice);
+    });
 
   it('is content once the setting names the file', async () => {
     expect(await project('inv/inventory.yaml', '{name: w1}, {name: d1}')).to.deep.equal([]);

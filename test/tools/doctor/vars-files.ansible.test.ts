@@ -312,10 +312,14 @@ describe('doctor, after an import,', () => {
     }
     const PATH = [ansible.programs, ansible.environment.PATH ?? ''].join(delimiter);
     const env = { ...ansible.environment, PATH };
-    const imported = await run(tool, ['import', '-i', 'hosts', '-o', 'inventory.yaml'], {
-      cwd: folder,
-      env,
-    });
+    const imported = await run(
+      tool,
+      ['import', '--all-variables', '-i', 'hosts', '-o', 'inventory.yaml'],
+      {
+        cwd: folder,
+        env,
+      },
+    );
     expect(imported.code, imported.stderr).to.equal(0);
     const findings = (await findingsIn(folder)).filter(({ subject }) => subject.endsWith('-vars'));
     expect(findings.map(({ level, message }) => `${level} ${message}`)).to.deep.equal([

@@ -237,7 +237,9 @@ hosts: [{name: a, tags: [web]}, {name: b, tags: [web, big]}, {name: c, tags: [we
       'old/group_vars/data.yml': 'app: {workers: 1, debug: no}\n',
     });
     const system = server.systemIn(cwd);
-    expect(await importIn(system, '-i', 'old/hosts', '-o', 'inventory.yaml')).to.include({
+    expect(
+      await importIn(system, '--all-variables', '-i', 'old/hosts', '-o', 'inventory.yaml'),
+    ).to.include({
       exitCode: 0,
     });
     expect(await ejectIn(system)).to.include({ exitCode: 0 });

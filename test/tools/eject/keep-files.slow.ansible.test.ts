@@ -254,7 +254,7 @@ hosts: [{name: a, tags: [web], vars: {port: 1}}, {name: b, tags: [eu]}]`;
         'all/fleet/inventory.yaml': webPort,
         'all/group_vars/eu.yml': 'port: 80\n',
       });
-      const args = ['eject', 'all/fleet', '--keep-files', '-o', 'all/fleet/hosts.yml'];
+      const args = ['eject', 'all/fleet', '-o', 'all/fleet/hosts.yml'];
       const { stderr } = await runCommandLine(server.realSystemIn(cwd), args, tool);
       expect(readTree(cwd)['all/fleet/hosts.yml'], stderr).to.include(pinnedOnB);
     });

@@ -29,6 +29,7 @@ describe('import with encrypted files', () => {
       for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
       const { exitCode, stderr } = await importIn(
         server.systemIn(folder),
+        '--all-variables',
         '-i',
         'hosts',
         '--vault-id',

@@ -16,6 +16,7 @@ import { expect } from 'chai';
 import { overlay } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder, tool } from '../../support/ansible.js';
 import type { CommandOutput } from '../../support/command-line.js';
+import { readTree } from '../../support/eject.js';
 import { fixtureFolder } from '../../support/golden.js';
 import { copyOfSources, importIn, importServers } from '../../support/import.js';
 import { startOnTerminal } from '../../support/terminal.js';
@@ -25,7 +26,7 @@ if (ansible === undefined) throw new Error('no Ansible');
 const [server] = await importServers(1);
 
 function runImport(folder: string, ...args: readonly string[]): Promise<CommandOutput> {
-  return importIn(server.systemIn(folder), ...args);
+  return importIn(server.systemIn(folder), '--all-variables', ...args);
 }
 
 function textOf(...path: readonly string[]): string {
@@ -140,7 +141,7 @@ describe('the import command', () => {
       await ansible.run('ansible-vault', ['encrypt', '--vault-id', 'prod@password', file], {
         cwd: folder,
       });
-      return await runImport(folder, ...(commands[2] ?? '').split(' ').slice(1));
+      return await importIn(server.systemIn(folder), ...(commands[2] ?? '').split(' ').slice(1));
     };
     expect(await checkWith('hunter2')).to.deep.equal({
       exitCode: 0,
@@ -190,7 +191,7 @@ describe('the import command', () => {
 
   it('reads a vault password from a pipe', () => {
     const cwd = copyOfSources('vault-other-types');
-    const script = `cat password | "$0" import -i hosts --allow-decrypted --vault-password-file /dev/stdin`;
+    const script = `cat password | "$0" import --all-variables -i hosts --allow-decrypted --vault-password-file /dev/stdin`;
     const { env } = server.realSystemIn(cwd);
     const { status, stdout, stderr } = spawnSync('sh', ['-c', script, tool], {
       cwd,
@@ -207,7 +208,8 @@ describe('the import command', () => {
     const env = Object.fromEntries(
       variables.flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])),
     );
-    const args = 'import -i hosts -o new.yaml --allow-decrypted --ask-vault-pass'.split(' ');
+    const args =
+      'import --all-variables -i hosts -o new.yaml --allow-decrypted --ask-vault-pass'.split(' ');
     const terminal = startOnTerminal(tool, args, { cwd, env });
     await terminal.waitFor(/Vault password: /);
     terminal.press('correct horse\n');
@@ -242,7 +244,7 @@ describe('the import command', () => {
       },
     });
     for (let run = 1; run <= 10; run++) {
-      const { stdout } = await importIn(counting, '-i', 'inventory.yml');
+      const { stdout } = await importIn(counting, '--all-variables', '-i', 'inventory.yml');
       expect(stdout).to.equal(textOf(fixtureFolder('import', 'sample-fabric'), 'inventory.yaml'));
       expect(programs).to.have.length(run);
     }
@@ -261,6 +263,26 @@ describe('the import command', () => {
     expect([exitCode, stdout, existsSync(join(folder, 'new.yaml'))]).to.deep.equal([1, '', false]);
     expect(stderr).to.include('[import/ansible-failed]').and.to.include('nothing written');
   });
+
+  for (const failing of ['tags/web.yaml', 'new.yaml'])
+    it(`leaves every file as it was if the disk is full at ${failing}`, async () => {
+      const folder = sources();
+      const listAll = (): unknown => [readdirSync(folder).sort(), readTree(folder)];
+      const before = listAll();
+      const real = server.systemIn(folder);
+      const system = overlay(real, {
+        createFile: (path, ...rest) =>
+          path === join(folder, failing)
+            ? { failure: 'io-error', detail: 'the disk is full' }
+            : real.createFile(path, ...rest),
+      });
+      const { exitCode, stderr } = await importIn(
+        system,
+        ...'-i hosts -o new.yaml --split'.split(' '),
+      );
+      expect(stderr).to.include('the disk is full');
+      expect([exitCode, listAll()]).to.deep.equal([1, before]);
+    });
 
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     it(`leaves nothing behind if ${signal} ends it`, async function () {

@@ -1,5 +1,5 @@
 /**
- * Runs `import` against the newest Ansible, and with `ALL_CORES=1` the oldest too. Every inventory in `fixtures/import` is
+ * Runs `import --all-variables` against the newest Ansible, and with `ALL_CORES=1` the oldest too. Every inventory in `fixtures/import` is
  * either converted and verified, or rejected with the expected message.
  * `args.json` contains the arguments if they are not `-i hosts`. `programs.txt` contains `real` if
  * the fixture needs its own Ansible configuration, or `none` to run without Ansible. If the cores
@@ -53,6 +53,7 @@ async function importCase(name: string, server: AnsibleServer): Promise<Imported
   const folder = copyOfSources(name);
   const { exitCode, stdout, stderr } = await importIn(
     systemOf(name, server, folder),
+    '--all-variables',
     ...argumentsOf(name),
   );
   const maskFolder = (text: string): string => text.replaceAll(folder, '{here}');

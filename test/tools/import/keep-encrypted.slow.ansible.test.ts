@@ -15,8 +15,9 @@ const project = {
   key: 'password',
   [vault]: seal('token: zqv\npin: 7\n'),
 };
-const copy = '-i hosts -o inventory.yaml --vault-id key';
-const keep = `${copy} --keep-encrypted`;
+const plain = '-i hosts -o inventory.yaml --vault-id key';
+const copy = `${plain} --all-variables`;
+const keep = `${plain} --keep-encrypted`;
 const merging = {
   'ansible.cfg': '[defaults]\nhash_behaviour = merge\n',
   [vault]: seal('db: {token: zqv}\n'),

@@ -1,14 +1,15 @@
-/** The small projects that `import --keep-files` converts, and those that it refuses. Their files never show `zqv`. */
+/** The small projects that `import` converts with their variables files kept, and those that it refuses. Their files never show `zqv`. */
 import { vaultText } from '../../support/vault.js';
 
 export const seal = (text: string): string => vaultText(text, 'password');
 export const hosts = '[web]\nw1\nw2\n[eu]\nw1\n';
 export const inline = `${hosts}[web:vars]\nport=8080\n`;
 export const project = { hosts, key: 'password', 'group_vars/web.yml': 'kept: zqv\n' };
-export const keep = '--keep-files -i hosts -o inventory.yaml';
+export const keep = '-i hosts -o inventory.yaml';
+const defaults = 'defaults:\n      port: 8080';
 const withKey = `${keep} --vault-id key`;
 const merging = { 'ansible.cfg': '[defaults]\nhash_behaviour = merge\n' };
-const playWith = (task: string, on = 'all'): string => `- {hosts: ${on}, tasks: [${task}]}\n`;
+const playWith = (task: string): string => `- {hosts: all, tasks: [${task}]}\n`;
 
 export interface Row {
   readonly files?: Record<string, string>;
@@ -23,7 +24,11 @@ export interface Row {
 export const accepted: Record<string, Row> = {
   'files with dates and numbers as keys': {
     files: { 'host_vars/w1.yml': 'since: 2020-01-02\nvlans: {10: zqv}\n' },
-    says: ['verified', 'loads them as before: 2 files', 'import --check -i hosts --keep-files'],
+    says: [
+      'verified',
+      'still needed, because their values were not copied: 2 files',
+      'import --check -i hosts -o',
+    ],
   },
   'a priority, with its comment': {
     files: {
@@ -38,37 +43,63 @@ export const accepted: Record<string, Row> = {
     says: ['verified'],
     lacks: 'priority',
   },
-  'an inline value that no file sets': {
+  'with the flag --keep-files': {
     files: { hosts: inline },
-    says: ['verified'],
-    has: '8080',
+    line: `${keep} --keep-files`,
+    says: ['verified', '--check -i hosts --keep-files'],
+    has: defaults,
   },
   'an inline value that loses on every host': {
-    files: { hosts: inline, 'group_vars/all.yml': '\nport: 80\n' },
-    says: [
-      'hosts:7:1: warning: `port` of group `web` is omitted',
-      '`group_vars/all.yml:2:1`',
-      'not imported: 1 value',
-    ],
-    lacks: '8080',
+    files: { hosts: inline, 'group_vars/all.yml': 'port: 80\n' },
+    says: ['verified'],
+    has: defaults,
   },
-  'an inline value that loses to a file on one host, and to a host on the other': {
-    files: { hosts: inline, 'group_vars/eu.yml': 'port: 80\n', 'host_vars/w2.yml': 'port: 1\n' },
-    says: ['is omitted', 'puts into group `web` gets another value of `port`'],
-    lacks: '8080',
+  'an inline value that loses on some hosts': {
+    files: { hosts: inline, 'group_vars/eu.yml': 'port: 80\n' },
+    says: ['verified'],
+    has: defaults,
   },
-  'an inline value that a new host would lose': {
-    files: { hosts: 'w1 port=1\n[all:vars]\nport=8080\n', 'group_vars/all.yml': 'port: 80\n' },
-    says: ['is omitted'],
-    lacks: '8080',
-  },
-  'the inline value of a group without hosts': {
+  'an inline value that loses in one folder of playbooks': {
     files: {
-      hosts: `${hosts}[later]\n[later:vars]\nport=8080\n`,
-      'group_vars/all.yml': 'port: 80\n',
+      hosts: inline,
+      'plays/group_vars/all.yml': 'port: 80\n',
+      'plays/site.yml': playWith(''),
     },
     says: ['verified'],
-    has: '8080',
+    has: defaults,
+  },
+  'rival inline values, without an order or a needless option': {
+    files: { hosts: '[eu]\nw1\n[web]\nw1\n[eu:vars]\nport=1\n[web:vars]\nport=8080\n' },
+    says: ['verified'],
+    has: 'plugin: inventory-script\n\ntags:',
+    lacks: 'order',
+  },
+  'children that are not sorted': {
+    files: { hosts: `${hosts}[site:children]\nweb\neu\n` },
+    says: ['verified'],
+    has: 'ansible:\n  child_order: written\n\n',
+  },
+  'the inline values of all and ungrouped': {
+    files: { hosts: `lone\n${hosts}[all:vars]\nport=1\n[ungrouped:vars]\n# alone\nport=8080\n` },
+    says: ['verified'],
+    has: '  ungrouped:\n    defaults:\n      # alone\n      port: 8080',
+  },
+  'an older alias of a group, which beats the user of a host': {
+    files: { hosts: 'w1 ansible_connection=ssh ansible_user=a\n[all:vars]\nansible_ssh_user=b\n' },
+    says: ['verified'],
+    lacks: 'transport',
+  },
+  'a connection that a file overrides': {
+    files: {
+      hosts: '[web]\nw1 ansible_host=192.0.2.1\n[all:vars]\nansible_connection=ssh\n',
+      'group_vars/web.yml': 'ansible_connection: winrm\n',
+    },
+    says: ['verified'],
+    lacks: 'transport',
+  },
+  'a map of a host that replaces that of its group': {
+    files: { hosts: `[web]\nw1 db='{"b": 1}'\n[web:vars]\ndb={"a": 1}\n` },
+    says: ['verified'],
   },
   'the value of a host between two files': {
     files: {
@@ -90,16 +121,16 @@ export const accepted: Record<string, Row> = {
     },
     says: ['not compared, for lack of a password'],
   },
-  'a vault of other hosts than those with inline values': {
-    files: { hosts: `${inline}[db]\nd1\n`, 'group_vars/db.yml': seal('port: zqv\n') },
-    says: ['not compared, for lack of a password'],
-    has: '8080',
+  'an inline value beside a vault without its password': {
+    files: { hosts: inline, 'group_vars/eu.yml': seal('port: zqv\n') },
+    says: ['verified', 'not compared, for lack of a password'],
+    has: defaults,
   },
-  'an inline value that loses to a vault': {
+  'a vault with its password': {
     files: { hosts: inline, 'group_vars/all.yml': seal('port: zqv\n') },
     line: withKey,
-    says: ['is omitted', 'group_vars/all.yml:1:1'],
-    lacks: '8080',
+    says: ['verified', 'still needed'],
+    has: defaults,
   },
   'an encrypted source': {
     files: { hosts: seal('w1 token=zqv\n') },
@@ -107,31 +138,23 @@ export const accepted: Record<string, Row> = {
     says: ['inline vault text'],
     has: '!vault',
   },
-  'maps that Ansible merges without a common key': {
+  'maps that Ansible merges': {
     files: {
       ...merging,
-      hosts: `${hosts}[web:vars]\ndb={"a": 8080}\n`,
+      hosts: `${hosts}[web:vars]\ndb={"a": 8080, "b": 2}\n`,
       'group_vars/eu.yml': 'db: {b: 1}\n',
     },
     says: ['verified'],
     has: '8080',
   },
-  'a group_by on other hosts': {
-    files: {
-      hosts: `${inline}[db]\nd1\n`,
-      'group_vars/big.yml': 'port: 80\n',
-      'site.yml': playWith('group_by: {key: big}', 'db'),
-    },
-    says: ['verified'],
-    has: '8080',
-  },
-  'an add_host that gives a listed host the value of a file': {
+  'an inline value that loses after group_by': {
     files: {
       hosts: inline,
-      'group_vars/big.yml': 'port: 80\n',
-      'site.yml': playWith('add_host: {name: w1, groups: big}'),
+      'group_vars/os_Debian.yml': 'port: 80\n',
+      'site.yml': playWith('group_by: {key: "os_{{ ansible_distribution }}"}'),
     },
-    says: ['plays may differ', 'if the `add_host` at `site.yml:1:24` puts `w1` into `big`'],
+    says: ['verified'],
+    has: defaults,
   },
   'a kept file that reads inventory_file': {
     files: { 'group_vars/eu.yml': 'list: "{{ inventory_file }}"\n', 'site.yml': playWith('') },
@@ -140,71 +163,7 @@ export const accepted: Record<string, Row> = {
 };
 
 export const refused: Record<string, Row> = {
-  'an inline value that loses on some hosts': {
-    files: { hosts: inline, 'group_vars/eu.yml': '\nport: 80\n' },
-    says: [
-      'hosts:7:1: error: `port` of group `web` loses to `group_vars/eu.yml:2:1` on `w1`, but wins on `w2`',
-      'move it to the `group_vars` of `web`',
-      'so that `eu` still wins, also set `ansible_group_priority=2` for it',
-    ],
-  },
-  'the same with equal values': {
-    files: { hosts: inline, 'group_vars/eu.yml': 'port: 8080\n' },
-    says: ['[import/inline-conflict]'],
-  },
-  'the same with a vault': {
-    files: { hosts: inline, 'group_vars/eu.yml': seal('port: zqv\n') },
-    line: withKey,
-    says: ['loses to `group_vars/eu.yml:1:1`'],
-  },
-  'an inline value that loses in one folder of playbooks': {
-    files: {
-      hosts: inline,
-      'plays/group_vars/all.yml': 'port: 80\n',
-      'plays/site.yml': playWith(''),
-    },
-    says: [
-      'loses to `plays/group_vars/all.yml:1:1`',
-      'it may then override the value of `all`',
-      'but wins for commands and plays in `.`, where Ansible does not load that file',
-    ],
-  },
-  'a merged map that loses one key': {
-    files: {
-      ...merging,
-      hosts: `${hosts}[web:vars]\ndb={"a": 1, "b": 1}\n`,
-      'group_vars/all.yml': 'db: {b: 2}\n',
-    },
-    says: ['with some of its keys'],
-  },
-  'an inline value that loses after group_by': {
-    files: {
-      hosts: inline,
-      'group_vars/os_Debian.yml': 'port: 80\n',
-      'site.yml': playWith('group_by: {key: "os_{{ ansible_distribution }}"}'),
-    },
-    says: ['loses to `group_vars/os_Debian.yml:1:1` if the `group_by` at `site.yml:1:24`'],
-  },
-  'the same through the parent of the joined group': {
-    files: {
-      hosts: `${inline}[big]\n[sized:children]\nbig\n`,
-      'group_vars/sized.yml': 'port: 80\n',
-      'site.yml': playWith('group_by: {key: big}'),
-    },
-    says: ['loses to `group_vars/sized.yml:1:1`'],
-  },
-  'an inline value beside a vault without its password': {
-    files: { hosts: inline, 'group_vars/eu.yml': seal('token: zqv\n') },
-    says: ['`group_vars/eu.yml` cannot be decrypted, and may override `port` of group `web`'],
-  },
-  'the same if group_by reaches the vault': {
-    files: {
-      hosts: inline,
-      'group_vars/big.yml': seal('token: zqv\n'),
-      'site.yml': playWith('group_by: {key: big}'),
-    },
-    says: ['`group_vars/big.yml` cannot be decrypted'],
-  },
+  'standard output': { line: '-i hosts', says: ['`-o inventory.yaml`', '`--all-variables`'] },
   'a wrong password': {
     files: { key: 'wrong', 'group_vars/eu.yml': seal('token: zqv\n') },
     line: withKey,
@@ -215,7 +174,7 @@ export const refused: Record<string, Row> = {
     says: [
       'would no longer load `group_vars`',
       '[import/wrong-folder]',
-      'write it to `inventory.yaml`',
+      'write it to `inventory.yaml`; or pass `--all-variables`',
     ],
   },
   'a folder in which Ansible would find more files': {
@@ -231,11 +190,11 @@ export const refused: Record<string, Row> = {
   'a script, without running it': {
     files: { 'cloud.sh*': '#!/bin/sh\ntouch ran; echo {}\n' },
     line: `${keep} -i cloud.sh`,
-    says: ['`cloud.sh` is a script', 'only the static files, with `-i hosts`'],
+    says: ['`cloud.sh` is a script', 'only the static files, with `-i hosts`', '`--all-variables`'],
   },
   'a plugin in a folder': {
     files: { 'lists/hosts': hosts, 'lists/more.yml': 'plugin: constructed\n' },
-    line: '--keep-files -i lists -o lists/inventory.yaml',
+    line: '-i lists -o lists/inventory.yaml',
     says: ['`lists/more.yml` is a script or needs a plugin', '`-i lists/hosts`'],
   },
   'a broken variables file': {

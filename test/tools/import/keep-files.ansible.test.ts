@@ -1,11 +1,11 @@
-/** `import --keep-files`: what it writes, what it refuses, and that it leaves every other file alone. */
+/** `import` in a project with variables files: what it writes, what it refuses, and that it leaves every other file alone. */
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { exampleVersions } from '../../support/ansible.js';
 import { readTree } from '../../support/eject.js';
 import { useImport } from '../../support/import.js';
-import { writeFolder } from '../../support/plugin.js';
+import { runIn, writeFolder } from '../../support/plugin.js';
 import { writeFiles } from '../../support/repository.js';
 import {
   accepted,
@@ -19,7 +19,7 @@ import {
 } from './keep-files-rows.js';
 
 for (const ansible of await exampleVersions())
-  describe(`import --keep-files with ${ansible.label}`, function () {
+  describe(`import beside variables files with ${ansible.label}`, function () {
     this.timeout(60_000);
     const run = useImport(ansible);
 
@@ -34,6 +34,7 @@ for (const ansible of await exampleVersions())
       const after = readTree(cwd);
       const { 'inventory.yaml': written = '', ...others } = after;
       expect(code === 0 ? others : after).to.deep.equal(before);
+      if (code === 0) expect((await runIn(cwd, 'validate inventory.yaml')).stderr).to.equal('');
       return written;
     }
 
@@ -52,8 +53,9 @@ for (const ansible of await exampleVersions())
 
     for (const [line, text] of [
       ['--keep-files -i hosts', 'requires --output'],
-      [`${keep} --json hosts`, 'only static files'],
-      [`${keep} --rename-variables`, 'cannot rename'],
+      [`${keep} --keep-files --json hosts`, 'only static files'],
+      [`${keep} --keep-files --rename-variables`, 'cannot rename'],
+      [`${keep} --keep-files --all-variables`, 'exclude each other'],
     ] as const)
       it(`explains the misuse ${line}`, async () => {
         await convert({ line, says: [text] }, 2);
@@ -61,13 +63,74 @@ for (const ansible of await exampleVersions())
 
     it('writes into a folder of sources, and checks that folder without its own output', async () => {
       const cwd = writeFolder({ 'lists/hosts': inline, 'lists/group_vars/all.yml': 'port: 80\n' });
-      const { stdout } = await run(cwd, '--keep-files --split -i lists -o lists/inventory.yaml');
+      const { stdout } = await run(cwd, '--split -i lists -o lists/inventory.yaml');
       expect(stdout).to.include('name `lists/inventory.yaml` instead of the folder');
       const [check = ''] = /--check .*/.exec(stdout) ?? [];
       writeFiles(cwd, { 'lists/group_vars/web.yml': 'later: 1\n' });
       expect(await run(cwd, check)).to.include({ exitCode: 0 });
       writeFiles(cwd, { 'lists/hosts': inline.replace('w2\n', '') });
       expect((await run(cwd, check)).stderr).to.include('host `w2`: only in the inventory');
+    });
+
+    it('copies the files for a flag that needs it, and a check must then say so', async () => {
+      const cwd = writeFolder(project);
+      expect((await run(cwd, `${keep} --drop-losing`)).stdout).to.include(
+        '--check -i hosts --all-variables',
+      );
+      expect(readTree(cwd)['inventory.yaml']).to.include('kept: zqv');
+      expect((await run(cwd, `--check ${keep}`)).stderr).to.include(
+        'pass `--all-variables` here too',
+      );
+    });
+
+    it('keeps the files beside playbooks, and writes `vars` only if there are none', async () => {
+      const cwd = writeFolder({ hosts: inline, 'plays/site.yml': '- hosts: all\n' });
+      const { stdout, stderr } = await run(cwd, '-i hosts');
+      expect(stdout).to.include('vars:\n      port: 8080');
+      expect(stderr).to.include('move it to `defaults`');
+      writeFiles(cwd, { 'plays/group_vars/all.yml': 'port: 80\n' });
+      expect((await run(cwd, keep)).stdout).to.include('still needed');
+    });
+
+    it('folds the warning that Ansible gives for each source', async () => {
+      const cwd = writeFolder({ ...project, a: '[a-1]\n', b: '[b-1]\n' });
+      const { stderr } = await run(cwd, `${keep} -i a -i b`);
+      expect(stderr.match(/Invalid characters/g)).to.have.length(1);
+    });
+
+    /** The value of `port` that Ansible gives a host. */
+    async function ask(cwd: string, sources: string, host: string): Promise<string> {
+      const args = [...sources.split(' '), host, '-m', 'debug', '-a', 'var=port'];
+      const { code, stdout, stderr } = await ansible.run('ansible', args, { cwd });
+      expect(code, stderr).to.equal(0);
+      return /"port": (\d+)/.exec(stdout)?.[1] ?? stdout;
+    }
+
+    it('lets a later edit of a vault reach the hosts', async () => {
+      const cwd = writeFolder({ ...project, 'group_vars/all.yml': seal('port: 1\n') });
+      expect(await run(cwd, `${keep} --vault-id key`)).to.include({ exitCode: 0 });
+      writeFiles(cwd, { 'group_vars/all.yml': seal('port: 2\n') });
+      expect(await ask(cwd, '-i inventory.yaml --vault-id key', 'w1')).to.equal('2');
+    });
+
+    it('lets a file override an inline value on a host that another source puts into its group', async () => {
+      const cwd = writeFolder({
+        hosts: inline,
+        more: '[big]\nw1\n',
+        'group_vars/big.yml': 'port: 1\n',
+      });
+      expect(await run(cwd, keep)).to.include({ exitCode: 0 });
+      expect(await ask(cwd, '-i inventory.yaml -i more', 'w1')).to.equal('1');
+    });
+
+    it('keeps an inline value that only the hosts of another source get', async () => {
+      const cwd = writeFolder({
+        hosts: `${hosts}[all:vars]\nport=2\n`,
+        more: 'vm\n',
+        'group_vars/web.yml': 'port: 1\n',
+      });
+      expect(await run(cwd, keep)).to.include({ exitCode: 0 });
+      expect(await ask(cwd, '-i more -i inventory.yaml', 'vm')).to.equal('2');
     });
 
     it('lets --check find a priority that ranks the files differently', async () => {
@@ -93,7 +156,7 @@ for (const ansible of await exampleVersions())
       });
     });
 
-    it('is mentioned by a full import of many files, which also says what it copies', async () => {
+    it('says what a full import copies', async () => {
       const licence = '# Free to use.\n\n';
       const cwd = writeFolder({
         hosts,
@@ -103,13 +166,12 @@ for (const ansible of await exampleVersions())
         'group_vars/eu/b.yml': 'b: 1\n',
         'host_vars/w1.yml': 'c: 1\n',
       });
-      const full = '-i hosts -o inventory.yaml';
+      const full = '--all-variables -i hosts -o inventory.yaml';
       expect((await run(cwd, full.replace('inventory', 'few'))).stdout)
         .to.include('verified')
-        .and.not.match(/--keep-files|links/);
+        .and.not.match(/links/);
       symlinkSync('w1.yml', join(cwd, 'host_vars/w2.yml'));
       const { stdout } = await run(cwd, full);
-      expect(stdout.match(/--keep-files/g)).to.have.length(1);
       expect(stdout)
         .to.include('`host_vars/w1.yml` was shared through links, and its values now stand 2 times')
         .and.include('`group_vars/all.yml` starts 3 files')

@@ -1,11 +1,9 @@
 /**
- * The law of `--keep-files`. A generated project has nested groups, priorities, inline values, and variables files
- * beside the inventory and the playbooks. It is imported and ejected again. No file changes, and real Ansible gives
- * each host the same variables and groups through the script, the plugin and the ejected file.
+ * The law of an import that keeps the variables files. A generated project has nested groups, priorities, inline values,
+ * variables files beside the inventory and the playbooks, and a second source. It is imported and ejected again. No
+ * file changes, and real plays see the same variables and groups, also after `group_by` and `add_host`.
  *
- * Each value names the place that sets it. Ansible's answer for the sources thus shows whether the import must
- * refuse: only if an inline group value wins somewhere, and `group_vars` set its name for a host of that group.
- * `IMPORT_RUNS` sets the number of projects.
+ * Each value names the place that sets it, so the same definition must win. `IMPORT_RUNS` sets the number of projects.
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -22,21 +20,24 @@ const runs = Number(process.env.IMPORT_RUNS ?? 3);
 
 const hosts = ['h1', 'h2', 'h3', 'lone'];
 const groups = ['aa', 'bb', 'cc', 'dd'];
-/** Ansible starts in `.`, which has no variables of its own. */
-const playbookFolders = ['.', 'play'];
+const names = ['text', 'map', 'rare'];
 
-/** Most names stand only inline or only in files, so that most projects can be converted. */
-const namesFrom = (usual: readonly string[]) =>
-  fc
-    .tuple(fc.subarray([...usual]), fc.nat(5))
-    .map(([names, draw]) => (draw === 1 ? [...names, 'both'] : names));
-const inlineNames = namesFrom(['i', 'imap']);
-const fileNames = namesFrom(['f', 'fmap']);
-const hostNames = fc.subarray(['i', 'f', 'imap', 'both'], { maxLength: 2 });
-const ownerOfFiles = { inline: inlineNames, file: fileNames, playFile: fileNames };
+const someNames = fc.subarray(names);
+const fewNames = fc.subarray(names, { maxLength: 1 });
+const ownerOfFiles = { inline: someNames, file: fewNames, playFile: fewNames };
+const someGroup = fc.constantFrom(...groups, 'joined');
 const projects = fc.record({
   isIni: fc.boolean(),
   all: fc.record(ownerOfFiles),
+  ungrouped: someNames,
+  joined: someNames,
+  joins: fc.record({ host: fc.constantFrom(...hosts), group: someGroup }),
+  second: fc.record({
+    isFirst: fc.boolean(),
+    host: fc.constantFrom(...hosts),
+    group: someGroup,
+    inline: fewNames,
+  }),
   groups: fc.array(
     fc.record({
       ...ownerOfFiles,
@@ -46,7 +47,7 @@ const projects = fc.record({
     }),
     { minLength: groups.length, maxLength: groups.length },
   ),
-  hosts: fc.array(fc.record({ inline: hostNames, file: hostNames }), {
+  hosts: fc.array(fc.record({ inline: fewNames, file: fewNames }), {
     minLength: hosts.length,
     maxLength: hosts.length,
   }),
@@ -54,50 +55,42 @@ const projects = fc.record({
 
 type Project = typeof projects extends fc.Arbitrary<infer T> ? T : never;
 
-interface Listing {
-  readonly hostvars: Record<string, Record<string, unknown>>;
-  readonly groups: Record<string, { hosts: string[]; children: string[] }>;
-}
-
-it('import and eject with --keep-files change nothing that Ansible sees', async function () {
-  this.timeout(120_000 * runs);
+it('a plain import, and eject after it, change nothing that a play sees', async function () {
+  this.timeout(180_000 * runs);
   let count = 0;
   const check = async (project: Project): Promise<void> => {
-    // The cores take turns.
+    // The cores take turns in converting.
     const index = count++ % servers.length;
-    const [server, ansible] = [servers[index], ansibles[index]];
-    if (server === undefined || ansible === undefined) throw new Error('no Ansible');
+    const server = servers[index] ?? servers[0];
     const cwd = writeFolder(filesOf(project));
     const files = readTree(cwd);
     const source = project.isIni ? 'inv/hosts' : 'inv/hosts.yml';
-    const list = (path: string, env = {}) =>
-      Promise.all(playbookFolders.map((folder) => listIn(ansible, cwd, [path, folder], env)));
     const run = (line: string) => runCommandLine(server.systemIn(cwd), line.split(' '), tool);
-    const before = await list(source);
-    const imported = await run(`import --keep-files -i ${source} -o inv/inventory.yaml`);
-    if (mustRefuse(project, before)) {
-      expect(imported.stderr).to.include('import/inline-conflict');
-      expect(readTree(cwd)).to.deep.equal(files);
-      return;
-    }
-    expect(imported.exitCode, imported.stderr).to.equal(0);
-    const ejected = await run('eject inv/inventory.yaml --keep-files --output inv/left.yml');
+    const imported = await run(`import -i ${source} -o inv/inventory.yaml`);
+    expect(imported.stdout, imported.stderr).to.include('still needed');
+    const ejected = await run('eject inv/inventory.yaml --output inv/left.yml');
     expect(ejected.exitCode, ejected.stderr).to.equal(0);
     const plugin = { ...withCollection, ANSIBLE_INVENTORY_ENABLED: enabledPlugins[0] };
-    expect(await list('inv/inventory.yaml'), 'script').to.deep.equal(before);
-    expect(await list('inv/inventory.yaml', plugin), 'plugin').to.deep.equal(before);
-    expect(await list('inv/left.yml'), 'ejected').to.deep.equal(before);
+    for (const ansible of ansibles) {
+      const play = (path: string, env = {}) =>
+        playIn(ansible, cwd, project.second.isFirst ? ['inv/more', path] : [path, 'inv/more'], env);
+      const before = await play(source);
+      expect(await play('inv/inventory.yaml'), `script, ${ansible.label}`).to.deep.equal(before);
+      if (ansible !== ansibles[index]) continue;
+      expect(await play('inv/inventory.yaml', plugin), 'plugin').to.deep.equal(before);
+      expect(await play('inv/left.yml'), 'ejected').to.deep.equal(before);
+    }
     expect(readTree(cwd)).to.include(files);
   };
   await fc.assert(fc.asyncProperty(projects, check), { numRuns: runs, endOnFailure: true });
 });
 
 function valueOf(name: string, place: string): unknown {
-  return name.endsWith('map') ? { [place]: 1, common: place } : place;
+  return name === 'map' ? { [place]: 1, common: place } : place;
 }
 
-function varsOf(names: readonly string[], place: string): Record<string, unknown> {
-  return Object.fromEntries(names.map((name) => [name, valueOf(name, place)]));
+function varsOf(chosen: readonly string[], place: string): Record<string, unknown> {
+  return Object.fromEntries(chosen.map((name) => [name, valueOf(name, place)]));
 }
 
 /** `all` and the other groups. Children sort after their parents, so there is no cycle. */
@@ -106,14 +99,54 @@ function listGroups(project: Project) {
     const name = groups[index] ?? '';
     return { ...group, name, children: group.children.filter((child) => child > name) };
   });
-  return [{ ...project.all, name: 'all', hosts, children: [], priority: 1 }, ...named];
+  const plain = { hosts: [], children: [], priority: 1, file: [], playFile: [] };
+  return [
+    { ...plain, ...project.all, name: 'all', hosts },
+    { ...plain, name: 'ungrouped', inline: project.ungrouped },
+    ...named,
+  ];
+}
+
+/** The plays run in `.`, which has no variables of its own, and then in `play`, where hosts join a group. */
+function playbooksOf({ joins: { host, group } }: Project): Record<string, string> {
+  const values = names.map((name) => `{{ ${name} | default('unset') }}`).join(' ');
+  const probe = (stage: string) => ({
+    hosts: 'all,localhost',
+    gather_facts: false,
+    tasks: [{ debug: { msg: `<${stage} {{ inventory_hostname }} {{ group_names }} ${values}>` } }],
+  });
+  const tasks = [{ group_by: { key: group } }, { add_host: { name: 'added', groups: group } }];
+  return {
+    'site.yml': stringify([probe('top')]),
+    'play/site.yml': stringify([
+      probe('play'),
+      { hosts: host, gather_facts: false, tasks },
+      probe('joined'),
+    ]),
+  };
+}
+
+/** An INI file with a host of its own, which also puts a listed host into a group and gives that group values. */
+function secondSourceOf({ second: { host, group, inline } }: Project): string {
+  const values = assign(varsOf(inline, 'second')).join('\n');
+  return `[${group}]\nother\n${host}\n[${group}:vars]\n${values}\n`;
+}
+
+function assign(vars: object, quote = ''): string[] {
+  return Object.entries(vars).map(
+    ([name, value]) => `${name}=${quote}${JSON.stringify(value)}${quote}`,
+  );
 }
 
 function filesOf(project: Project): Record<string, string> {
-  const files: Record<string, string> = { 'play/site.yml': '- hosts: all\n' };
-  const write = (path: string, names: readonly string[]): void => {
-    if (names.length > 0) files[path] = stringify(varsOf(names, path.replaceAll(/\W/g, '_')));
+  const files: Record<string, string> = {
+    ...playbooksOf(project),
+    'inv/more': secondSourceOf(project),
   };
+  const write = (path: string, chosen: readonly string[]): void => {
+    if (chosen.length > 0) files[path] = stringify(varsOf(chosen, path.replaceAll(/\W/g, '_')));
+  };
+  write('inv/group_vars/joined.yml', ['unrelated', ...project.joined]);
   for (const { name, file, playFile } of listGroups(project)) {
     write(`inv/group_vars/${name}.yml`, file);
     write(`play/group_vars/${name}.yml`, playFile);
@@ -137,8 +170,6 @@ function filesOf(project: Project): Record<string, string> {
     const tree = Object.fromEntries(sections.map(({ name, ...body }) => [name, body]));
     return { ...files, 'inv/hosts.yml': stringify(tree) };
   }
-  const assign = (vars: object, quote = ''): string[] =>
-    Object.entries(vars).map(([name, value]) => `${name}=${quote}${JSON.stringify(value)}${quote}`);
   const lines = sections.flatMap((section) => [
     `[${section.name}]`,
     ...Object.entries(section.hosts).map(([host, vars]) => [host, ...assign(vars, "'")].join(' ')),
@@ -150,46 +181,18 @@ function filesOf(project: Project): Record<string, string> {
   return { ...files, 'inv/hosts': `${lines.join('\n')}\n` };
 }
 
-/** `listings` are those of the sources, one for each folder of playbooks. */
-function mustRefuse(project: Project, listings: readonly Listing[]): boolean {
-  const all = listGroups(project);
-  const hostsOf = (name: string): readonly string[] => {
-    const group = all.find((candidate) => candidate.name === name);
-    return [...(group?.hosts ?? []), ...(group?.children ?? []).flatMap(hostsOf)];
-  };
-  const hostsWithFile = all
-    .filter(({ file, playFile }) => [...file, ...playFile].includes('both'))
-    .flatMap(({ name }) => hostsOf(name));
-  const winners = listings.flatMap(({ hostvars }) =>
-    Object.values(hostvars).map(({ both }) => both),
-  );
-  return all.some(
-    ({ name }) =>
-      winners.includes(`inline_${name}`) &&
-      hostsOf(name).some((host) => hostsWithFile.includes(host)),
-  );
-}
-
-/** What `ansible-inventory --list` prints, without our own variables and the marks of unsafe text. */
-async function listIn(
+/** One line for each host in each play. */
+async function playIn(
   ansible: Ansible,
   cwd: string,
-  [source, folder]: readonly [string, string],
+  sources: readonly string[],
   env: Record<string, string>,
-): Promise<Listing> {
-  const args = ['-i', source, '--playbook-dir', folder, '--list'];
-  const { code, stdout, stderr } = await ansible.run('ansible-inventory', args, { cwd, env });
-  expect(code, stderr).to.equal(0);
-  const { _meta: meta, ...printed } = JSON.parse(stdout, (key, value: Record<string, unknown>) =>
-    key.startsWith('inventory_') ? undefined : (value.__ansible_unsafe ?? value),
-  ) as Partial<Listing['groups']> & { _meta: Pick<Listing, 'hostvars'> };
-  return {
-    hostvars: Object.fromEntries(hosts.map((host) => [host, meta.hostvars[host] ?? {}])),
-    groups: Object.fromEntries(
-      [...groups, 'ungrouped'].map((name) => {
-        const { hosts: members = [], children = [] } = printed[name] ?? {};
-        return [name, { hosts: members, children: children.toSorted() }];
-      }),
-    ),
-  };
+): Promise<readonly string[]> {
+  const args = [...sources.flatMap((source) => ['-i', source]), 'site.yml', 'play/site.yml'];
+  const { code, stdout, stderr } = await ansible.run('ansible-playbook', args, { cwd, env });
+  expect(code, stdout + stderr).to.equal(0);
+  const lines = stdout.match(/<(?:top|play|joined) .*>/g) ?? [];
+  // Each of the three plays also has `other` and `localhost`, and the last one has `added`.
+  expect(lines).to.have.length(3 * (hosts.length + 2) + 1);
+  return lines.toSorted();
 }

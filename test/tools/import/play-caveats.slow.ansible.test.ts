@@ -191,10 +191,10 @@ const rows: readonly (readonly [string, Project, string | undefined, ...string[]
   ['the same if no file sets its variables', { ...overriding, ...script('other') }, undefined],
 ];
 
-describe('the verdict of `import` with', () => {
+describe('the verdict of a full `import` with', () => {
   for (const [title, project, warning, ...args] of rows)
     it(`${title} is ${warning === undefined ? 'verified' : 'a caveat'}`, async () => {
-      const words = ['-i', 'inv/main.ini', '-o', 'inv/inventory.yaml', ...args];
+      const words = ['--all-variables', '-i', 'inv/main.ini', '-o', 'inv/inventory.yaml', ...args];
       const { exitCode, stdout, stderr } = await importIn(prepare(project), ...words);
       expect(exitCode, stderr).to.equal(0);
       expect(stdout, stderr).to.contain(
@@ -211,9 +211,9 @@ describe('`import` without -i', () => {
 
   it('converts the configured inventory, and checks it with the same caveat', async () => {
     const system = prepare({ ...naming('inv/main.ini'), ...overriding });
-    const written = await importIn(system, '-o', 'inventory.yaml');
+    const written = await importIn(system, '--all-variables', '-o', 'inventory.yaml');
     expect(written.stdout).to.contain('2 hosts').and.contain('import --check -i inv/main.ini');
-    const checked = await importIn(system, '--check');
+    const checked = await importIn(system, '--all-variables', '--check');
     expect(checked.exitCode).to.equal(0);
     expect(checked.stderr).to.contain(lost);
   });

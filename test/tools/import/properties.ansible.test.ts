@@ -76,7 +76,14 @@ describe('any inventory', () => {
         const folder = writeSources(inventory);
         const results = await Promise.all(
           servers.map((server) =>
-            importIn(server.systemIn(folder), '-i', file, '--playbook-dir', 'play'),
+            importIn(
+              server.systemIn(folder),
+              '--all-variables',
+              '-i',
+              file,
+              '--playbook-dir',
+              'play',
+            ),
           ),
         );
         for (const { exitCode, stdout, stderr } of results) {

@@ -28,7 +28,7 @@ function project(): string {
   return folder;
 }
 
-const check = ['--check', '-i', 'old.ini', '-o', 'inventory.yaml'];
+const check = ['--check', '--all-variables', '-i', 'old.ini', '-o', 'inventory.yaml'];
 const verified = 'verified: every host and group matches the sources';
 
 describe('the order of imported hosts', function () {
@@ -37,7 +37,14 @@ describe('the order of imported hosts', function () {
   it('is kept for two groups that disagree, and after a tag has moved to a common file', async () => {
     const folder = project();
     const system = server.systemIn(folder);
-    const imported = await importIn(system, '-i', 'old.ini', '-o', 'inventory.yaml');
+    const imported = await importIn(
+      system,
+      '--all-variables',
+      '-i',
+      'old.ini',
+      '-o',
+      'inventory.yaml',
+    );
     expect(imported.stdout, imported.stderr).to.include(verified);
     const path = join(folder, 'inventory.yaml');
     const text = readFileSync(path, 'utf8');

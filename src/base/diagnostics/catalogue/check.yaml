@@ -335,7 +335,7 @@ check/include-order:
   severity: warning
   cause: >-
     A tag includes another tag whose `order` is not lower. The including tag therefore cannot override the values of the
-    included tag.
+    included tag. Two tags without an order are not reported while one of them has no `vars`, transport or services.
   example: |
     tags:
       base: {order: 10}
