@@ -17,7 +17,6 @@ import { checkRepresentable } from './check-representable.js';
 import { findDrift } from './drift.js';
 import { encryptValues } from './encrypt-values.js';
 import { findingsOf } from './findings.js';
-import { foldWarnings } from './fold-warnings.js';
 import type { ImportOrigin } from './import-origin.js';
 import type { Omission } from '../../ansible/ask/omission.js';
 import { overwrittenValues, printedDifferently } from './overwritten.js';
@@ -130,8 +129,7 @@ export async function importInventory(
       (!request.allVariables && hasVariablesFiles(system, session, request, playbooks));
     return importWith(system, session, { ...request, ownFiles, keepFiles: keepsFiles }, playbooks);
   });
-  if (!result.ok) return failedImport([result.error]);
-  return { ...result.value, diagnostics: foldWarnings(result.value.diagnostics) };
+  return result.ok ? result.value : failedImport([result.error]);
 }
 
 /** The real paths of an inventory and of the files that it includes. */

@@ -25,13 +25,16 @@ import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 export function comparePlays(sources: Sources, actual: PlayFacts): Diagnostic[] {
   const expected = sources.inventory.plays;
   if (expected === undefined) return [];
+  const causes = groupedBy(findReorderedGroups(expected, actual), (name) =>
+    explainOrder(sources, name),
+  );
   return [
-    ...findReorderedGroups(expected, actual).map((name) =>
+    ...[...causes].map(([help, names]) =>
       diagnostic(
         'import/host-order',
-        spanIn(sources, { kind: 'group', name }),
-        `the order of the hosts in group \`${name}\` changes`,
-        { help: explainOrder(sources, name) },
+        spanIn(sources, { kind: 'group', name: names[0] }),
+        `the order of the hosts in ${agreeing(names, 'group', 'the groups')} \`${names.join('`, `')}\` changes`,
+        { help },
       ),
     ),
     ...compareAddedHosts(sources, expected, actual),

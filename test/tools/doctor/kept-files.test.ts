@@ -189,17 +189,23 @@ describe('doctor, for a typed inventory in the folder of its sources,', () => {
       'a.sh',
       /name `inv.inventory.yaml`, then `a.sh` instead of the present sources/,
     ],
-    [
-      'in a list without it',
-      'a.sh,inv/web.ini,inv/db.ini',
-      'a.sh',
-      /set `inventory = a.sh,inv.inventory.yaml`/,
-    ],
   ] as const)
     it(`gives it the place of the old sources ${title}`, async () => {
       const hosts = '{name: w1}, {name: d1, disabled: true}';
       expect((await project(setting, hosts, { [name]: script })).join()).to.match(advice);
     });
+
+  it('keeps a script in a setting that does not name the inventory yet', async () => {
+    const files = {
+      'ansible.cfg': '[defaults]\ninventory = a.sh,hosts,z.sh\n',
+      'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: w1}]\n',
+      hosts: '[web]\nw1\n',
+      'a.sh': script,
+      'z.sh': script,
+    };
+    const { stdout } = await runIn(writeFolder(files), 'doctor -i inventory.yaml');
+    expect(stdout).to.include('set `inventory = a.sh,inventory.yaml,z.sh`');
+  });
 
   it('is content once the setting names the file', async () => {
     expect(await project('inv/inventory.yaml', '{name: w1}, {name: d1}')).to.deep.equal([]);

@@ -101,6 +101,10 @@ export const accepted: Record<string, Row> = {
     files: { hosts: `[web]\nw1 db='{"b": 1}'\n[web:vars]\ndb={"a": 1}\n` },
     says: ['verified'],
   },
+  'a map of a host that replaces that of a file': {
+    files: { hosts: `[web]\nw1 db='{"b": 1}'\n`, 'group_vars/web.yml': 'db: {a: 1}\n' },
+    says: ['verified'],
+  },
   'the value of a host between two files': {
     files: {
       hosts: 'w1 port=8080\nw2 port=8080\n',

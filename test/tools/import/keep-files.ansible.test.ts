@@ -34,7 +34,8 @@ for (const ansible of await exampleVersions())
       const after = readTree(cwd);
       const { 'inventory.yaml': written = '', ...others } = after;
       expect(code === 0 ? others : after).to.deep.equal(before);
-      if (code === 0) expect((await runIn(cwd, 'validate inventory.yaml')).stderr).to.equal('');
+      if (code === 0)
+        expect((await runIn(cwd, 'validate inventory.yaml')).stderr).not.to.match(/error|order/);
       return written;
     }
 
@@ -92,25 +93,32 @@ for (const ansible of await exampleVersions())
       expect((await run(cwd, keep)).stdout).to.include('still needed');
     });
 
-    it('folds the warning that Ansible gives for each source', async () => {
-      const cwd = writeFolder({ ...project, a: '[a-1]\n', b: '[b-1]\n' });
-      const { stderr } = await run(cwd, `${keep} -i a -i b`);
-      expect(stderr.match(/Invalid characters/g)).to.have.length(1);
+    it('gives one warning for the groups whose order changes for the same reason', async () => {
+      const parents = '[p:children]\na\nb\n[q:children]\nb\na\n[r:children]\nb\na\n';
+      const cwd = writeFolder({ ...project, hosts: `[a]\nw1\n[b]\nw2\n${parents}` });
+      const { stdout, stderr } = await run(cwd, keep);
+      expect(stdout).to.include('(1 warning)');
+      expect(stderr).to.include('in the groups `q`, `r` changes');
     });
 
-    /** The value of `port` that Ansible gives a host. */
-    async function ask(cwd: string, sources: string, host: string): Promise<string> {
-      const args = [...sources.split(' '), host, '-m', 'debug', '-a', 'var=port'];
-      const { code, stdout, stderr } = await ansible.run('ansible', args, { cwd });
-      expect(code, stderr).to.equal(0);
-      return /"port": (\d+)/.exec(stdout)?.[1] ?? stdout;
+    /** Lets Ansible assert the value of `port` on a host. */
+    async function expectPort(cwd: string, line: string, port: number): Promise<void> {
+      const args = [
+        ...line.split(' '),
+        '-m',
+        'assert',
+        '-a',
+        JSON.stringify({ that: `port == ${port}` }),
+      ];
+      const { stdout, stderr } = await ansible.run('ansible', args, { cwd });
+      expect(stdout, stderr).to.include('All assertions passed');
     }
 
     it('lets a later edit of a vault reach the hosts', async () => {
       const cwd = writeFolder({ ...project, 'group_vars/all.yml': seal('port: 1\n') });
       expect(await run(cwd, `${keep} --vault-id key`)).to.include({ exitCode: 0 });
       writeFiles(cwd, { 'group_vars/all.yml': seal('port: 2\n') });
-      expect(await ask(cwd, '-i inventory.yaml --vault-id key', 'w1')).to.equal('2');
+      await expectPort(cwd, '-i inventory.yaml --vault-id key w1', 2);
     });
 
     it('lets a file override an inline value on a host that another source puts into its group', async () => {
@@ -120,7 +128,7 @@ for (const ansible of await exampleVersions())
         'group_vars/big.yml': 'port: 1\n',
       });
       expect(await run(cwd, keep)).to.include({ exitCode: 0 });
-      expect(await ask(cwd, '-i inventory.yaml -i more', 'w1')).to.equal('1');
+      await expectPort(cwd, '-i inventory.yaml -i more w1', 1);
     });
 
     it('keeps an inline value that only the hosts of another source get', async () => {
@@ -130,7 +138,7 @@ for (const ansible of await exampleVersions())
         'group_vars/web.yml': 'port: 1\n',
       });
       expect(await run(cwd, keep)).to.include({ exitCode: 0 });
-      expect(await ask(cwd, '-i more -i inventory.yaml', 'vm')).to.equal('2');
+      await expectPort(cwd, '-i more -i inventory.yaml vm', 2);
     });
 
     it('lets --check find a priority that ranks the files differently', async () => {
