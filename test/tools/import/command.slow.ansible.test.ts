@@ -264,7 +264,7 @@ describe('the import command', () => {
     expect(stderr).to.include('[import/ansible-failed]').and.to.include('nothing written');
   });
 
-  for (const failing of ['tags/web.yaml', 'new.yaml'])
+  for (const failing of ['hosts.d/all.yaml', 'new.yaml'])
     it(`leaves every file as it was if the disk is full at ${failing}`, async () => {
       const folder = sources();
       const listAll = (): unknown => [readdirSync(folder).sort(), readTree(folder)];
