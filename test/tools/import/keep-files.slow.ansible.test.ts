@@ -70,7 +70,7 @@ it('a plain import, and eject after it, change nothing that a play sees', async 
     expect(imported.stdout, imported.stderr).to.include('still needed');
     const ejected = await run('eject inv/inventory.yaml --output inv/left.yml');
     expect(ejected.exitCode, ejected.stderr).to.equal(0);
-    const plugin = { ...withCollection, ANSIBLE_INVENTORY_ENABLED: enabledPlugins[0] };
+    const plugin = { ...withCollection, ANSIBLE_INVENTORY_ENABLED: `${enabledPlugins[0]},ini` };
     for (const ansible of ansibles) {
       const play = (path: string, env = {}) =>
         playIn(ansible, cwd, project.second.isFirst ? ['inv/more', path] : [path, 'inv/more'], env);
@@ -193,6 +193,6 @@ async function playIn(
   expect(code, stdout + stderr).to.equal(0);
   const lines = stdout.match(/<(?:top|play|joined) .*>/g) ?? [];
   // Each of the three plays also has `other` and `localhost`, and the last one has `added`.
-  expect(lines, stdout).to.have.length(3 * (hosts.length + 2) + 1);
+  expect(lines, stderr).to.have.length(3 * (hosts.length + 2) + 1);
   return lines.toSorted();
 }
