@@ -4,7 +4,7 @@ eject/not-written:
   severity: error
   cause: >-
     The ordinary inventory cannot be written, or a file of `group_vars` or `host_vars` cannot be copied. `eject` only writes
-    to a folder that is new or empty, and replaces no file. With `--keep-files`, it writes one new YAML file, which must be in
+    to a folder that is new or empty, and replaces no file. For a YAML name, it writes one new YAML file, which must be in
     a folder where Ansible finds the same `group_vars` and `host_vars` as before.
   example:
     inventory.yaml: |
@@ -13,7 +13,7 @@ eject/not-written:
       all: {}
   command: eject --output plain
   fix: >-
-    Choose a new folder, or move the existing files away. With `--keep-files`, name a new file beside the typed inventory.
+    Choose a new folder, or move the existing files away. A YAML file must be new, and beside the typed inventory.
   correctedCommand: eject --output ordinary
 
 eject/mismatch:
