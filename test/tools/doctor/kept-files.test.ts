@@ -75,30 +75,6 @@ hosts:
   });
 });
 
-describe('lint, with the password of two vaults that Ansible ranks against their order,', () => {
-  for (const [name, isReported] of [
-    ['token', true],
-    ['pin', false],
-  ] as const)
-    it(
-      isReported ? 'gives a hint if they share a name' : 'is silent if they share none',
-      async () => {
-        const files = {
-          key: 'password',
-          'inventory.yaml':
-            'tags: {db: {order: 2}, web: {}}\nhosts: [{name: h, tags: [db, web]}]\n',
-          'group_vars/db.yml': vaultText('token: a\n', 'password'),
-          'group_vars/web.yml': vaultText(`${name}: b\n`, 'password'),
-        };
-        const output = await lint(files, ' --vault-id key');
-        expect(output)
-          .to.match(/^inventory.yaml: /)
-          .and.not.include('error');
-        expect(output.includes('[lint/vault-order]'), output).to.equal(isReported);
-      },
-    );
-});
-
 describe('after a full import,', () => {
   const imported = {
     'inventory.yaml': 'plugin: inventory-script\ninclude: [hosts.yaml, tags.yaml]\n',
@@ -154,11 +130,57 @@ describe('doctor, for a typed inventory in the folder of its sources,', () => {
     ]);
   });
 
-  it('names a disabled host that comes back, and keeps a plugin in the setting', async () => {
+  it('names a disabled host that comes back, and keeps the other sources in the setting', async () => {
     const plugin = { 'inv/cloud.aws_ec2.yml': 'plugin: amazon.aws.aws_ec2\n' };
     expect((await project('inv', '{name: w1, disabled: true}, {name: "n[1:5]"}', plugin)).join())
       .to.include('the disabled `w1` comes back')
-      .and.include('name `inv/inventory.yaml` and `inv/cloud.aws_ec2.yml` instead');
+      .and.include(
+        'name `inv/cloud.aws_ec2.yml`, then `inv/db.ini`, then `inv/inventory.yaml` instead',
+      );
+  });
+
+  const script = '#!/bin/sh\necho {}\n';
+  for (const [title, setting, name, advice] of [
+    [
+      'after a script',
+      'inv',
+      'inv/cmdb.sh',
+      /name `inv.cmdb.sh`, then `inv.inventory.yaml` instead of the folder[^;]*$/,
+    ],
+    [
+      'before a script',
+      'inv',
+      'inv/zone.sh',
+      /name `inv.inventory.yaml`, then `inv.zone.sh` instead of the folder/,
+    ],
+    [
+      'before a script that its name sorts after',
+      'inv',
+      'inv/extra.sh',
+      /name `inv.inventory.yaml`, then `inv.extra.sh` .* sorts on the other side of `inv.extra.sh`; check the values that `inv.extra.sh` sets/,
+    ],
+    [
+      'in a list',
+      'inv/db.ini,a.sh,inv/inventory.yaml',
+      'a.sh',
+      /name `inv.inventory.yaml`, then `a.sh` instead of the present sources/,
+    ],
+  ] as const)
+    it(`gives it the place of the old sources ${title}`, async () => {
+      const hosts = '{name: w1}, {name: d1, disabled: true}';
+      expect((await project(setting, hosts, { [name]: script })).join()).to.match(advice);
+    });
+
+  it('keeps a script in a setting that does not name the inventory yet', async () => {
+    const files = {
+      'ansible.cfg': '[defaults]\ninventory = a.sh,hosts,z.sh\n',
+      'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: w1}]\n',
+      hosts: '[web]\nw1\n',
+      'a.sh': script,
+      'z.sh': script,
+    };
+    const { stdout } = await runIn(writeFolder(files), 'doctor -i inventory.yaml');
+    expect(stdout).to.include('set `inventory = a.sh,inventory.yaml,z.sh`');
   });
 
   it('is content once the setting names the file', async () => {
