@@ -390,3 +390,22 @@ import/no-hostvars:
   corrected:
     hosts.json: |
       {"web": {"hosts": ["web1"]}, "_meta": {"hostvars": {"web1": {"http_port": 80}}}}
+
+import/cannot-move:
+  severity: error
+  cause: >-
+    `import --variable` cannot move a definition without changing a value, or without showing it to more readers. The message
+    names the cause, such as an encrypted file, or a file that a task or another inventory reads too. No file was changed.
+  situation: >-
+    A play loads `group_vars/web.yml` through `vars_files`, and would lose the variable.
+  fix: >-
+    Remove the cause and run the command again, or leave this variable in its files.
+
+import/nothing-to-move:
+  severity: error
+  cause: >-
+    `import --variable` names a variable that no `defaults`, `group_vars` or `host_vars` of the inventory set.
+  situation: >-
+    The name is misspelled, or the variable has been moved already.
+  fix: >-
+    Pass the name of a top-level variable as the files spell it.
