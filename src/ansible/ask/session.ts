@@ -114,6 +114,8 @@ export interface MarkedRequest {
   readonly hidden: readonly string[];
   /** The variables that the marked files lose. */
   readonly dropped?: readonly string[];
+  /** Maps the real path of a variables file to the file that is read in its place. */
+  readonly copies?: Readonly<Record<string, string>>;
   /** An executable inventory to read instead of the sources, as if it were at `target`. */
   readonly result?: { readonly copy: string; readonly target: string };
   /** The folder of the playbooks, from this request on. */

@@ -10,6 +10,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat, vaultArguments, vaultFlags } from '../flags.js';
 import { findDefaultSources } from '../import/default-sources.js';
+import { startMove } from '../import/move-request.js';
 import type { ImportOptions } from '../import/request.js';
 import { runImport } from '../import/run-import.js';
 import { isStandalone } from '../../base/platform/version.js';
@@ -88,6 +89,12 @@ export const importCommand = defineCommand({
       description:
         'copy the values of group_vars and host_vars into the inventory; implied by --json, --keep-encrypted, --drop-losing and --rename-variables',
     },
+    variable: {
+      kind: 'texts',
+      value: 'NAME',
+      description:
+        'in a typed inventory, move every definition of this variable from defaults, group_vars and host_vars into vars',
+    },
     'keep-files': {
       kind: 'boolean',
       description:
@@ -106,11 +113,14 @@ export const importCommand = defineCommand({
   examples: [
     'inventory-script import -i hosts -o inventory.yaml',
     'inventory-script import --all-variables -i hosts -o inventory.yaml',
+    'inventory-script import --variable timezone --variable nginx',
     'inventory-script import --check -i hosts -o inventory.yaml',
   ],
   prints: [...printsByFormat({ json: 'json' }), { flag: 'output', is: false, kind: 'verbatim' }],
   isAboutInventory: false,
-  run({ system, scriptPath, colour }, options) {
+  run(context, options) {
+    if (options.variable.length > 0) return startMove(context, options);
+    const { system, scriptPath, colour } = context;
     const sources =
       options.inventory.length > 0 || options.json !== undefined
         ? options.inventory

@@ -15,17 +15,11 @@ interface MoveFlags extends PasswordFlagValues {
   readonly 'playbook-dir': string | undefined;
 }
 
-/** `flagNames` are all flags of `import`. */
-export function startMove(
-  context: Context,
-  options: MoveFlags,
-  flagNames: readonly string[],
-): Promise<CommandResult> {
+export function startMove(context: Context, options: MoveFlags): Promise<CommandResult> {
   const { system, colour } = context;
   const fitting = new Set(['variable', 'inventory', ...Object.keys(playFlags)]);
   const [unfit] = Object.entries(options).find(
     ([name, value]) =>
-      flagNames.includes(name) &&
       !fitting.has(name) &&
       (name === 'format' ? value === 'json' : value !== undefined && value !== false),
   ) ?? [undefined];

@@ -27,7 +27,8 @@ export async function runMove(
   const moved = await moveVariables(system, path, request);
   if (!moved.ok) return failure(system, moved.error, colour);
   const fault = await writeFixed(system, moved.value.changed);
-  if (fault !== undefined) return failure(system, [{ ...fault, code: 'import/not-written' }], colour);
+  if (fault !== undefined)
+    return failure(system, [{ ...fault, code: 'import/not-written' }], colour);
   // An empty file means the same as none, so a failure here loses nothing.
   const removed = moved.value.emptied.filter((file) => removeFile(system, file));
   const lines = summarize(moved.value, new Set(removed.map((file) => system.realPath(file.path))));
@@ -67,6 +68,7 @@ function summarize(moved: Moved, removed: ReadonlySet<string>): readonly string[
       'Files:',
       changed.map(({ path, name }) => `${removed.has(path) ? 'removed' : 'changed'} ${name}`),
     ),
+    ...section('Left as they are, because they are for other hosts or only for some playbooks:', moved.untouched.map(({ vars }) => vars.source.name)),
     ...(formerSource === undefined
       ? []
       : ['', `The former source \`${formerSource}\` does not get the moved values; remove it.`]),
@@ -97,7 +99,9 @@ function listDecisions({ moves, orders, addsGroupVariables }: Moved): readonly s
         : `a comment above \`${entry.key}\` of ${describeHolder(place.holder)}, with what it overrides on every host, from ${files}`;
     }),
     ...(addsGroupVariables
-      ? ['`group_variables: true`, for `localhost` and other hosts that the inventory does not list']
+      ? [
+          '`group_variables: true`, for `localhost` and other hosts that the inventory does not list',
+        ]
       : []),
   ];
 }

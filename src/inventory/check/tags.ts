@@ -81,9 +81,11 @@ function checkIncludeOrders(
 
 /** Two tags need no order as long as one of them has nothing that an order ranks, such as only hosts and `defaults`. */
 function isUnranked(...tags: readonly Tag[]): boolean {
-  const isBare = ({ vars, transportLayer, services }: Tag): boolean =>
-    vars === undefined && transportLayer === undefined && services.length === 0;
-  return tags.every(({ order }) => order === 0) && tags.some(isBare);
+  return tags.every(({ order }) => order === 0) && tags.some(isBareTag);
+}
+
+export function isBareTag({ vars, transportLayer, services }: Tag): boolean {
+  return vars === undefined && transportLayer === undefined && services.length === 0;
 }
 
 function checkServices(tag: Tag, services: Inventory['services']): Diagnostic[] {

@@ -19,6 +19,8 @@ missed: set[str] = set()
 marks: dict[str, str] = {}
 # The variables that marked files lose, because others stand for them.
 dropped: set[str] = set()
+# The edited copy that is read in place of a file.
+copies: dict[str, str] = {}
 
 # Ansible loads the file of a group again for each of its hosts.
 find_real_path = cache(os.path.realpath)
@@ -33,13 +35,13 @@ def mark(value: object, text: str) -> object:
 
 @wraps(DataLoader, "load_from_file")
 def load_file(load: Any, loader: Any, file_name: str, *args: Any, **options: Any) -> Any:
-    if not hidden and not marks:
+    if not hidden and not marks and not copies:
         return load(loader, file_name, *args, **options)
     path = find_real_path(os.fsdecode(file_name))
     if path in hidden:
         missed.add(path)
         return {}
-    data = load(loader, file_name, *args, **options)
+    data = load(loader, copies.get(path, file_name), *args, **options)
     # An inventory plugin such as `constructed` needs the real values.
     if not isinstance(data, dict) or path not in marks or "source" in attempt:
         return data

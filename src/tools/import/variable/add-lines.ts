@@ -65,7 +65,9 @@ function listMembers(node: Node): readonly Member[] {
 }
 
 function listBelow(additions: readonly Addition[], step: string | number): readonly Addition[] {
-  return additions.flatMap((one) => (one.path[0] === step ? { ...one, path: one.path.slice(1) } : []));
+  return additions.flatMap((one) =>
+    one.path[0] === step ? { ...one, path: one.path.slice(1) } : [],
+  );
 }
 
 /** The lines that go before and after the members of a collection. */
@@ -153,10 +155,12 @@ function toBlock({ step, head, value }: Member, additions: readonly Addition[]):
     .filter(({ kind }) => kind === 'comment')
     .map((token) => source.text.slice(token.start, token.end));
   const lines = indented(expand(value, additions), columnAt(head) + 2);
-  if (typeof step === 'number' && comments.length === 0)
-    return { start, end, text: ` ${lines.join('\n').trimStart()}` };
   const beside = comments.map((comment) => ` ${comment}`).join('');
-  return { start, end, text: `${beside}\n${lines.join('\n')}` };
+  const [first = '', ...rest] = lines;
+  // The comment of a host stays on the line with its name.
+  if (typeof step === 'number' && (beside === '' || /^ *name: /.test(first)))
+    return { start, end, text: [` ${first.trimStart()}${beside}`, ...rest].join('\n') };
+  return { start, end, text: [beside, ...lines].join('\n') };
 }
 
 /** The members of a flow collection as the lines of a block, with the additions. */

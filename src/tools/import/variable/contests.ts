@@ -100,10 +100,14 @@ function hasSameHolder({ place: left }: Definition, { place: right }: Definition
 }
 
 /** The highest definition that wins on every host of this one: that of the same holder, or one for all hosts. */
-function findOverrider(own: Definition, listHigher: (lower: Definition) => readonly Definition[]): Definition | undefined {
+function findOverrider(
+  own: Definition,
+  listHigher: (lower: Definition) => readonly Definition[],
+): Definition | undefined {
   const { place } = own;
-  const higher = listHigher(own)
-    .filter((other) => hasSameHolder(own, other) || other.place.holder.kind === 'inventory');
+  const higher = listHigher(own).filter(
+    (other) => hasSameHolder(own, other) || other.place.holder.kind === 'inventory',
+  );
   if (place.kind === 'vars' && (place.isForRange || higher.at(-1)?.place.kind === 'vars'))
     return undefined;
   const overrider = higher.at(-1);

@@ -51,16 +51,16 @@ export async function readFolderFiles(
   { extensions, sops }: PlaySettings,
   openKeyring: () => Keyring,
 ): Promise<readonly FolderFile[]> {
-  const found: FolderFile[] = [];
+  const listed: FolderFile[] = [];
   for (const folder of openVarsFolders(files.system, parents, extensions, sops))
     for (const owner of new Set(folder.entries.flatMap((name) => [folder.findOwner(name), name])))
       for (const path of folder.findFiles(owner)) {
-        if (found.some((file) => file.path === path)) continue;
+        if (listed.some((file) => file.path === path)) continue;
         const read = readVarsFile(files, { kind: folder.kind, owner, path });
         const file = read.isEncrypted ? await decryptVarsFile(files, read, openKeyring()) : read;
-        found.push({ ...file, path, folder });
+        listed.push({ ...file, path, folder });
       }
-  return found;
+  return listed;
 }
 
 /** The places that Ansible loads for the groups and hosts of the inventory, lowest first. */
@@ -105,6 +105,12 @@ export function rankPlaces(
     .flat()
     .filter(({ kind }) => kind === 'host_vars');
   return [...shared, ...ofHosts.flatMap(toPlaces)];
+}
+
+/** The files that are not among the places. */
+export function listUnplaced(files: readonly FolderFile[], places: readonly Place[]): readonly FolderFile[] {
+  const placed = new Set(places.flatMap((place) => (place.kind === 'file' ? place.file : [])));
+  return files.filter((file) => !placed.has(file));
 }
 
 export function listDefinitions(places: readonly Place[], name: string): readonly Definition[] {

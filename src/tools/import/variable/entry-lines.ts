@@ -8,7 +8,6 @@ import {
   lineAt,
   linesBefore,
   linesFrom,
-  readLine,
   type Line,
 } from '../../../base/yaml-tokens/lines.js';
 import type { Token } from '../../../base/yaml-tokens/token.js';
@@ -90,31 +89,36 @@ function findFlowComment({ source: { text }, entries, end }: MapNode): RangeEdit
   return isAboutEntry ? { start: end, end: lineEnd, text: '' } : undefined;
 }
 
-function findBlockRange(entry: Entry): RangeEdit {
+/** The lines that go with an entry. Those from `removedStart` on leave the file. */
+function findBlockRange(entry: Entry): Record<'start' | 'removedStart' | 'end', number> {
   const { text } = entry.source;
   const keyLine = lineAt(text, entry.start);
   const end = findBlockEnd(entry);
   const column = columnOf(keyLine);
+  const alone = { start: keyLine.start, removedStart: keyLine.start, end };
   let start = keyLine.start;
   for (const line of linesBefore(text, keyLine.start)) {
     if (!isCommentLine(line) || columnOf(line) !== column || isAboutOthers(line, entry.key)) break;
+    // A rule of dashes marks the title of a section.
+    if (/^\s*#\s*[#=*-]{4}/.test(line.text)) return alone;
     start = line.start;
   }
-  const next = readLine(text, end).key;
+  const [next, afterNext] = [...linesFrom(text, end, 2)];
+  const words = entry.key.toLowerCase().split('_');
+  if (next?.key?.column !== column) return { start, removedStart: start, end };
   // A comment above `db_host` and `db_port` is the heading of both.
-  const isHeading = next?.column === column && next.name.split('_')[0] === entry.key.split('_')[0];
-  return { start: isHeading ? keyLine.start : start, end, text: '' };
+  if (next.key.name.toLowerCase().split('_')[0] === words[0]) return alone;
+  // A comment above a longer run of keys may be about the first or about all, so both places get it.
+  const comment = text.slice(start, keyLine.start).toLowerCase();
+  const isOwn = afterNext?.isBlank !== false || words.every((word) => comment.includes(word));
+  return { start, removedStart: isOwn ? start : keyLine.start, end };
 }
 
-/** A comment about the whole file, a banner, or another variable that is commented out. */
+/** A comment about the whole file, or another variable that is commented out. */
 function isAboutOthers({ text }: Line, key: string): boolean {
   const [, name = key] = /^\s*#+ ?([a-z][a-z\d]*_\w+):/.exec(text) ?? [];
-  return (
-    name !== key ||
-    /^\s*#(?:!|\s*[#=*-]{4})|SPDX-|Copyright|-\*-|\b(?:vim|yaml-language-server):|yamllint disable-file/.test(
-      text,
-    )
-  );
+  const aboutFile = /^#!|SPDX-|Copyright|-\*-|\b(?:vim|yaml-language-server):|yamllint disable-file/;
+  return name !== key || aboutFile.test(text);
 }
 
 /** The text of a file without these entries; undefined if they cannot be taken out cleanly. */
@@ -129,7 +133,9 @@ export function withoutEntries(
   if (flowEdits === undefined) return undefined;
   const ranges: RangeEdit[] = [];
   const inBlock = removed.map(({ entry }) => entry).filter((entry) => !isInFlow(entry));
-  for (const range of inBlock.sort((a, b) => a.start - b.start).map(findBlockRange)) {
+  for (const entry of inBlock.sort((a, b) => a.start - b.start)) {
+    const { removedStart, end } = findBlockRange(entry);
+    const range = { start: removedStart, end, text: '' };
     const last = ranges.at(-1);
     if (last === undefined || text.slice(last.end, range.start).trim() !== '') ranges.push(range);
     else ranges[ranges.length - 1] = { ...last, end: range.end };

@@ -50,7 +50,12 @@ export async function moveVariables(
   const rewritten = rewrite(scene, plan);
   if (!rewritten.ok) return rewritten;
   const edits = editedFiles(system).withEdits(
-    rewritten.value.map(({ source, text }) => ({ source, start: 0, end: source.text.length, text })),
+    rewritten.value.map(({ source, text }) => ({
+      source,
+      start: 0,
+      end: source.text.length,
+      text,
+    })),
   );
   const after = await resolveApplied(edits.system, path, everything, system);
   const newErrors = findNewErrors(mistakes, after);
@@ -75,7 +80,9 @@ export async function moveVariables(
     changed: edits.changed(),
     emptied: changedFiles.filter((file) => isEmpty(findText(file) ?? '') && !hidesAnother(file)),
     hostCount: before.resolved.hosts.length,
-    formerSource: changedFiles.map(({ folder }) => around.use.findReplaced(folder.path)).find(Boolean),
+    formerSource: changedFiles
+      .map(({ folder }) => around.use.findReplaced(folder.path))
+      .find(Boolean),
   });
 }
 
@@ -100,8 +107,8 @@ function rewrite(scene: Scene, plan: MovePlan): Result<readonly Rewritten[], Fai
 }
 
 /** The errors are told without their lines, which are in no file yet. */
-function findNewErrors(known: readonly Diagnostic[], after: Resolution): Failure {
-  const messages = new Set(known.map(({ code, message }) => `${code} ${message}`));
+function findNewErrors(earlier: readonly Diagnostic[], after: Resolution): Failure {
+  const messages = new Set(earlier.map(({ code, message }) => `${code} ${message}`));
   return after.diagnostics
     .filter((error) => stopsPlays(error) && !messages.has(`${error.code} ${error.message}`))
     .map(({ code, message, help }) =>

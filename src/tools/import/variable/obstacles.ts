@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { lineOf } from '../../../analysis/playbooks/model.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { displayName } from '../../../base/source/display-name.js';
+import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import type { Source } from '../../../base/source/source.js';
 import type { Entry } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';

@@ -5,13 +5,14 @@ import { nowhere } from '../../../base/source/source.js';
 import { didYouMean, nearest } from '../../../base/text/suggest.js';
 import type { Keyring } from '../../../formats/vault/keyring.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import { markerOf } from '../../../formats/yaml/node.js';
+import { findEntry, markerOf } from '../../../formats/yaml/node.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import { listTagGroups } from '../../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { settleContests, type Move } from './contests.js';
 import {
   listDefinitions,
+  listUnplaced,
   rankPlaces,
   readFolderFiles,
   type Definition,
@@ -38,6 +39,8 @@ export interface MovePlan {
   /** The groups whose unlisted hosts must keep their values. */
   readonly openGroups: readonly string[];
   readonly files: readonly FolderFile[];
+  /** The files that set one of the variables, but are for no group or host that all plays get from the inventory. */
+  readonly untouched: readonly FolderFile[];
 }
 
 /** `mistakes` are the likely mistakes that the inventory has today. */
@@ -61,7 +64,7 @@ export async function planMove(
     });
     const taken = moves.flatMap(({ definition, overridden }) => [...overridden, definition]);
     const errors = [
-      ...checkOtherFiles(scene, files, places, name),
+      ...checkOtherFiles(scene, listUnplaced(files, places), name),
       ...checkUnreadFiles(places, resolved.hosts, name),
       ...taken.flatMap((one) => {
         const cause = findObstacle(scene, one);
@@ -72,17 +75,19 @@ export async function planMove(
     return { definitions, moves, wins, errors: isIdle ? [reportIdle(name, places)] : errors };
   });
   const wins = plans.flatMap((plan) => plan.wins);
-  const orders = raiseOrders(resolved, wins);
+  const moves = plans.flatMap((plan) => plan.moves);
+  const orders = raiseOrders(resolved, wins, moves);
   const all = plans.map(({ definitions }) => definitions);
   const reach = planReach(scene, all);
   const errors = plans.flatMap((plan) => plan.errors);
   const later = orders.ok ? checkRaised(scene, orders.value) : [orders.error];
   return {
     value: {
-      moves: plans.flatMap(({ moves }) => moves),
+      moves,
       orders: orders.ok ? orders.value : [],
       activated: all.flat().filter(isActivated),
       files,
+      untouched: listUnplaced(files, places).filter(({ vars }) => variables.some((name) => findEntry(vars, name))),
       ...reach.value,
     },
     diagnostics: errors.length > 0 ? errors : [...later, ...reach.diagnostics],
@@ -92,11 +97,12 @@ export async function planMove(
 function hasIdleMarker({ entry, place }: Definition, mistakes: readonly Diagnostic[]): boolean {
   if (place.kind !== 'vars') return false;
   const marked = collectFromNodes([entry.value], (node) =>
-    node.kind === 'unset' || markerOf(node) === 'append' ? node : undefined,
+    node.kind === 'unset' || markerOf(node) === '!append' ? node : undefined,
   );
   return marked.some(({ source, end }) =>
     mistakes.some(
-      ({ span }) => span.source.path === source.path && span.start >= entry.start && span.start <= end,
+      ({ span }) =>
+        span.source.path === source.path && span.start >= entry.start && span.start <= end,
     ),
   );
 }

@@ -7,9 +7,10 @@ import { reachableFrom } from '../../../base/data/reachable.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
+import { isBareTag } from '../../../inventory/check/tags.js';
 import type { Tag } from '../../../inventory/model/inventory.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
-import type { Win } from './contests.js';
+import type { Move, Win } from './contests.js';
 import { refuse } from './refusal.js';
 
 export interface RaisedOrder {
@@ -34,9 +35,11 @@ const gap = 10;
 export function raiseOrders(
   resolved: ResolvedInventory,
   wins: readonly Win[],
+  moves: readonly Move[],
 ): Result<readonly RaisedOrder[], Diagnostic> {
   const { tags } = resolved.inventory;
-  const steps = new Map<string, Step[]>([...groupedBy(listKeptSteps(resolved), (s) => s.lower)]);
+  const kept = [...listIncludes(tags, moves), ...listContests(resolved)];
+  const steps = new Map<string, readonly Step[]>(groupedBy(kept, ({ lower }) => lower));
   const listAbove = (tag: string): readonly string[] =>
     (steps.get(tag) ?? []).map(({ higher }) => higher);
   for (const win of wins) {
@@ -66,25 +69,34 @@ export function raiseOrders(
   return ok([...raised.values()].sort((a, b) => a.order - b.order));
 }
 
-function listKeptSteps({ inventory, hosts }: ResolvedInventory): readonly Step[] {
-  const included = [...inventory.tags.values()].flatMap((tag) =>
+/** A tag needs a higher order than one that it includes, once both have something that an order ranks. */
+function listIncludes(tags: ReadonlyMap<string, Tag>, moves: readonly Move[]): readonly Step[] {
+  const holders = moves.map(({ definition }) => definition.place.holder);
+  const filled = new Set(holders.flatMap(({ kind, name }) => (kind === 'tag' ? name : [])));
+  const staysBare = (tag: Tag | undefined): boolean =>
+    tag !== undefined && isBareTag(tag) && !filled.has(tag.name);
+  return [...tags.values()].flatMap((tag) =>
     tag.includes.map(({ name }) => ({
       lower: name,
       higher: tag.name,
       reason: 'includes',
-      mayStayEqual: true,
+      mayStayEqual: staysBare(tag) || staysBare(tags.get(name)),
     })),
   );
+}
+
+function listContests({ hosts }: ResolvedInventory): readonly Step[] {
   const tagSets = groupedBy(hosts, ({ tags }) => tags.map(({ name }) => name).join());
-  const competing = [...tagSets.values()].flatMap(([{ tags }]) =>
+  return [...tagSets.values()].flatMap(([{ tags }]) =>
     tags.flatMap((higher) =>
       tags.flatMap((lower) => {
         const topic = lower.order < higher.order ? findTopic(lower, higher) : undefined;
-        return topic ? { lower: lower.name, higher: higher.name, reason: `wins ${topic} over` } : [];
+        return topic
+          ? { lower: lower.name, higher: higher.name, reason: `wins ${topic} over` }
+          : [];
       }),
     ),
   );
-  return [...included, ...competing];
 }
 
 /** Something that both tags set. */

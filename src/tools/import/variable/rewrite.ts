@@ -164,7 +164,8 @@ function indexHostEntries(drafts: readonly Draft[]): (host: string) => HostEntry
       const isAmendment = nodeAt(item, 'amends') !== undefined;
       memo(byName, textOf(nodeAt(item, 'name')), () => []).push({ draft, index, isAmendment });
     }
-  return (host) => byName.get(host)?.find(({ isAmendment }) => isAmendment) ?? byName.get(host)?.[0];
+  return (host) =>
+    byName.get(host)?.find(({ isAmendment }) => isAmendment) ?? byName.get(host)?.[0];
 }
 
 function addToHost(

@@ -27,6 +27,10 @@ export function checkUnreadFiles(
     );
   });
   const files = [...new Set(rivals)].flatMap((place) => (place.kind === 'file' ? place.file : []));
+  return reportUnread(files, name);
+}
+
+function reportUnread(files: readonly FolderFile[], name: string): readonly Diagnostic[] {
   const [first] = files;
   if (first === undefined) return [];
   const names = someNames(files.map(({ vars }) => vars.source.name));
@@ -36,26 +40,26 @@ export function checkUnreadFiles(
 }
 
 /**
- * Reports the definitions in `group_vars` that are not among `places`, but that some play loads: those of a group which only
+ * Reports the definitions in `group_vars` that have no rank here, but that some play loads: those of a group which only
  * a play or another source has, and those beside other playbooks.
  */
 export function checkOtherFiles(
   scene: Scene,
   files: readonly FolderFile[],
-  places: readonly Place[],
   name: string,
 ): readonly Diagnostic[] {
-  const placed = new Set(places.flatMap((place) => (place.kind === 'file' ? place.file : [])));
   const groups = new Set(['all', ...scene.open.listGroups().map((group) => group.name)]);
   return files.flatMap((file) => {
+    if (file.kind === 'host_vars') return [];
     const entry = findEntry(file.vars, name);
-    if (entry === undefined || file.kind === 'host_vars' || placed.has(file)) return [];
+    const outsiders = findOutsiders(scene, { kind: 'group', name: file.owner });
+    if (entry === undefined)
+      return file.unread && (groups.has(file.owner) || outsiders) ? reportUnread([file], name) : [];
     if (groups.has(file.owner))
       return refuse(entry, {
         reason: 'only some playbooks load that file',
         help: `move the file beside the inventory if all playbooks should get it, or else leave this variable in \`${dirname(file.vars.source.name)}\``,
       });
-    const outsiders = findOutsiders(scene, { kind: 'group', name: file.owner });
     if (outsiders === undefined) return [];
     return refuse(entry, {
       reason: `it would no longer reach ${outsiders}`,

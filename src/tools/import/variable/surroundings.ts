@@ -48,7 +48,7 @@ export function openSurroundings(open: OpenInventory, playbookDir?: string): Sur
     readIgnoredNames(files.config()),
   ).map((file) => system.realPath(file));
   const merged = (configured.includes(system.realPath(path)) ? configured : [])
-    .flatMap((file) => (own.has(file) ? [] : (files.readIf(file, () => true) ?? [])))
+    .flatMap((file) => (own.has(file) ? [] : (project.files.readIf(file, () => true) ?? [])))
     .map((source) => ({ name: source.name, names: readSourceNames(files, source) }));
   const sharers = indexSharers(open, use, own);
   const groups = new Map(open.listGroups().map((group) => [group.name, group]));
@@ -81,8 +81,9 @@ export function openSurroundings(open: OpenInventory, playbookDir?: string): Sur
 function findPlayFolders(open: OpenInventory, playbookDir?: string): Surroundings['playFolders'] {
   const { files, path } = open;
   const usual = open.readSettings(playbookDir).playbookFolder ?? dirname(path);
-  const found = playbookDir === undefined ? listPlayFolders(openProjects(files, [path]), [path]) : [];
-  const [first = files.system.realPath(usual), ...others] = new Set(found.map((one) => one.path));
+  const listed =
+    playbookDir === undefined ? listPlayFolders(openProjects(files, [path]), [path]) : [];
+  const [first = files.system.realPath(usual), ...others] = new Set(listed.map((one) => one.path));
   return [first, ...others];
 }
 
@@ -106,7 +107,7 @@ function indexSharers(
   const sharers = new Map<string, string>();
   for (const path of listProjectFiles(project)) {
     if (!/\.ya?ml$/.test(path) || own.has(system.realPath(path))) continue;
-    const other = files.readIf(path, (text) => /\binclude["']?\s*:/.test(text));
+    const other = project.files.readIf(path, (text) => /\binclude["']?\s*:/.test(text));
     if (other === undefined || findKind(other) !== 'typed') continue;
     for (const { source } of loadInventory(system, path).value.workspace.documents)
       sharers.set(system.realPath(source.path), other.name);

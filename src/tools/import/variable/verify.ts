@@ -113,12 +113,11 @@ function compare(
       .filter((variable) => !mayChange(host, variable))
       .map((variable) => ({ variable, name: host })),
   );
-  const unlisted = openGroups
-    .flatMap((group) => {
-      const key = group === 'all' ? implicitHost : group;
-      const changed = listChanged(before.unlisted.get(key), after.unlisted.get(key));
-      return changed.map((variable) => ({ variable, name: group }));
-    });
+  const unlisted = openGroups.flatMap((group) => {
+    const key = group === 'all' ? implicitHost : group;
+    const changed = listChanged(before.unlisted.get(key), after.unlisted.get(key));
+    return changed.map((variable) => ({ variable, name: group }));
+  });
   const changes = listed.length > 0 ? listed : unlisted;
   return [...groupedBy(changes, ({ variable }) => variable)].map(([variable, ofVariable]) => {
     const names = someNames(ofVariable.map(({ name }) => name));
