@@ -193,6 +193,6 @@ async function playIn(
   expect(code, stdout + stderr).to.equal(0);
   const lines = stdout.match(/<(?:top|play|joined) .*>/g) ?? [];
   // Each of the three plays also has `other` and `localhost`, and the last one has `added`.
-  expect(lines).to.have.length(3 * (hosts.length + 2) + 1);
+  expect(lines, stdout).to.have.length(3 * (hosts.length + 2) + 1);
   return lines.toSorted();
 }
