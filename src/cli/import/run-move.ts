@@ -68,7 +68,10 @@ function summarize(moved: Moved, removed: ReadonlySet<string>): readonly string[
       'Files:',
       changed.map(({ path, name }) => `${removed.has(path) ? 'removed' : 'changed'} ${name}`),
     ),
-    ...section('Left as they are, because they are for other hosts or only for some playbooks:', moved.untouched.map(({ vars }) => vars.source.name)),
+    ...section(
+      'Left as they are, because they are for other hosts or only for some playbooks:',
+      moved.untouched.map(({ vars }) => vars.source.name),
+    ),
     ...(formerSource === undefined
       ? []
       : ['', `The former source \`${formerSource}\` does not get the moved values; remove it.`]),

@@ -17,10 +17,24 @@ const paths = [
   ...hostNames.map((host) => `host_vars/${host}.yml`),
 ];
 
-const flowValue = fc.constantFrom('1', '"two"', 'null', '[a, b]', '{}', '{k: 1}', '{l: {m: 1}, k: 2}', '{l: {n: 2}}');
+const flowValue = fc.constantFrom(
+  '1',
+  '"two"',
+  'null',
+  '[a, b]',
+  '{}',
+  '{k: 1}',
+  '{l: {m: 1}, k: 2}',
+  '{l: {n: 2}}',
+);
 const blockValue = fc.oneof(
   flowValue,
-  fc.constantFrom('|\n  one\n\n  two', '\n- a # item\n- b', '\n  # Inside.\n  k: 3', '!unsafe "{{ a }}"'),
+  fc.constantFrom(
+    '|\n  one\n\n  two',
+    '\n- a # item\n- b',
+    '\n  # Inside.\n  k: 3',
+    '!unsafe "{{ a }}"',
+  ),
 );
 const entries = (value: fc.Arbitrary<string>): fc.Arbitrary<readonly string[]> =>
   fc
@@ -73,7 +87,10 @@ for (const ansible of await exampleVersions())
 
     async function listValues(cwd: string): Promise<unknown> {
       const args = ['-i', 'inventory.yaml', '--list'];
-      const { code, stdout, stderr } = await ansible.run('ansible-inventory', args, { cwd, env: { PATH: toolPath() } });
+      const { code, stdout, stderr } = await ansible.run('ansible-inventory', args, {
+        cwd,
+        env: { PATH: toolPath() },
+      });
       expect(code, stderr).to.equal(0);
       const { _meta: meta } = JSON.parse(stdout, (key, value: unknown) =>
         key === 'inventory_tags' ? undefined : value,
@@ -98,6 +115,6 @@ for (const ansible of await exampleVersions())
         expect(Object.values(others).join('')).not.to.match(/^[xy]:/m);
         expect(inventory).not.to.match(/defaults: \{.*\b[xy]:/);
       });
-      await fc.assert(law, propertyRuns(Number(process.env.LAW_CASES ?? 10)));
+      await fc.assert(law, propertyRuns(10));
     });
   });

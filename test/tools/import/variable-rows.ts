@@ -137,7 +137,11 @@ export const refused: Readonly<Record<string, Row>> = {
     says: ['may put into `zone`'],
   },
   'a file of some playbooks': {
-    files: { 'plays/site.yml': play('ping:'), 'plays/group_vars/zone.yml': 'token: zqv2\n', 'site.yml': play('ping:') },
+    files: {
+      'plays/site.yml': play('ping:'),
+      'plays/group_vars/zone.yml': 'token: zqv2\n',
+      'site.yml': play('ping:'),
+    },
     says: ['load that file'],
   },
   'an order that another variable contradicts': {
@@ -147,7 +151,10 @@ export const refused: Readonly<Record<string, Row>> = {
     },
     says: ['tag `zone` wins it over `web`'],
   },
-  'a number as a key': { files: { 'group_vars/web.yml': 'token: {1: zqv}\n' }, says: ['no string'] },
+  'a number as a key': {
+    files: { 'group_vars/web.yml': 'token: {1: zqv}\n' },
+    says: ['no string'],
+  },
   'an anchor': { files: { 'group_vars/web.yml': 'token: &t zqv\nb: *t\n' }, says: ['anchor'] },
   'a value that Ansible would read differently': {
     files: { 'group_vars/web.yml': 'token: |\n  zqv' },

@@ -108,7 +108,10 @@ export function rankPlaces(
 }
 
 /** The files that are not among the places. */
-export function listUnplaced(files: readonly FolderFile[], places: readonly Place[]): readonly FolderFile[] {
+export function listUnplaced(
+  files: readonly FolderFile[],
+  places: readonly Place[],
+): readonly FolderFile[] {
   const placed = new Set(places.flatMap((place) => (place.kind === 'file' ? place.file : [])));
   return files.filter((file) => !placed.has(file));
 }

@@ -117,7 +117,8 @@ function findBlockRange(entry: Entry): Record<'start' | 'removedStart' | 'end', 
 /** A comment about the whole file, or another variable that is commented out. */
 function isAboutOthers({ text }: Line, key: string): boolean {
   const [, name = key] = /^\s*#+ ?([a-z][a-z\d]*_\w+):/.exec(text) ?? [];
-  const aboutFile = /^#!|SPDX-|Copyright|-\*-|\b(?:vim|yaml-language-server):|yamllint disable-file/;
+  const aboutFile =
+    /^#!|SPDX-|Copyright|-\*-|\b(?:vim|yaml-language-server):|yamllint disable-file/;
   return name !== key || aboutFile.test(text);
 }
 

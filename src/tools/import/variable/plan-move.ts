@@ -87,7 +87,9 @@ export async function planMove(
       orders: orders.ok ? orders.value : [],
       activated: all.flat().filter(isActivated),
       files,
-      untouched: listUnplaced(files, places).filter(({ vars }) => variables.some((name) => findEntry(vars, name))),
+      untouched: listUnplaced(files, places).filter(({ vars }) =>
+        variables.some((name) => findEntry(vars, name)),
+      ),
       ...reach.value,
     },
     diagnostics: errors.length > 0 ? errors : [...later, ...reach.diagnostics],
