@@ -16,6 +16,8 @@ const tags = 'tags:\n  web: {hosts: [w1, w2]}\n  zone: {hosts: [w1]}\n';
 const hosts = 'hosts:\n  - {name: "w[1:2]"}\n';
 const webWith = (lines: string): string =>
   `${head}tags:\n  web:\n    hosts: [w1, w2]\n    vars:\n${lines}  zone: {hosts: [w1]}\n${hosts}`;
+const sourced =
+  'host_sources:\n  racks: {type: csv, file: racks.csv, fields: {name: hostname}}\nhosts:\n  - {each: racks, name: "${racks.name}"}\n';
 const play = (task: string): string => `- hosts: all\n  tasks:\n    - ${task}\n`;
 
 export const project: Files = {
@@ -92,6 +94,34 @@ ${hosts}  - name: w2
     says: ['changed group_vars/web.yml'],
     after: { 'group_vars/web.yml': '', 'inventory.yaml': webWith('      token: zqv\n') },
   },
+  'a value into an amendment of the host of a source': {
+    files: {
+      'inventory.yaml': head + sourced,
+      'racks.csv': 'name\nr1\n',
+      'group_vars/web.yml': '',
+      'host_vars/r1.yml': 'token: zqv\n',
+    },
+    says: ['1 host'],
+    after: {
+      'host_vars/r1.yml': null,
+      'inventory.yaml': `${head + sourced}  - name: r1\n    amends: racks\n    vars:\n      token: zqv\n`,
+    },
+  },
+  'a list to which a tag appends': {
+    files: {
+      'inventory.yaml': webWith('      token: !append [443]\n'),
+      'group_vars/web.yml': '',
+      'group_vars/all.yml': 'token: [22]\n',
+    },
+    says: ['Markers that take effect:\n  `token` of tag `web`'],
+    after: {
+      'group_vars/all.yml': null,
+      'inventory.yaml': webWith('      token: !append [443]\n').replace(
+        'tags:',
+        'ansible:\n  group_variables: true\nvars:\n  token: [22]\ntags:',
+      ),
+    },
+  },
   'a value into an amendment of a shared tag': {
     files: {
       'inventory.yaml': `${head}include: [common/tags.yaml]\ntags:\n  web: {hosts: [w1]}\n${hosts}`,
@@ -150,6 +180,20 @@ export const refused: Readonly<Record<string, Row>> = {
       'group_vars/zone.yml': 'token: zqv2\n',
     },
     says: ['tag `zone` wins it over `web`'],
+  },
+  'a default that reaches the hosts of another source': {
+    files: {
+      'inventory.yaml': `${head}ansible: {group_variables: false}\ndefaults: {token: zqv}\n${hosts}`,
+      'group_vars/web.yml': '',
+      'ansible.cfg': '[defaults]\ninventory = inventory.yaml,more.ini\n',
+      'more.ini': 'm1\n',
+    },
+    says: ['would no longer reach the hosts that `more.ini`'],
+  },
+  'a file that the former source still needs': {
+    files: { 'ansible.cfg': '[defaults]\ninventory = old.ini\n', 'old.ini': '[web]\nw1\nw2\n' },
+    flags: '-i inventory.yaml',
+    says: ['still leads to `old.ini`'],
   },
   'a number as a key': {
     files: { 'group_vars/web.yml': 'token: {1: zqv}\n' },

@@ -2,7 +2,7 @@
 import { foldersOf } from '../../../ansible/ask/failure-diagnostics.js';
 import type { AnsibleSession } from '../../../ansible/ask/session.js';
 import { allVarsFiles } from '../../../ansible/ask/source-files.js';
-import { openVarsFolders } from '../../../ansible/vars-files/vars-folder.js';
+import { openVarsFolders } from '../../../inventory/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
 import type { System } from '../../../base/platform/system.js';
 import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';

@@ -2,9 +2,11 @@
 import { dirname } from 'node:path';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import type { PlaySettings } from '../../../ansible/vars-files/play-settings.js';
-import { openPlayFolders, rankAllGroups } from '../../../ansible/vars-files/precedence.js';
-import { decryptVarsFile, readVarsFile } from '../../../ansible/vars-files/read-vars-file.js';
-import { openVarsFolders, type VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
+import { openPlayFolders } from '../../../ansible/vars-files/precedence.js';
+import { decryptVarsFile } from '../../../ansible/vars-files/decrypt-vars-file.js';
+import { rankAllGroups } from '../../../inventory/vars-files/group-ranks.js';
+import { readVarsFile } from '../../../inventory/vars-files/read-vars-file.js';
+import { openVarsFolders, type VarsFolder } from '../../../inventory/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { Keyring } from '../../../formats/vault/keyring.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
