@@ -1,5 +1,6 @@
 /** `import --variable`: what it writes, what it refuses, and that a failure leaves every file as it was. */
-import { chmodSync, symlinkSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { chmodSync, existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { overlay } from '../../../src/base/platform/system.js';
@@ -21,7 +22,10 @@ for (const ansible of await exampleVersions())
       server.stop();
     });
 
-    async function move(row: Row, code: number, open = (cwd: string) => server.systemIn(cwd)) {
+    const systemIn = (cwd: string) =>
+ existsSync(join(cwd, 'ansible.cfg')) ? server.realSystemIn(cwd) : server.systemIn(cwd);
+
+ async function move(row: Row, code: number, open = systemIn) {
       const cwd = writeFolder({ ...project, ...row.files });
       const system = open(cwd);
       const expected = Object.entries({ ...readTree(cwd), ...row.after });
@@ -48,6 +52,12 @@ for (const ansible of await exampleVersions())
     it('refuses a file that fewer users can read', () =>
       move({ files: {}, says: ['more users can read `inventory.yaml`'] }, 1, (cwd) => {
         chmodSync(join(cwd, 'group_vars/web.yml'), 0o600);
+        return server.systemIn(cwd);
+      }));
+
+    it('refuses a file that Git ignores', () =>
+      move({ files: { '.gitignore': 'group_vars\n' }, says: ['Git ignores that file'] }, 1, (cwd) => {
+        execFileSync('git', ['init', '--quiet'], { cwd });
         return server.systemIn(cwd);
       }));
 

@@ -66,8 +66,8 @@ export async function moveVariables(
   const listActivated = indexByHost(plan.activated, ({ place }) => place);
   const hosts = new Map(resolved.hosts.map((host) => [host.host.name, listActivated(host)]));
   const mismatches = await verifyMove(system, {
-    before: before.resolved,
-    after: after.resolved,
+    before: resolved,
+    after: after.resolved.withDisabled ?? after.resolved,
     texts,
     hidden: plan.files.flatMap((file) => (file.isEncrypted ? system.realPath(file.path) : [])),
     playFolders: around.playFolders,
@@ -79,7 +79,7 @@ export async function moveVariables(
     ...plan,
     changed: edits.changed(),
     emptied: changedFiles.filter((file) => isEmpty(findText(file) ?? '') && !hidesAnother(file)),
-    hostCount: before.resolved.hosts.length,
+    hostCount: resolved.hosts.length,
     formerSource: changedFiles
       .map(({ folder }) => around.use.findReplaced(folder.path))
       .find(Boolean),

@@ -190,8 +190,8 @@ function writeMove({ definition, overridden, needsReplace }: Move): readonly str
     const { kind, holder } = loser.place;
     const origin =
       kind === 'file' ? loser.entry.source.name : `the ${kind} of ${describeHolder(holder)}`;
-    const commented = lines.map((line) => `#   ${line}`.trimEnd());
-    return [...comments, `# Overridden, from ${origin}:`, ...commented];
+    const commented = [...comments, ...lines].map((line) => `#   ${line}`.trimEnd());
+    return [`# Overridden, from ${origin}:`, ...commented];
   });
   const { comments, lines } = readEntryLines(entry, place.vars);
   const text = lines.join('\n');
