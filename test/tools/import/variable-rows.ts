@@ -139,12 +139,12 @@ ${hosts}  - name: w2
 export const refused: Readonly<Record<string, Row>> = {
   'an unknown variable': {
     files: { 'group_vars/web.yml': 'tokens: zqv\n' },
-    says: ['import/nothing-to-move', 'did you mean `tokens`'],
+    says: ['[import/nothing-to-move]', 'did you mean `tokens`'],
   },
   'a definition in a vault': {
     files: { 'group_vars/zone.yml': vaultText('token: zqv2\n', 'pw'), password: 'pw\n' },
     flags: '--vault-password-file password',
-    says: ['that file is encrypted'],
+    says: ['that file is encrypted', '[import/cannot-move]'],
   },
   'a locked vault that may win': {
     files: { 'group_vars/zone.yml': vaultText('token: zqv2\n', 'pw') },

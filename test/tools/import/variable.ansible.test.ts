@@ -23,9 +23,9 @@ for (const ansible of await exampleVersions())
     });
 
     const systemIn = (cwd: string) =>
- existsSync(join(cwd, 'ansible.cfg')) ? server.realSystemIn(cwd) : server.systemIn(cwd);
+      existsSync(join(cwd, 'ansible.cfg')) ? server.realSystemIn(cwd) : server.systemIn(cwd);
 
- async function move(row: Row, code: number, open = systemIn) {
+    async function move(row: Row, code: number, open = systemIn) {
       const cwd = writeFolder({ ...project, ...row.files });
       const system = open(cwd);
       const expected = Object.entries({ ...readTree(cwd), ...row.after });
@@ -56,10 +56,14 @@ for (const ansible of await exampleVersions())
       }));
 
     it('refuses a file that Git ignores', () =>
-      move({ files: { '.gitignore': 'group_vars\n' }, says: ['Git ignores that file'] }, 1, (cwd) => {
-        execFileSync('git', ['init', '--quiet'], { cwd });
-        return server.systemIn(cwd);
-      }));
+      move(
+        { files: { '.gitignore': 'group_vars\n' }, says: ['Git ignores that file'] },
+        1,
+        (cwd) => {
+          execFileSync('git', ['init', '--quiet'], { cwd });
+          return server.systemIn(cwd);
+        },
+      ));
 
     for (const name of ['inventory.yaml', 'web.yml'])
       it(`changes no file if the disk is full at ${name}`, () =>
