@@ -10,6 +10,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat, vaultArguments, vaultFlags } from '../flags.js';
 import { findDefaultSources } from '../import/default-sources.js';
+import { startMove } from '../import/move-request.js';
 import type { ImportOptions } from '../import/request.js';
 import { runImport } from '../import/run-import.js';
 import { isStandalone } from '../../base/platform/version.js';
@@ -37,7 +38,7 @@ export const importCommand = defineCommand({
     'playbook-dir': {
       kind: 'text',
       value: 'DIR',
-      description: 'the playbook folder: its group_vars and host_vars are imported too',
+      description: 'the playbook folder: its group_vars and host_vars count too',
       offers: 'folders',
     },
     'vault-id': {
@@ -83,10 +84,21 @@ export const importCommand = defineCommand({
       kind: 'boolean',
       description: 'rename variables whose names Ansible cannot use, such as my-var',
     },
+    'all-variables': {
+      kind: 'boolean',
+      description:
+        'copy the values of group_vars and host_vars into the inventory; implied by --json, --keep-encrypted, --drop-losing and --rename-variables',
+    },
+    variable: {
+      kind: 'texts',
+      value: 'NAME',
+      description:
+        'in a typed inventory, move every definition of this variable from defaults, group_vars and host_vars into vars',
+    },
     'keep-files': {
       kind: 'boolean',
       description:
-        'convert only the inventory sources, and leave all group_vars and host_vars in place',
+        'convert only the inventory sources, and leave all group_vars and host_vars in place; the default if there are any',
     },
     'keep-encrypted': {
       kind: 'boolean',
@@ -99,18 +111,26 @@ export const importCommand = defineCommand({
     },
   },
   examples: [
-    'inventory-script import --keep-files -i hosts -o inventory.yaml',
     'inventory-script import -i hosts -o inventory.yaml',
+    'inventory-script import --all-variables -i hosts -o inventory.yaml',
+    'inventory-script import --variable timezone --variable nginx',
     'inventory-script import --check -i hosts -o inventory.yaml',
   ],
   prints: [...printsByFormat({ json: 'json' }), { flag: 'output', is: false, kind: 'verbatim' }],
   isAboutInventory: false,
-  run({ system, scriptPath, colour }, options) {
+  run(context, options) {
+    if (options.variable.length > 0) return startMove(context, options);
+    const { system, scriptPath, colour } = context;
     const sources =
       options.inventory.length > 0 || options.json !== undefined
         ? options.inventory
         : findDefaultSources(system);
     const output = options.output ?? (options.check ? 'inventory.yaml' : undefined);
+    const impliesAll =
+      options.json !== undefined ||
+      options['keep-encrypted'] ||
+      options['drop-losing'] ||
+      options['rename-variables'];
     const request: ImportOptions = {
       ...options,
       colour,
@@ -125,6 +145,7 @@ export const importCommand = defineCommand({
       vault: vaultArguments(options),
       renameVariables: options['rename-variables'],
       allowDecrypted: options['allow-decrypted'],
+      allVariables: options['all-variables'] || (impliesAll && !options['keep-files']),
       keepFiles: options['keep-files'],
       // With --keep-files, the encrypted files stay in place like all others.
       keepEncrypted: options['keep-encrypted'] && !options['keep-files'],
@@ -146,6 +167,8 @@ function misuseOf(options: ImportOptions): string | undefined {
   if (names.some((name) => name?.includes('\0'))) return 'a name cannot contain a NUL character';
   if (options.check && (split || options.dropLosing))
     return `--check does not write an inventory; remove ${split ? '--split' : '--drop-losing'}`;
+  if (options.keepFiles && options.allVariables)
+    return '--keep-files and --all-variables exclude each other; remove one of them';
   if (options.keepFiles && json !== undefined)
     return '--keep-files converts only static files, and not the output of a script; remove --json or --keep-files';
   if (options.keepFiles && options.renameVariables)
