@@ -24,7 +24,7 @@ async function writeFleet(ran: string): Promise<string> {
     { set_fact: { longer: '{{ ports.append(inventory_hostname) or ports }}' } },
     { debug: { msg: '{{ [greeting, literal, secret, huge, ports, longer, nested, theirs] }}' } },
     { debug: { msg: '{{ [inventory_dir, group_names, of_group, hostvars.two.ports] }}' } },
-    { debug: { msg: '{{ later | default("unknown") }}' } },
+    { debug: { msg: '{{ "unknown" if "later" in inventory_unknown else later }}' } },
   ];
   const folder = writeFolder({
     'inventory.yaml*': `${head}upstreams: {network: {source: network}}
