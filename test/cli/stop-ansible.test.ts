@@ -34,7 +34,7 @@ describe('a failed --list', () => {
   for (const [line, parent, mayPipeInput] of [
     ['--list', play, true],
     ['--list', undefined],
-    ['/a.yaml --list --plugin-format=1', play],
+    ['/a.yaml --list --plugin-format=2', play],
     ['-i /a.yaml --list', play],
     ['--compact --list', play],
     ['--list', 'sh /bin/ansible-playbook'],

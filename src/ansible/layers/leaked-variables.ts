@@ -1,7 +1,7 @@
 /**
  * Finds the variables that reach the hosts of another typed inventory if Ansible reads both (`-i a -i b`).
  * Ansible merges the groups of one name, so two things get across: what `defaults` and `group_variables` put on a group,
- * and the `group_vars` beside an inventory. Messages contain names, never values.
+ * and the `group_vars` beside an inventory. The plugin stops what `group_variables` puts there. Messages contain names, never values.
  */
 import { join } from 'node:path';
 import { memo } from '../../base/data/memo.js';
@@ -13,7 +13,12 @@ import { agreeing, someNames } from '../../base/text/some-names.js';
 import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Resolution } from '../../inventory/pipeline.js';
-import { findInlineVariables } from '../../inventory/resolve/inline-variables.js';
+import { enablesPlugin, hasPluginKey } from '../environments/plugin-use.js';
+import {
+  findCrossingVariables,
+  findInlineVariables,
+  type GroupVariables,
+} from '../../inventory/resolve/inline-variables.js';
 import { listFiles } from '../../inventory/resolve/host-files.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -34,8 +39,8 @@ interface Member {
   readonly resolution: Resolution;
   readonly inventory: OpenInventory;
   readonly hosts: ReadonlySet<string>;
-  /** What `defaults` and `group_variables` put on each group. */
-  readonly groupValues: ReadonlyMap<string, ReadonlyMap<string, Node>>;
+  /** What the hosts of other inventories can get from each group. */
+  readonly groupValues: GroupVariables;
 }
 
 /** The variables that a host gets from a group or a variables file of another inventory. */
@@ -71,10 +76,15 @@ export function findLeakedVariables(
   playbookDir: string | undefined,
 ): ReadonlyMap<string, readonly Diagnostic[]> {
   const files = openFiles(system);
+  const usesPlugin =
+    enablesPlugin(files.config()) &&
+    [...inventories.values()].every(({ loaded }) =>
+      hasPluginKey(loaded.workspace.documents[0]?.source.text ?? ''),
+    );
   const members = [...inventories].map(([file, resolution]): Member => {
     const { loaded, resolved } = resolution;
     const inventory = openTyped(files, loaded, { whole: resolved });
-    const groupValues = findInlineVariables(resolved);
+    const groupValues = (usesPlugin ? findCrossingVariables : findInlineVariables)(resolved);
     return { file, resolution, inventory, hosts: new Set(inventory.listHosts()), groupValues };
   });
   const warnings = new Map<string, Diagnostic[]>();
@@ -203,9 +213,10 @@ function report({ owner, span, group, names, hosts, receivers }: Leak): Diagnost
       ? `the variables in ${origin}, which was not read, also reach`
       : `${quoted.join(', ')} in ${origin} also ${agreeing(quoted, 'reaches', 'reach')}`;
   const target = `${someNames([...hosts])} of ${someNames([...receivers].map(({ file }) => file))}`;
+  const { ansible, hasHostEntries } = owner.resolution.loaded.inventory;
   const ofGroup =
-    span === owner.resolution.loaded.inventory.ansible.groupVariables
-      ? 'set such variables in each inventory, turn off `group_variables`'
+    span === ansible.groupVariables && hasHostEntries
+      ? 'set up the plugin with `init --plugin`'
       : 'set such variables in the `vars` of each inventory';
   const cure = group === undefined ? 'move such values to the `vars` of each inventory' : ofGroup;
   return diagnostic('ansible/leaked-variable', span, `${subject} ${target}`, {

@@ -2,17 +2,22 @@
  * What the inventory plugin in `packages/collection` reads: the plan of `--list`, with each distinct
  * value printed once. The format is private. Each line is a JSON object:
  *
- *   {"format": 1}
- *   {"groups": {NAME: {"children", "hosts", "vars"}}}   as in `--list`
- *   {"parts": [VALUE], "entries": [{NAME: VALUE}], "hosts": {NAME: [ENTRY]}}   repeated
+ *   {"format": 2}
+ *   {"groups": {NAME: {"children", "hosts", "vars"}}, "copied": {GROUP: [NAME]}}
+ *   {"parts": [VALUE], "entries": [{NAME: VALUE}], "models": {HOST: [ENTRY]}, "copies": [[HOST, MODEL, {NAME: VALUE}]]}   repeated
  *
+ * The groups are as in `--list`, and `copied` names those of their variables that `group_variables` has put there.
  * Parts and entries are numbered from 0 across all lines. A part is a map or list inside a value,
  * where `{"__ansible_part": PART}` stands for it; no real value has a key with that prefix.
+ * A model is a host with the list of its entries. A copy has the variables of a model, with other values for some.
  */
+import { memo } from '../../base/data/memo.js';
 import type { JsonStyle } from '../../inventory/model/json.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { transportVariables } from '../../inventory/resolve/transport.js';
-import { entryMakers, interleave } from './host-variables.js';
+import type { Variable } from '../../inventory/resolve/variables.js';
+import { listCopiedVariables } from './group-entries.js';
+import { entryMakers, interleave, type SlotEntry } from './host-variables.js';
 import { emitGroup, planList, type ListChunk, type ListPlan } from './list.js';
 
 const style: JsonStyle = { unit: '', redact: false, markTemplates: true };
@@ -20,45 +25,87 @@ const style: JsonStyle = { unit: '', redact: false, markTemplates: true };
 /** The plugin decodes one line while the next is written, and never holds the whole text. */
 const hostsPerLine = 250;
 
+/** Hosts with the same merged variables need several models if their transports have other keys. Each host searches them all. */
+const maxModelsOfKind = 8;
+
 /** The output for the plugin, in chunks. */
 export function* emitForPlugin(resolved: ResolvedInventory): Generator<ListChunk> {
   const plan = planList(resolved, style);
-  yield { text: '{"format": 1}\n{"groups": {' };
+  yield { text: '{"format": 2}\n{"groups": {' };
   for (const [index, group] of plan.groups.entries()) {
     yield { text: `${index === 0 ? '' : ','}${JSON.stringify(group.name)}:` };
     yield* emitGroup(group, style);
   }
-  yield { text: '}}\n' };
+  const copied = resolved.inventory.ansible.groupVariables
+    ? listCopiedVariables(plan.resolved)
+    : [];
+  yield { text: `}, "copied": ${JSON.stringify(Object.fromEntries(copied))}}\n` };
   yield* emitHosts(plan);
+}
+
+/** The members of `models` and `copies` on one line. */
+interface Batch {
+  readonly models: string[];
+  readonly copies: string[];
+}
+
+/** A host that later hosts with the same merged variables can copy. */
+interface Model {
+  readonly name: string;
+  /** Its variables that do not come from the merge. */
+  readonly own: readonly SlotEntry<string>[];
 }
 
 function* emitHosts(plan: ListPlan): Generator<ListChunk> {
   const parts = new TextTable();
   const entries = new TextTable();
-  const numberEntries = entryNumberer(plan, parts, entries);
+  const addHost = hostAdder(plan, parts, entries);
   const { hosts } = plan.resolved;
   for (let start = 0; start < hosts.length; start += hostsPerLine) {
-    const members = hosts
-      .slice(start, start + hostsPerLine)
-      .map((host, offset) => `"${host.host.name}":[${numberEntries(host, start + offset).join()}]`);
+    const batch: Batch = { models: [], copies: [] };
+    for (const [offset, host] of hosts.slice(start, start + hostsPerLine).entries())
+      addHost(batch, host, start + offset);
     const newEntries = entries.takeNew().map((entry) => `{${entry}}`);
     yield {
-      text: `{"parts":[${parts.takeNew().join()}],"entries":[${newEntries.join()}],"hosts":{${members.join()}}}\n`,
+      text: `{"parts":[${parts.takeNew().join()}],"entries":[${newEntries.join()}],"models":{${batch.models.join()}},"copies":[${batch.copies.join()}]}\n`,
     };
   }
 }
 
-/** Returns a function that adds the entries of a host to the tables, and lists their numbers. */
-function entryNumberer(
+/** Returns a function that adds a host to a batch, and its new values to the tables. */
+function hostAdder(
   { resolved, ownEntries }: ListPlan,
   parts: TextTable,
   entries: TextTable,
-): (host: ResolvedHost, hostIndex: number) => readonly string[] {
-  if (ownEntries !== undefined) return (_, hostIndex) => ownEntries(hostIndex).map(entries.add);
+): (batch: Batch, host: ResolvedHost, hostIndex: number) => void {
+  if (ownEntries !== undefined)
+    return (batch, { host }, hostIndex) =>
+      void batch.models.push(`"${host.name}":[${ownEntries(hostIndex).map(entries.add).join()}]`);
   const share = (json: string): string => `{"__ansible_part":${parts.add(json)}}`;
-  const { partsOf, entryOf } = entryMakers(resolved, { ...style, share }, '', entries.add);
-  return (host) =>
-    interleave(host.variables(), partsOf(host, transportVariables(host.host)), entryOf);
+  const { partsOf } = entryMakers(resolved, { ...style, share }, '', (text) => text);
+  const { entryOf } = entryMakers(resolved, { ...style, share }, '', entries.add);
+  const modelsByVariables = new Map<readonly Variable[], Model[]>();
+  return (batch, host) => {
+    const { name, definition } = host.host;
+    const variables = host.variables();
+    const own = partsOf(host, transportVariables(host.host));
+    const isShared = !host.isAlone && definition.vars === undefined;
+    const models = isShared ? memo(modelsByVariables, variables, () => []) : [];
+    const model = models.find((each) => haveSameNames(own, each.own));
+    if (model !== undefined) {
+      const differing = own.filter(({ entry }, index) => entry !== model.own[index]?.entry);
+      const values = differing.map(({ entry }) => entry).join();
+      batch.copies.push(`["${name}","${model.name}",{${values}}]`);
+      return;
+    }
+    const numbered = own.map(({ slot, entry }) => ({ slot, entry: entries.add(entry) }));
+    batch.models.push(`"${name}":[${interleave(variables, numbered, entryOf).join()}]`);
+    if (models.length < maxModelsOfKind) models.push({ name, own });
+  };
+}
+
+function haveSameNames(left: Model['own'], right: Model['own']): boolean {
+  return left.length === right.length && left.every(({ slot }, at) => slot === right[at]?.slot);
 }
 
 /** Numbers distinct texts in the order in which they are added. */

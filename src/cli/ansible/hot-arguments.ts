@@ -116,7 +116,7 @@ export function readPluginFlags(
   if (format === undefined)
     return timeout === undefined ? ok(undefined) : fail('--plugin-cache requires --plugin-format');
   // The plugin recognizes this message by the name of the flag.
-  if (format !== '1') return fail(`--plugin-format expects 1, got ${JSON.stringify(format)}`);
+  if (format !== '2') return fail(`--plugin-format expects 2, got ${JSON.stringify(format)}`);
   if (timeout === undefined) return ok({ cacheTimeout: undefined });
   return /^\d+$/.test(timeout)
     ? ok({ cacheTimeout: Number(timeout) })

@@ -27,6 +27,7 @@ export function combineDefinitions(
       files.flatMap((file) => file.services),
       diagnostics,
     ),
+    hasHostEntries: files.some(({ hosts, hostSources }) => hosts.length + hostSources.length > 0),
     secretSources: firstOfEach(
       'secret source',
       files.flatMap((file) => file.secretSources),

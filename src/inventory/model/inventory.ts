@@ -351,6 +351,8 @@ export interface Inventory {
   readonly ungrouped?: Tag | undefined;
   /** The hosts that Ansible gets, in file order. */
   readonly hosts: readonly Host[];
+  /** Whether a file has an entry in `hosts` or in `host_sources`, even if that gives no host today. */
+  readonly hasHostEntries?: boolean;
   /** Set if disabled hosts are left out of `hosts`: all hosts in file order, including those. */
   readonly allHosts?: readonly Host[] | undefined;
   /** What the sockets of its routes depend on; set during resolution. */

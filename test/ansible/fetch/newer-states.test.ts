@@ -59,7 +59,7 @@ describe('a state beside its snapshot', () => {
   ] as const)
     it(`${warns ? 'gives a' : 'gives no'} warning with ${title}`, async () => {
       const { run, write, cwd } = await refreshed();
-      const calls = [['--list'], ['--list', '--plugin-format', '1']];
+      const calls = [['--list'], ['--list', '--plugin-format', '2']];
       for (const args of calls) expect((await run(...args)).stdout).to.include(first);
       if (text === undefined) rmSync(`${cwd}/state.json`);
       else write('state.json', text);

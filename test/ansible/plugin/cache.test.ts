@@ -24,7 +24,7 @@ describe('the output for the plugin', () => {
   it('is cached apart from that of the script', async () => {
     const sandbox = sandboxWith('ansible: {cache: true}\n');
     const first = [await run(sandbox, list), await run(sandbox, ask())];
-    expect(first[1]?.text).to.match(/^\{"format": 1\}\n/);
+    expect(first[1]?.text).to.match(/^\{"format": 2\}\n/);
     expect([await run(sandbox, list), await run(sandbox, ask())]).to.deep.equal(
       first.map((answer) => ({ ...answer, from: 'cache' })),
     );

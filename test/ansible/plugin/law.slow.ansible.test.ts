@@ -76,6 +76,10 @@ hosts:
   - {name: host1, tags: [net], vars: {inventory_note: "a\\u2028b\\nc"}}
   - {name: localhost, tags: [home], transport: {type: local}}
   - {name: "web[001:260]", tags: [net], vars: {deep: {c: [a, b]}}}
+  - {name: a1, tags: [net], transport: {host: 192.0.2.1}}
+  - {name: a2, tags: [net], transport: {host: 192.0.2.2, user: "{{ u }}"}}
+  - {name: a3, tags: [net], transport: {host: 192.0.2.3, user: !unsafe "{{ u }}"}}
+  - {name: a4, tags: [net], transport: {host: 192.0.2.4}}
   - {name: "42", vars: {words: [[a, b]]}}
   - {name: "7"}
 `;
@@ -102,7 +106,7 @@ async function computeOutputs(path: string): Promise<Outputs | undefined> {
   if (list?.exitCode !== 0 || list.stdout.length > maxOutputLength || lists.has(list.stdout))
     return undefined;
   lists.add(list.stdout);
-  const { stdout } = await runCommandLine(system, [path, '--list', '--plugin-format=1']);
+  const { stdout } = await runCommandLine(system, [path, '--list', '--plugin-format=2']);
   return { 'script.txt': list.stdout, 'program.txt': stdout };
 }
 
@@ -134,7 +138,7 @@ async function listFixtures(): Promise<Case[]> {
 }
 
 async function listStacked(): Promise<Case[]> {
-  const settings = ['', 'ansible: {variables: groups}\n'];
+  const settings = ['', 'ansible: {variables: groups}\n', 'ansible: {group_variables: true}\n'];
   const texts = fc
     .sample(draft, { numRuns: randomCount, seed })
     .map((each, index) => draftText(each) + (settings[index % settings.length] ?? ''));

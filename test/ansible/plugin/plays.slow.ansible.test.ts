@@ -1,5 +1,5 @@
 /** The collection in Ansible's own programs: plays, the export that AWX reads, Galaxy and the manual. */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { version } from '../../../src/base/platform/version.js';
@@ -12,7 +12,7 @@ import {
   tool,
 } from '../../support/ansible.js';
 import { hostileTexts } from '../../support/hostile-texts.js';
-import { pluginConfig, withCollection, writeFolder } from '../../support/plugin.js';
+import { enabledPlugins, pluginConfig, withCollection, writeFolder } from '../../support/plugin.js';
 import { runTool } from '../../support/tool.js';
 import { vaultText } from '../../support/vault.js';
 
@@ -78,6 +78,22 @@ for (const ansible of versions)
         '__ansible_vault',
       );
       expect(readdirSync(ran)).to.deep.equal([]);
+    });
+
+    it('reads the link to the program, with the same files and paths as the script', async () => {
+      const cwd = writeFolder({
+        'fleet/inventory.yaml': 'hosts: [{name: a, vars: {rack: a3}}]\n',
+        'fleet/group_vars/all.yml': 'mirror: eu\n',
+      });
+      const link = join(cwd, 'fleet/inventory-script');
+      symlinkSync(tool, link);
+      const env = { ...withCollection, ANSIBLE_INVENTORY_ENABLED: enabledPlugins.join() };
+      const message = 'msg="<{{ rack }} {{ mirror }} {{ inventory_file }} {{ inventory_dir }}>"';
+      const args = ['-i', 'fleet/inventory-script', 'a', '-vvv', '-m', 'debug', '-a', message];
+      const { stdout, stderr } = await ansible.run('ansible', args, { cwd, env });
+      expect(stdout, stderr)
+        .to.include(`<a3 eu ${link} ${join(cwd, 'fleet')}>`)
+        .and.match(/^Parsed .* with .*inventory_script\.core/m);
     });
 
     it('is set up by one command, and renews its cache when Ansible asks', async () => {

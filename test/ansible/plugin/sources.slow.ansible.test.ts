@@ -27,10 +27,10 @@ const shebang = '#!/usr/bin/env inventory-script\n';
 /** A program that gives its arguments as the names of hosts, without folders. */
 const echoing = `#!/bin/sh
 names=$(for word; do printf '"%s",' "\${word##*/}"; done)
-printf '{"format": 1}\\n{"groups": {"all": {"hosts": [%s]}}}\\n' "\${names%,}"
+printf '{"format": 2}\\n{"groups": {"all": {"hosts": [%s]}}, "copied": {}}\\n' "\${names%,}"
 `;
 const passed = (...flags: string[]): string =>
-  [...flags, '--list', '--plugin-format=1', 'inventory.yaml'].sort().join(' ');
+  [...flags, '--list', '--plugin-format=2', 'inventory.yaml'].sort().join(' ');
 
 function withProgram(program: string, options = ''): Row['files'] {
   return {
@@ -48,6 +48,12 @@ const rows: Readonly<Record<string, Row>> = {
   'reads an inventory that is not executable, with the key anywhere': {
     files: { fleet: `vars: {plugin: x, l: [plugin, {a: b}]}\n${body}"plugin": 'inventory-script'` },
     hosts: all,
+  },
+  'leaves another script with the name of the program': {
+    files: {
+      'inventory-script*': `#!/bin/sh\ntest $# = 1 && echo '{"a": ["own"], "_meta": {"hostvars": {}, "profile": "inventory_legacy"}}'\n`,
+    },
+    hosts: 'own',
   },
   'reads one in JSON': {
     files: { 'a.json': '{"plugin": "inventory-script", "hosts": [{"name": "one"}]}' },

@@ -114,7 +114,7 @@ for (const [title, code, inventory, others = {}] of mistakes)
       const files = { ...project(), '/p/ansible.cfg': `[inventory_script_lint]\n${code} = off\n` };
       for (const line of [
         '--list',
-        '--list --plugin-format 1',
+        '--list --plugin-format 2',
         '--host web1',
         'validate',
         'lint',

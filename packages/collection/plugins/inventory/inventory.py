@@ -11,7 +11,9 @@ description:
   - Gives Ansible the same groups, hosts and variables as running inventory-script as an inventory
     script. Hosts share equal values, so plays on large inventories start much sooner.
   - If the plugin is listed in C(enable_plugins), it reads an inventory that has the key
-    C(plugin) with the value C(inventory-script). The file does not have to be executable.
+    C(plugin) with the value C(inventory-script). The file does not have to be executable. It also
+    reads the link that C(inventory-script init --link) creates.
+  - With several such inventories, the C(vars) of one do not reach the listed hosts of another.
   - Otherwise, the C(auto) plugin loads it from a configuration file with the options below. That
     file must be in the same folder as the inventory.
 requirements:
@@ -50,7 +52,8 @@ options:
     elements: str
   cache:
     description:
-      - Turns on the output cache of the program. Ansible's cache plugins are not used.
+      - Turns on the output cache of the program, which a large inventory in Git uses anyway.
+        Ansible's cache plugins are not used.
       - A change to a file of the inventory takes effect at once. C(--flush-cache) and
         M(ansible.builtin.meta) with C(refresh_inventory) renew the cache.
     type: bool
@@ -94,6 +97,7 @@ cache_timeout: 600
 """
 
 import os
+from functools import partial
 from typing import Any
 
 from ansible import constants
@@ -104,8 +108,9 @@ from ansible.plugins.inventory import BaseInventoryPlugin
 
 from ..plugin_utils.choose_program import choose_program
 from ..plugin_utils.collector import collector
-from ..plugin_utils.fill import fill_inventory
-from ..plugin_utils.inventory_file import read_plugin_key
+from ..plugin_utils.fill import fill_inventory, read_source_variables
+from ..plugin_utils.inventory_file import is_program, read_plugin_key
+from ..plugin_utils.listing import decode_listing
 from ..plugin_utils.program import UnfitProgram, run_program
 from ..plugin_utils.shebang import PROGRAM, read_shebang, replace_flag
 from ..plugin_utils.stop_ansible import is_own_command, stop_ansible
@@ -117,7 +122,9 @@ class InventoryModule(BaseInventoryPlugin):
     NAME = "inventory_script.core.inventory"
 
     def verify_file(self, path: str) -> bool:
-        return super().verify_file(path) and read_plugin_key(path) in (PROGRAM, self.NAME)
+        if not super().verify_file(path):
+            return False
+        return is_program(path) or read_plugin_key(path) in (PROGRAM, self.NAME)
 
     def parse(
         self, inventory: InventoryData, loader: DataLoader, path: str, cache: bool = True
@@ -140,30 +147,36 @@ class InventoryModule(BaseInventoryPlugin):
         if "script" not in enabled or not os.access(path, os.X_OK):
             return False
         with open(path, "rb") as file:
-            return file.read(2) == b"#!" and read_plugin_key(path) == PROGRAM
+            return is_program(path) or (file.read(2) == b"#!" and read_plugin_key(path) == PROGRAM)
 
     def _read(self, inventory: InventoryData, loader: DataLoader, path: str, renew: bool) -> None:
+        program, arguments = self._build_command(loader, os.path.abspath(path))
+        if self.get_option("cache"):
+            arguments.append(f"--plugin-cache={max(0, self.get_option('cache_timeout'))}")
+        if renew:
+            arguments.append("--renew")
+        variables = read_source_variables(inventory)
+        decode = partial(decode_listing, loader=loader, source_variables=variables)
+        with collector.ignoring(inventory.hosts):
+            fill_inventory(inventory, run_program(program, arguments, decode))
+
+    def _build_command(self, loader: DataLoader, path: str) -> tuple[list[str], list[str]]:
+        """Reads the options. Returns the words that start the program, and its arguments."""
+        if is_program(path):
+            # It finds the inventory beside the link, as it does as a script.
+            self.set_options(direct={"plugin": self.NAME})
+            return [path], []
         if read_plugin_key(path) == PROGRAM:
             self.set_options(direct={"plugin": self.NAME})
         else:
             self.set_options(direct=read_config_file(loader, path))
             path = find_inventory(path, self.get_option("inventory"))
-        with collector.ignoring(inventory.hosts):
-            fill_inventory(inventory, run_program(*self._build_command(path, renew), loader))
-
-    def _build_command(self, path: str, renew: bool) -> tuple[list[str], list[str]]:
-        """Returns the words that start the program, and its arguments."""
         shebang = read_shebang(path)
-        program = choose_program(path, shebang, self.get_option("executable"))
         flags = list(shebang.flags)
         for option, flag in ("tags", "--tag"), ("services", "--service"):
             if (names := self.get_option(option)) is not None:
                 flags = replace_flag(flags, flag, names)
-        if self.get_option("cache"):
-            flags.append(f"--plugin-cache={max(0, self.get_option('cache_timeout'))}")
-        if renew:
-            flags.append("--renew")
-        return program, [*flags, os.path.abspath(path)]
+        return choose_program(path, shebang, self.get_option("executable")), [*flags, path]
 
 
 def read_config_file(loader: DataLoader, path: str) -> dict[str, Any]:

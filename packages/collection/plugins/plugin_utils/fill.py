@@ -6,62 +6,71 @@ looks up the folder of the inventory on the disk. That work is done once here.
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
-
 from ansible.constants import LOCALHOST
 from ansible.inventory.data import InventoryData
 from ansible.inventory.group import Group
 from ansible.inventory.host import Host
 
-from .listing import Listing
+from .crossing import find_typed_sources
+from .listing import Listing, Variables
+
+
+def read_source_variables(inventory: InventoryData) -> Variables:
+    """Returns what Ansible gives each new host of this source, such as `inventory_dir`."""
+    scratch = InventoryData()
+    scratch.current_source = inventory.current_source
+    return dict(scratch.hosts[scratch.add_host("any")].vars)
 
 
 def fill_inventory(inventory: InventoryData, listing: Listing) -> None:
     hosts, groups = inventory.hosts, inventory.groups
     earlier_hosts = set(hosts)
-    create_host = host_creator(inventory)
+    sources = find_typed_sources(inventory)
+    sources.begin(listing.hosts.keys())
+
+    def create_host(name: str) -> Host:
+        if name in LOCALHOST or name in groups:
+            return hosts[inventory.add_host(name)]
+        host = hosts[name] = Host(name)
+        return host
+
     for group in listing.groups:
         name = inventory.add_group(group.name)
         add_members(groups[name], [hosts.get(host) or create_host(host) for host in group.hosts])
         for variable, value in group.variables.items():
-            inventory.set_variable(name, variable, value)
+            with sources.setting(groups[name], variable, value, variable in group.copied):
+                inventory.set_variable(name, variable, value)
         for child in group.children:
             inventory.add_child(name, inventory.add_group(child))
-    for name, entries in listing.hosts.items():
+    for name, variables in listing.hosts.items():
         if name in earlier_hosts or name in groups:
-            # Another source has this name: Ansible decides how the values combine.
-            for variable, value in entries:
-                inventory.set_variable(name, variable, value)
+            combine_with_namesake(inventory, name, variables, listing.source_variables)
         else:
-            hosts[name].vars.update(entries)
+            hosts[name].vars = variables
+    sources.take_off_crossing()
 
 
-def host_creator(inventory: InventoryData) -> Callable[[str], Host]:
-    """Returns a function that adds a new host to the inventory."""
-    hosts, groups = inventory.hosts, inventory.groups
-    source_variables: dict[str, Any] = {}  # `inventory_file` and `inventory_dir`
-
-    def create_host(name: str) -> Host:
-        if source_variables and name not in LOCALHOST and name not in groups:
-            hosts[name] = Host(name)
-            hosts[name].vars.update(source_variables)
+def combine_with_namesake(
+    inventory: InventoryData, name: str, variables: Variables, source_variables: Variables
+) -> None:
+    """Another source has a host or a group of this name, so Ansible decides how values combine."""
+    host = inventory.hosts[name]
+    for variable, value in variables.items():
+        if variable in source_variables and value is source_variables[variable]:
+            host.vars.setdefault(variable, value)
         else:
-            inventory.add_host(name)
-            source_variables.update(hosts[name].vars)
-        return hosts[name]
-
-    return create_host
+            inventory.set_variable(name, variable, value)
 
 
 def add_members(group: Group, hosts: list[Host]) -> None:
     names = group.host_names
-    lineage = [*group.get_ancestors(), group]
-    for host in hosts:
-        if host.name not in names:
-            names.add(host.name)
-            group.hosts.append(host)
-            host.populate_ancestors(lineage)
+    new = [host for host in hosts if host.name not in names] if names else hosts
+    names.update([host.name for host in new])
+    group.hosts += new
+    for each in (*group.get_ancestors(), group):
+        for host in new:
+            if each not in host.groups:
+                host.groups.append(each)
     group.clear_hosts_cache()
     if not group.child_groups and group.name != "all":
         # Ansible would hash each host to get this list. It drops it if the group changes.

@@ -1,4 +1,4 @@
-"""Reads the key `plugin` of a file, which shows whether the file is ours."""
+"""Tells whether a source is ours: the program itself, or a file with our key `plugin`."""
 
 from __future__ import annotations
 
@@ -16,6 +16,18 @@ PLUGIN_LINE = re.compile(
 )
 OUR_SHEBANG = re.compile(rb"#!.*\binventory-script\b")
 CONTENT_LINE = re.compile(rb"^[ \t]*[^#\s]", re.MULTILINE)
+# A line near the top of `bin/inventory-script`, and of the wrapper of the standalone binary.
+LAUNCHER_LINE = re.compile(rb"^':' .*not an Ansible INI inventory \(this file is a", re.MULTILINE)
+
+
+def is_program(path: str) -> bool:
+    """True for the link of `init --link`, but not for another script with the same name."""
+    if not os.path.isfile(path) or not os.access(path, os.X_OK):
+        return False
+    with open(path, "rb") as file:
+        start = file.read(512)
+    is_binary = os.path.basename(os.path.realpath(path)).startswith(f"{PROGRAM}-linux-")
+    return start.startswith(b"\x7fELF") if is_binary else LAUNCHER_LINE.search(start) is not None
 
 
 def read_plugin_key(path: str) -> str | None:

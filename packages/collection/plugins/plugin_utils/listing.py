@@ -13,11 +13,11 @@ from typing import Any, NamedTuple
 import ansible.template
 from ansible.parsing.dataloader import DataLoader
 
-from .unshare import IMMUTABLE, unsharer
+from .unshare import IMMUTABLE, make_copier, unsharer
 
-FORMAT = 1
+FORMAT = 2
 
-Entry = tuple[str, Any]
+Variables = dict[str, Any]
 
 # From ansible-core 2.19, text is a template only if it is marked. Before, it is literal only if it is.
 as_template: Callable[[str], str] | None = getattr(ansible.template, "trust_as_template", None)
@@ -31,25 +31,39 @@ if as_template is None:
 class Group(NamedTuple):
     name: str
     hosts: list[str]
-    variables: dict[str, Any]
+    variables: Variables
     children: list[str]
+    # The variables that are copies of `vars`, which the listed hosts also have themselves.
+    copied: set[str]
 
 
 class Listing(NamedTuple):
     groups: list[Group]
-    hosts: dict[str, list[Entry]]
+    # Each map is the host's own, and starts with `source_variables`.
+    hosts: dict[str, Variables]
+    source_variables: Variables
 
 
-def decode_listing(lines: Iterator[bytes], loader: DataLoader) -> Listing:
+def decode_listing(
+    lines: Iterator[bytes], loader: DataLoader, source_variables: Variables
+) -> Listing:
     """Decodes the lines after the one with the format, while the program writes the next."""
     parts: list[Any] = []
     table = SharedEntries() if as_template else CopiedEntries()
     build = value_builder(parts, table.hand_out, loader)
+    head = json.loads(next(lines, b""))
     groups = [
-        Group(name, group["hosts"], build(group.get("vars", {})), group.get("children", []))
-        for name, group in json.loads(next(lines, b""))["groups"].items()
+        Group(
+            name,
+            group["hosts"],
+            build(group.get("vars", {})),
+            group.get("children", []),
+            set(head["copied"].get(name, [])),
+        )
+        for name, group in head["groups"].items()
     ]
-    hosts: dict[str, list[Entry]] = {}
+    hosts: dict[str, Variables] = {}
+    copiers: dict[str, Callable[[], Variables]] = {}
     for line in lines:
         batch = json.loads(line)
         for part in batch["parts"]:
@@ -57,23 +71,34 @@ def decode_listing(lines: Iterator[bytes], loader: DataLoader) -> Listing:
         table.extend(
             [(name, build(value)) for each in batch["entries"] for name, value in each.items()]
         )
-        for name, numbers in batch["hosts"].items():
-            hosts[name] = table.select(numbers)
-    return Listing(groups, hosts)
+        for name, numbers in batch["models"].items():
+            variables = hosts[name] = source_variables.copy()
+            variables.update(table.select(numbers))
+        for name, model, own in batch["copies"]:
+            copier = copiers.get(model)
+            if copier is None:
+                copier = copiers[model] = table.copier_of(hosts[model])
+            variables = hosts[name] = copier()
+            for variable, value in own.items():
+                variables[variable] = build(value)
+    return Listing(groups, hosts, source_variables)
 
 
 class SharedEntries:
     """The numbered entries, for a version of Ansible in which hosts can share values."""
 
     def __init__(self) -> None:
-        self.entries: list[Entry] = []
+        self.entries: list[tuple[str, Any]] = []
         self.hand_out: Callable[[Any], Any] = lambda value: value
 
-    def extend(self, entries: list[Entry]) -> None:
+    def extend(self, entries: list[tuple[str, Any]]) -> None:
         self.entries += entries
 
-    def select(self, numbers: list[int]) -> list[Entry]:
+    def select(self, numbers: list[int]) -> list[tuple[str, Any]]:
         return list(map(self.entries.__getitem__, numbers))
+
+    def copier_of(self, model: Variables) -> Callable[[], Variables]:
+        return model.copy
 
 
 class CopiedEntries(SharedEntries):
@@ -82,18 +107,21 @@ class CopiedEntries(SharedEntries):
     def __init__(self) -> None:
         super().__init__()
         self.hand_out = unsharer()
-        self.immutable: list[Entry | None] = []
+        self.immutable: list[tuple[str, Any] | None] = []
 
-    def extend(self, entries: list[Entry]) -> None:
+    def extend(self, entries: list[tuple[str, Any]]) -> None:
         super().extend(entries)
         self.immutable += [entry if isinstance(entry[1], IMMUTABLE) else None for entry in entries]
 
-    def select(self, numbers: list[int]) -> list[Entry]:
+    def select(self, numbers: list[int]) -> list[tuple[str, Any]]:
         entries, immutable, unshare = self.entries, self.immutable, self.hand_out
         return [
             immutable[number] or (entries[number][0], unshare(entries[number][1]))
             for number in numbers
         ]
+
+    def copier_of(self, model: Variables) -> Callable[[], Variables]:
+        return make_copier(model)
 
 
 def value_builder(

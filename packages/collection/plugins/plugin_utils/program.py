@@ -6,13 +6,13 @@ import json
 import re
 import subprocess
 import tempfile
+from collections.abc import Callable, Iterator
 from typing import IO
 
 from ansible.errors import AnsibleParserError
-from ansible.parsing.dataloader import DataLoader
 from ansible.utils.display import Display
 
-from .listing import FORMAT, Listing, decode_listing
+from .listing import FORMAT, Listing
 from .shebang import PROGRAM
 
 # How the program refuses this format.
@@ -20,6 +20,9 @@ FORMAT_REFUSED = re.compile(r"inventory-script: --plugin-format\b")
 ASSIGNMENT = re.compile(r"^(\w+=).*", re.DOTALL)
 EXIT_MISUSE = 2
 EXIT_NOT_FOUND = 127
+
+# Reads the lines after the one with the format.
+Decoder = Callable[[Iterator[bytes]], Listing]
 
 
 class UnfitProgram(AnsibleParserError):
@@ -35,7 +38,7 @@ class MissingProgram(AnsibleParserError):
         )
 
 
-def run_program(program: list[str], arguments: list[str], loader: DataLoader) -> Listing:
+def run_program(program: list[str], arguments: list[str], decode: Decoder) -> Listing:
     """Returns the whole inventory, or raises an `AnsibleParserError`."""
     # The assignments of a shebang can hold values from the environment.
     name = " ".join(ASSIGNMENT.sub(r"\1…", word) for word in program)
@@ -46,7 +49,7 @@ def run_program(program: list[str], arguments: list[str], loader: DataLoader) ->
         except OSError as error:
             raise MissingProgram(name, error.strerror or str(error)) from None
         with process:
-            listing = read_output(process.stdout, loader) if process.stdout else None
+            listing = read_output(process.stdout, decode) if process.stdout else None
         errors.seek(0)
         messages = errors.read().decode(errors="replace").strip()
     code = process.returncode
@@ -66,11 +69,11 @@ def run_program(program: list[str], arguments: list[str], loader: DataLoader) ->
     return listing
 
 
-def read_output(output: IO[bytes], loader: DataLoader) -> Listing | None:
+def read_output(output: IO[bytes], decode: Decoder) -> Listing | None:
     """Reads to the end, so that the exit code is the program's own. None for another format."""
     try:
         if json.loads(output.readline()) == {"format": FORMAT}:
-            return decode_listing(output, loader)
+            return decode(output)
     except ValueError:
         pass  # The output is empty, or the program ended in the middle of a line.
     output.read()

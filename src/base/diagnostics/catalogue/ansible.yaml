@@ -40,7 +40,7 @@ ansible/leaked-variable:
   cause: >-
     If Ansible reads two inventories together, a host of one gets a variable of the other. The inventories then share `all`
     and every group that has the same name in both. The hosts of such a group get its `group_vars` from beside both
-    inventories, and also the values that `group_variables` puts on it.
+    inventories, its `defaults`, and, without the plugin, the values that `group_variables` puts on it.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
