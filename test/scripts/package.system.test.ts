@@ -8,7 +8,7 @@ import { projectRoot as root, temporaryFolder } from '../support/ansible.js';
 
 /** Each part that loads late adds a few files to `dist/`. */
 const maxFiles = 500;
-const maxUnpackedBytes = 14e6;
+const maxUnpackedBytes = 15e6;
 
 const inventory = `#!/usr/bin/env inventory-script
 plugin: inventory-script

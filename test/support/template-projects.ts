@@ -1,5 +1,6 @@
 /** Random projects whose variables are chains of templates, in the inventory, in files and in a play. */
 import fc from 'fast-check';
+import { acceptLosses } from './accept-losses.js';
 import { varyNotation } from './vary-notation.js';
 
 export const templateHosts = ['h1', 'h2.example.org', 'h3'];
@@ -113,7 +114,7 @@ export const templateProject = fc
   .map(([carrier, all, [base, web, own, ofGroup, ofHost, ofPlay, ofRole]]) => ({
     'inventory/inventory.yaml': `#!/usr/bin/env inventory-script
 plugin: inventory-script
-ansible: {variables: ${carrier}}
+ansible: {variables: ${carrier}, ${acceptLosses}}
 vars: ${all}
 tags:
   base: {order: 1, vars: ${base}}
