@@ -20,9 +20,10 @@ print(json.dumps({"status": child.returncode, "output": output.decode(errors="re
  * Measures one run: its duration and its processor time in seconds, and the peak memory of its largest process in
  * megabytes. The run must succeed and print `expected`.
  */
-export function measure(command, env, expected = '') {
+export function measure(command, env, expected = '', cwd) {
   const { stdout, stderr } = spawnSync('python3', ['-c', script, ...command], {
     env,
+    cwd,
     encoding: 'utf8',
     maxBuffer: 2 ** 24,
   });
@@ -35,13 +36,18 @@ export function measure(command, env, expected = '') {
 /** A command that takes longer than this is measured only once. */
 export const maxRepeatedSeconds = 30;
 
-/** Runs the commands in turn, and returns the median time and memory of each over `rounds`. */
+/**
+ * Runs the commands in turn, and returns the median time and memory of each over `rounds`. A command that must be prepared
+ * before each run is given as a function that returns it.
+ */
 export function measureInTurn(commands, rounds) {
   const runs = commands.map(() => []);
   for (let round = 0; round < rounds; round++)
-    for (const [index, { command, env, expected }] of commands.entries())
-      if (round === 0 || runs[index][0].seconds <= maxRepeatedSeconds)
-        runs[index].push(measure(command, env, expected));
+    for (const [index, each] of commands.entries()) {
+      if (round > 0 && runs[index][0].seconds > maxRepeatedSeconds) continue;
+      const { command, env, expected, cwd } = typeof each === 'function' ? each() : each;
+      runs[index].push(measure(command, env, expected, cwd));
+    }
   const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
   return runs.map((run) => ({
     seconds: median(run.map(({ seconds }) => seconds)),

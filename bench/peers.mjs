@@ -1,15 +1,11 @@
 /**
- * The same hosts for other tools: a static inventory in YAML or JSON, a script that prints only their
+ * The same hosts for other tools: a static inventory in JSON, a script that prints only their
  * addresses, a tree for reclass.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { describeShape } from './generate.mjs';
-
-export function writeStaticYaml(path, shape, count) {
-  writeFileSync(path, staticYaml(shape, count));
-}
 
 /** The fastest static form, because Ansible reads it without PyYAML. */
 export function writeStaticJson(path, shape, count) {
@@ -19,14 +15,9 @@ export function writeStaticJson(path, shape, count) {
 /** A static inventory of Ansible: one group for each tag, with its variables and hosts. */
 function staticYaml(shape, count) {
   const { tags, hosts } = describeShape(shape, count);
-  const lines = ['all:', '  hosts:'];
+  const lines = ['all:', '  vars: {ansible_connection: ssh, ansible_user: admin}', '  hosts:'];
   for (const host of hosts) {
-    lines.push(
-      `    ${host.name}:`,
-      '      ansible_connection: ssh',
-      `      ansible_host: ${host.address}`,
-      '      ansible_user: admin',
-    );
+    lines.push(`    ${host.name}:`, `      ansible_host: ${host.address}`);
     for (const [name, value] of host.vars) lines.push(`      ${name}: ${value}`);
   }
   lines.push('  children:');

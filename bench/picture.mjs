@@ -5,13 +5,14 @@
 
 /** The columns of the table that the chart shows, with their labels and colours. */
 const bars = [
-  { column: 'yaml', label: 'static YAML inventory', colour: '#9aa4b2' },
-  { column: 'json', label: 'the same, written as JSON', colour: '#d98c4a' },
-  { column: 'plugin', label: 'inventory-script with its plugin', colour: '#2f8f6b' },
+  { column: 'json', label: 'static JSON with group variables', colour: '#d98c4a' },
+  { column: 'edited', label: 'inventory-script, first run after an edit', colour: '#7fc4a8' },
+  { column: 'repeated', label: 'inventory-script, repeated run', colour: '#2f8f6b' },
+  { column: 'one', label: 'a static inventory with only one host', colour: '#9aa4b2' },
 ];
 const [width, left, barHeight, gap] = [760, 90, 18, 22];
 
-/** The chart as SVG. `rows` come from `until-play.mjs`, and are of one size and one ansible-core. */
+/** The chart as SVG. `rows` come from `start.mjs`, and are of one size and one ansible-core. */
 export function drawPlays(rows) {
   const [{ count, version }] = rows;
   const longest = Math.max(...rows.flatMap((row) => bars.map(({ column }) => row[column].seconds)));
@@ -29,7 +30,7 @@ export function drawPlays(rows) {
       const { seconds } = costs[column];
       const length = Math.max(1, seconds * scale);
       const barTop = y + index * barHeight;
-      return `<rect x="${left}" y="${barTop}" width="${length.toFixed(1)}" height="${barHeight - 3}" rx="2" fill="${colour}"/><text x="${(left + length + 6).toFixed(1)}" y="${barTop + 12}">${seconds.toFixed(1)} s</text>`;
+      return `<rect x="${left}" y="${barTop}" width="${length.toFixed(1)}" height="${barHeight - 3}" rx="2" fill="${colour}"/><text x="${(left + length + 6).toFixed(1)}" y="${barTop + 12}">${seconds.toFixed(2)} s</text>`;
     });
     const middle = y + (bars.length * barHeight) / 2 + 3;
     return `<text x="${left - 10}" y="${middle}" text-anchor="end" class="shape">${escape(shape)}</text>${lines.join('')}`;

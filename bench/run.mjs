@@ -28,8 +28,9 @@ import { measureProjectEditor } from './project-editor.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureServices } from './services.mjs';
 import { measureSources } from './sources.mjs';
+import { measureStart } from './start.mjs';
 import { measureTemplates } from './templates.mjs';
-import { measurePlugin, measureScript } from './until-play.mjs';
+import { measureScript } from './until-play.mjs';
 import { describeVerdict, judge } from './verdict.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -64,9 +65,8 @@ writeFileSync(join(work, 'ansible.cfg'), '');
 
 const bench = { work, tool, env, warm, inventoryFile, ansibleEnv };
 const parts = {
-  plays: playsTable,
-  script: () =>
-    measureScript(bench, { shapes: shapes.filter((shape) => shape !== 'vars'), rounds }),
+  start: startTable,
+  script: () => measureScript(bench, { shapes, rounds }),
   converted: () => measureConverted(bench, rounds),
   beside: () => measureBeside(bench, rounds),
   reclass: () => measureReclass(bench, { sizes: sizes ?? [1000, 5000], rounds }),
@@ -103,9 +103,8 @@ for (const name of positionals.length === 0 ? Object.keys(parts) : positionals)
   console.log(await parts[name]());
 console.log(describeVerdict());
 
-/** The run fails if the plugin misses one of its limits. */
-async function playsTable() {
-  const { section, rows } = await measurePlugin(bench, { shapes, rounds });
+async function startTable() {
+  const { section, rows } = await measureStart(bench, { shapes, sizes, rounds });
   if (options.chart && rows.length > 0)
     writeFileSync(join(root, 'docs', 'performance.svg'), drawPlays(rows));
   return section;

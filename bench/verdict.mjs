@@ -11,6 +11,13 @@ export function judge(title, figure, limit) {
   return holds;
 }
 
+/** Judges a figure if it has a limit, and returns its text, which is bold if it misses the limit. */
+export function describeFigure(title, figure, limit, digits = 2) {
+  const text = figure.toFixed(digits);
+  if (limit === undefined || judge(title, figure, limit)) return text;
+  return `**${text}** (limit: ${limit})`;
+}
+
 /** The last section of a run. */
 export function describeVerdict() {
   if (judged.length === 0) return '## Limits\n\nThese parts have no limits.';

@@ -1,7 +1,7 @@
 /**
- * Caches the output of `--list`. The cache is off unless the inventory or the user enables it. On a
- * hit, the entry is printed without loading the resolver; `--host` extracts its host from the entry
- * for the whole list.
+ * Caches the output of `--list`, if the inventory or the user asks for that, or by default as
+ * `default-entries.ts` decides. On a hit, the entry is printed without loading the resolver; `--host`
+ * extracts its host from the entry for the whole list.
  *
  * Correctness. The output of a successful run depends on only two things:
  *
@@ -36,7 +36,7 @@
 import { dirname, join } from 'node:path';
 import { cacheFolder } from '../../base/platform/cache-folder.js';
 import type { System } from '../../base/platform/system.js';
-import { shortHash } from '../../base/data/short-hash.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { parseYesNo } from '../../base/text/parse-yes-no.js';
 import { findSocketFolder } from '../../formats/ansible-config/socket-folder.js';
 import { build } from './build.js';
@@ -45,7 +45,7 @@ import { readEntry, writeEntry, type CacheEntry, type Header, type ListOptions }
 import { extractHost } from './extract-host.js';
 import { revalidate, type Observation } from './observe.js';
 import { recordEntry, type Chunk, type Delivery } from './record-entry.js';
-import { entryFile } from './tidy.js';
+import { maxAgeSeconds, outputFile } from './tidy.js';
 import { digestEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 
 /**
@@ -64,7 +64,7 @@ export interface CachePlan {
 
 /**
  * The cache setting of an inventory. An object enables the cache, with `timeout` in seconds. `none`
- * means that the inventory has no setting. `never` forbids caching, even if the user enables it.
+ * means that the inventory does not ask for it. `never` forbids caching, even if the user enables it.
  */
 export type CacheSetting = { readonly timeout: number | undefined } | 'none' | 'never';
 
@@ -133,6 +133,8 @@ export function recordList(
   options: ListOptions,
   run: {
     readonly setting: CacheSetting;
+    /** Called only if nobody has asked for the cache, since it may start Git. */
+    readonly isCachedByDefault: (observations: readonly Observation[]) => boolean;
     /** The calls of `System` with their results; undefined if one of them cannot be repeated. */
     readonly observations: readonly Observation[] | undefined;
     readonly chunks: Iterable<Chunk>;
@@ -147,25 +149,31 @@ export function recordList(
   const createdAt = system.now();
   const secondsLeft = Math.floor((expiresAt - createdAt) / 1000);
   if (secondsLeft < 1 || observations === undefined || setting === 'never') return undefined;
-  if (setting === 'none' && !isEnabledByUser(plan, options)) return undefined;
-  if (!ensureFolder(disk, plan.folder)) return undefined;
+  const asker = isEnabledByUser(plan, options) ? 'environment' : 'default';
+  const enabledBy = setting === 'none' ? asker : 'inventory';
+  const hasFolder =
+    enabledBy === 'default'
+      ? run.isCachedByDefault(observations) && ensureOwnFolder(system, disk, plan.folder)
+      : ensureFolder(disk, plan.folder);
+  if (!hasFolder) return undefined;
   const key = entryKey(options);
-  const configuredTimeout = shorterTimeout(
-    setting === 'none' ? undefined : setting.timeout,
-    options,
-  );
+  // Only the end of an entry makes a run ask Git again.
+  const configuredTimeout =
+    enabledBy === 'default'
+      ? maxAgeSeconds
+      : shorterTimeout(setting === 'none' ? undefined : setting.timeout, options);
   const header: Omit<Header, 'hosts'> = {
     key,
     options,
     createdAt,
     timeout: secondsLeft < (configuredTimeout ?? Infinity) ? secondsLeft : configuredTimeout,
-    enabledBy: setting === 'none' ? 'environment' : 'inventory',
+    enabledBy,
     observations,
     environments,
     socketFolders: run.socketFolders,
     ...(run.hasDefaults && { hasDefaults: true }),
   };
-  return recordEntry(disk, entryPath(plan, key), chunks, header);
+  return recordEntry(disk, entryPath(plan, options), chunks, header);
 }
 
 function isEnabledByUser(plan: CachePlan, { plugin }: ListOptions): boolean {
@@ -203,6 +211,12 @@ export function codeFolder(disk: Disk, plan: CachePlan | undefined): string | un
   return isUsable ? join(plan.folder, codeFolderName) : undefined;
 }
 
+/** Like `ensureFolder`, but creates it only inside a folder of the user, so that `sudo` leaves nothing in another home. */
+export function ensureOwnFolder(system: System, disk: Disk, folder: string): boolean {
+  const nearest = pathAndParents(folder).find((path) => system.kindOf(path) !== undefined);
+  return nearest !== undefined && disk.ownsFolder(nearest) && ensureFolder(disk, folder);
+}
+
 /** Creates the folder if it is missing, and returns whether it is usable. */
 function ensureFolder(disk: Disk, folder: string): boolean {
   const status = disk.folderStatus(folder);
@@ -224,7 +238,7 @@ function findEntry(
 ): CacheHit | undefined {
   if (!plan.reads || !isUsableFolder(disk, plan.folder)) return undefined;
   const key = entryKey(options);
-  const path = entryPath(plan, key);
+  const path = entryPath(plan, options);
   const entry = readEntry(disk, path);
   if (entry === undefined) return undefined;
   const { header, output } = entry;
@@ -276,7 +290,6 @@ function entryKey(options: ListOptions): string {
   return JSON.stringify([build, process.version, path, compact, selection, plugin]);
 }
 
-/** Two keys with the same hash only replace each other's entry. */
-function entryPath({ folder }: CachePlan, key: string): string {
-  return join(folder, entryFile(shortHash(key).toString(16).padStart(8, '0')));
+function entryPath({ folder }: CachePlan, options: ListOptions): string {
+  return join(folder, outputFile(options.path, entryKey(options)));
 }

@@ -46,7 +46,7 @@ export interface Header {
    * What enabled the cache. An `environment` entry is used only while the environment still enables
    * the cache.
    */
-  readonly enabledBy: 'inventory' | 'environment';
+  readonly enabledBy: 'inventory' | 'environment' | 'default';
   /** The number of hosts that have all their variables in `_meta.hostvars`. */
   readonly hosts: number;
   /** Set if `--host` may have to say that `defaults` add to the variables of a host, which the entry cannot. */

@@ -6,14 +6,11 @@
 import { join } from 'node:path';
 import type { ReplyStore } from '../ordinary/reply-store.js';
 import type { System } from '../../base/platform/system.js';
-import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { build } from './build.js';
-import { cacheFolder, planCache } from './cache.js';
+import { cacheFolder, ensureOwnFolder, planCache } from './cache.js';
 import { isUsableFolder, nodeDisk, type Disk, type FileInFolder } from './disk.js';
 import { mayStoreUnasked } from './may-store-unasked.js';
-import { clearFolder, entriesIn, entryFile, maxReplyBytes, tidyFolder } from './tidy.js';
-
-const maxAgeMilliseconds = 7 * 24 * 60 * 60 * 1000;
+import { clearFolder, entriesIn, entryFile, isTooOld, maxReplyBytes, tidyFolder } from './tidy.js';
 
 export function replyFolder(cache: string): string {
   return join(cache, 'replies');
@@ -46,8 +43,6 @@ export function openReplies(system: System, disk: Disk = nodeDisk): ReplyStore |
       const bytes = Buffer.from(`${digest(key + text)}\n${text}`);
       if (bytes.length > maxReplyBytes / 4 || !prepare(system, disk, cache)) return;
       disk.write(locate(key), [bytes]);
-      for (const entry of entriesIn(disk, folder))
-        if (isExpired(system, entry)) disk.remove(entry.path);
       tidyFolder(disk, folder, system.now(), maxReplyBytes);
     },
   };
@@ -62,20 +57,13 @@ function isUsable(disk: Disk, cache: string): boolean {
   return isUsableFolder(disk, cache) && isUsableFolder(disk, replyFolder(cache));
 }
 
-/** Creates the folders only inside one of the user, so that `sudo` leaves nothing in another home. */
 function prepare(system: System, disk: Disk, cache: string): boolean {
-  const parent = pathAndParents(cache).find((path) => system.kindOf(path) !== undefined);
-  if (parent === undefined || !disk.ownsFolder(parent)) return false;
-  disk.makeFolder(cache);
-  if (isUsableFolder(disk, cache)) disk.makeFolder(replyFolder(cache));
-  return isUsable(disk, cache);
-}
-
-function isExpired(system: System, { modifiedAt }: { readonly modifiedAt: number }): boolean {
-  return Math.abs(system.now() - modifiedAt) > maxAgeMilliseconds;
+  return [cache, replyFolder(cache)].every((folder) => ensureOwnFolder(system, disk, folder));
 }
 
 function readFresh(system: System, disk: Disk, path: string): string | undefined {
   const file = disk.read(path);
-  return file === undefined || isExpired(system, file) ? undefined : file.bytes.toString();
+  return file === undefined || isTooOld(file.modifiedAt, system.now())
+    ? undefined
+    : file.bytes.toString();
 }

@@ -1,4 +1,5 @@
-/** Limits the size of the cache: removes the oldest entries, and leftovers of runs that died. */
+/** Names the entries of the cache and limits its size: removes old entries, and leftovers of runs that died. */
+import { shortHash } from '../../base/data/short-hash.js';
 import { partEnding, type Disk, type FileInFolder } from './disk.js';
 
 /** The maximum size of all entries together, in bytes. */
@@ -9,6 +10,9 @@ export const maxEntryBytes = maxFolderBytes / 2;
 
 /** The maximum size of Ansible's replies together, which have a folder of their own. */
 export const maxReplyBytes = 128 * 1024 ** 2;
+
+/** An entry is removed a week after it was written. */
+export const maxAgeSeconds = 7 * 24 * 60 * 60;
 
 const entryEnding = '.entry';
 
@@ -23,6 +27,25 @@ export function entryFile(name: string): string {
   return `${name}${entryEnding}`;
 }
 
+/** The file name of an output of the inventory at `path`. Two keys with the same hash only replace each other's entry. */
+export function outputFile(path: string, key: string): string {
+  return entryFile(`${hashText(path)}-${hashText(key)}`);
+}
+
+/** The outputs of the inventory at `path`, whatever options and version wrote them, and of those whose path has the same hash. */
+export function outputsOf(disk: Disk, folder: string, path: string): readonly FileInFolder[] {
+  const prefix = `${hashText(path)}-`;
+  return entriesIn(disk, folder).filter(({ name }) => name.startsWith(prefix));
+}
+
+function hashText(text: string): string {
+  return shortHash(text).toString(16).padStart(8, '0');
+}
+
+export function isTooOld(modifiedAt: number, currentTime: number): boolean {
+  return Math.abs(currentTime - modifiedAt) > maxAgeSeconds * 1000;
+}
+
 /** The entries in a folder, the oldest first. */
 export function entriesIn(disk: Disk, folder: string): readonly FileInFolder[] {
   const entries = disk.list(folder).filter((file) => file.name.endsWith(entryEnding));
@@ -30,7 +53,7 @@ export function entriesIn(disk: Disk, folder: string): readonly FileInFolder[] {
 }
 
 /**
- * Removes abandoned files, then removes the oldest entries until the total size is within `limit`.
+ * Removes abandoned files and entries that are too old, then removes the oldest entries until the total size is within `limit`.
  */
 export function tidyFolder(
   disk: Disk,
@@ -39,7 +62,7 @@ export function tidyFolder(
   limit = maxFolderBytes,
 ): void {
   for (const file of disk.list(folder))
-    if (isAbandoned(disk, file, currentTime)) disk.remove(file.path);
+    if (isObsolete(disk, file, currentTime)) disk.remove(file.path);
   const entries = entriesIn(disk, folder);
   let total = entries.reduce((sum, entry) => sum + entry.size, 0);
   for (const { path, size } of entries) {
@@ -59,7 +82,8 @@ export function clearFolder(disk: Disk, folder: string): readonly FileInFolder[]
     );
 }
 
-function isAbandoned(disk: Disk, { name, modifiedAt }: FileInFolder, currentTime: number): boolean {
+function isObsolete(disk: Disk, { name, modifiedAt }: FileInFolder, currentTime: number): boolean {
+  if (name.endsWith(entryEnding)) return isTooOld(modifiedAt, currentTime);
   if (!name.endsWith(partEnding)) return false;
   const processId = Number(name.split('.').at(-3));
   return !disk.isRunning(processId) || currentTime - modifiedAt > abandonedMilliseconds;

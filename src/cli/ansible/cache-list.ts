@@ -3,6 +3,7 @@ import type { LoadedInventory } from '../../inventory/pipeline.js';
 import { hasDefaults } from '../../inventory/model/has-defaults.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { planCache, recordList, type CacheSetting } from '../../ansible/cache/cache.js';
+import { mayCacheByDefault } from '../../ansible/cache/default-entries.js';
 import type { Delivery } from '../../ansible/cache/record-entry.js';
 import type { ListRequest } from './hot-arguments.js';
 import { findExpiry, listLive } from './live-sources.js';
@@ -21,9 +22,18 @@ export function cacheList(
   // Printing may resolve the other hosts too, and the observations must have the variables files that this reads.
   resolved.resolveAll?.();
   const live = listLive(loaded.value);
+  const { upstreams } = loaded.value.workspace;
   const options = { path, compact, tags, services, includeDisabled, plugin };
   return recordList(system, { disk, plan }, options, {
     setting: chooseCacheSetting(resolved, loaded.value, request),
+    isCachedByDefault: (observations) =>
+      resolved.inventory.ansible.cache !== false &&
+      mayCacheByDefault(system, {
+        hosts: loaded.value.inventory.hosts.length,
+        observations,
+        hasSecrets: upstreams?.holdsSecrets() === true,
+        isVolatile: live.length > 0 || upstreams?.isRemote === true,
+      }),
     observations: observer?.observations(),
     chunks,
     hasDefaults: hasDefaults(resolved.inventory),
@@ -43,7 +53,8 @@ function chooseCacheSetting(
   { workspace: { upstreams } }: LoadedInventory,
   { plugin }: ListRequest,
 ): CacheSetting {
-  const setting = resolved.inventory.ansible.cache ?? 'none';
+  const { cache } = resolved.inventory.ansible;
+  const setting = typeof cache === 'object' ? cache : 'none';
   if (upstreams === undefined) return setting;
   if (upstreams.holdsSecrets()) return 'never';
   // Nothing tells the cache when a remote state changes, so only a timeout can end such an output.

@@ -23,7 +23,7 @@ export const environment: readonly Variable[] = [
   {
     name: 'INVENTORY_SCRIPT_CACHE',
     description:
-      "1: cache the output of --list; 0: cache neither that, even if the inventory asks for it, nor Ansible's replies",
+      "1: cache the output of --list, also below 5,000 hosts; 0: cache neither that, even if the inventory asks for it, nor Ansible's replies",
   },
   {
     name: 'INVENTORY_SCRIPT_CACHE_DIR',

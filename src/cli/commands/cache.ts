@@ -200,8 +200,9 @@ function entryText(system: System, { file, header }: CacheFile): string {
     header.options.includeDisabled === true ? ' --include-disabled' : '',
   ].join('');
   const until = header.timeout === null ? '' : `, for ${header.timeout} s`;
+  const enabler = header.enabledBy === 'default' ? 'default' : `the ${header.enabledBy}`;
   const age = durationText(ageOf(system, header));
-  return `${path}${options}: ${plugin ? 'for the plugin' : counted(header.hosts, 'host')}, ${sizeText(file.size)}, ${age} old, enabled by the ${header.enabledBy}${until}, ${entryStatus(system, header)}`;
+  return `${path}${options}: ${plugin ? 'for the plugin' : counted(header.hosts, 'host')}, ${sizeText(file.size)}, ${age} old, enabled by ${enabler}${until}, ${entryStatus(system, header)}`;
 }
 
 /** In whole seconds. */

@@ -40,12 +40,13 @@ function nameStyle<Default>(
   return style === 'safe' || style === 'verbatim' ? style : byDefault;
 }
 
-function buildCache(node: Node | undefined): CacheOptions | undefined {
+function buildCache(node: Node | undefined): CacheOptions | false | undefined {
   if (node?.kind === 'map') {
     const timeout = findEntry(node, 'timeout')?.value;
     return { timeout: timeout?.kind === 'int' ? Number(timeout.value) : undefined };
   }
-  return boolOf(node) === true ? { timeout: undefined } : undefined;
+  const isOn = boolOf(node);
+  return isOn === true ? { timeout: undefined } : isOn;
 }
 
 function buildExpression({ key: name, value, source, start, end }: Entry): NamedExpression[] {

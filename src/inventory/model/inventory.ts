@@ -248,8 +248,8 @@ export type StateDefinition = Span &
 /** The `ansible` section. */
 export interface AnsibleOptions {
   readonly serviceGroups: boolean;
-  /** Undefined if the output is not cached. */
-  readonly cache: CacheOptions | undefined;
+  /** Undefined if the inventory does not say whether its output is cached. */
+  readonly cache: CacheOptions | false | undefined;
   /**
    * True if an expression that fails on a host is an error; otherwise it is skipped for that host.
    */
