@@ -43,10 +43,9 @@ const withUpstream = (options: string): Files => ({
   'net/inventory.yaml': `exports: {id: {${options}}}\nhosts: []\n`,
 });
 const withSource = (options: string): Files => ({
-  'inventory.yaml': inventory(`host_sources: {more: {${options}, fields: {name: name}}}`).replace(
-    'hosts: [',
-    () => 'hosts: [{each: more, name: "${more.name}"}, ',
-  ),
+  'inventory.yaml': inventory(
+    `host_sources: {more: {${options}, fields: {name: hostname}}}`,
+  ).replace('hosts: [', () => 'hosts: [{each: more, name: "${more.name}"}, '),
   'hosts.csv': 'name\nold\n',
 });
 
