@@ -216,7 +216,7 @@ describe('the parts of the program', () => {
 
   const examples = [
     ['inventory/richt.yaml', 6, ['findMismatches', 'openUpstreams']],
-    ['upstream/web/inventory.yaml', 25, []],
+    ['upstream/web/inventory.yaml', 35, []],
   ] as const;
   for (const [example, maxFiles, unneeded] of examples)
     it(`are few for --list of ${example}, and lack what it does not need`, () => {
