@@ -47,6 +47,7 @@ def fill_inventory(inventory: InventoryData, listing: Listing) -> None:
             combine_with_namesake(inventory, name, variables, listing.source_variables)
         else:
             hosts[name].vars = variables
+    remember_members(inventory)
     sources.take_off_crossing()
 
 
@@ -65,13 +66,24 @@ def combine_with_namesake(
 def add_members(group: Group, hosts: list[Host]) -> None:
     names = group.host_names
     new = [host for host in hosts if host.name not in names] if names else hosts
-    names.update([host.name for host in new])
-    group.hosts += new
+    new_names = [host.name for host in new]
     for each in (*group.get_ancestors(), group):
+        if each.host_names.issuperset(new_names):
+            continue
         for host in new:
             if each not in host.groups:
                 host.groups.append(each)
+    names.update(new_names)
+    group.hosts += new
     group.clear_hosts_cache()
-    if not group.child_groups and group.name != "all":
-        # Ansible would hash each host to get this list. It drops it if the group changes.
-        group._hosts_cache = list(group.hosts)
+
+
+def remember_members(inventory: InventoryData) -> None:
+    """
+    Where the children of a group can add no host, Ansible need not hash each one to list its members.
+    It drops these lists if a group changes.
+    """
+    for group in inventory.groups.values():
+        has_all = group.name == "all" and len(group.hosts) == len(inventory.hosts)
+        if has_all or (not group.child_groups and group.name != "all"):
+            group._hosts_cache = list(group.hosts)
