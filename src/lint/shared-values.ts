@@ -33,8 +33,7 @@ export function* describeWaste(
   resolved: ResolvedInventory,
   usesPlugin: () => boolean,
 ): Generator<undefined, string | undefined> {
-  const { variables, groupVariables } = resolved.inventory.ansible;
-  if (variables === 'groups' || groupVariables !== undefined) return undefined;
+  if (resolved.inventory.ansible.variables === 'groups') return undefined;
   const currentSize = yield* measure(emitListChunks(resolved, false));
   if (currentSize < minOutputBytes || usesPlugin()) return undefined;
   const sharedSize = yield* measure(emitForPlugin(resolved));

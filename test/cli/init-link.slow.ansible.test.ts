@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runInitWithLink } from '../../src/cli/commands/init.js';
+import { runInit } from '../../src/cli/init/run-init.js';
 import { ansibleVersions, quietly, temporaryFolder, toolPath } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
@@ -18,7 +18,7 @@ describe('init --link', () => {
       { '/fleet': { folder: true }, [scriptPath]: 'the program', ...files },
       { cwd: '/fleet' },
     );
-    return { ...(await runInitWithLink(system, scriptPath)), files: system.files };
+    return { ...(await runInit(system, { link: { scriptPath } })), files: system.files };
   };
   const existingFiles = { '/fleet/inventory.yaml': 'plugin: inventory-script\n' };
   const link = '/fleet/inventory-script';

@@ -1,8 +1,8 @@
-/** Plays that run on the controller work in a project that `init` has made. */
-import { writeFileSync } from 'node:fs';
+/** Plays that run on the controller work in a project that `init` has made, also on a machine without the collection. */
+import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { ansibleVersions, quietly } from '../support/ansible.js';
+import { ansibleVersions, tool } from '../support/ansible.js';
 import { runIn, writeFolder } from '../support/plugin.js';
 
 /** Nothing may reach the address of `db1`, even if the test fails. */
@@ -29,27 +29,29 @@ for (const ansible of await ansibleVersions())
   describe(`a new project with ${ansible.label}`, function () {
     this.timeout(60_000);
 
-    it('needs no -i for a playbook that is written later', async () => {
-      const cwd = writeFolder({});
-      expect(await runIn(cwd, 'init')).to.include({ exitCode: 0 });
-      writeFileSync(join(cwd, 'site.yml'), plays);
-      const env = { ...withoutSsh, ANSIBLE_CONFIG: join(cwd, 'ansible.cfg') };
-      expect(await quietly(ansible, 'ansible-playbook', ['site.yml'], { cwd, env })).to.include(
-        '"web1 is in Europe/Berlin"',
-      );
-    });
+    const pluginModule = 'ansible_collections.inventory_script.core.plugins.inventory.inventory';
 
-    for (const command of ['init', 'init --plugin'])
-      it(`from \`${command}\` gives \`vars\` to localhost, and obeys \`connection: local\``, async () => {
-        const cwd = writeFolder({ 'site.yml': plays });
-        const collections = { ANSIBLE_COLLECTIONS_PATH: join(cwd, 'collections') };
-        expect(await runIn(cwd, command, collections)).to.include({ exitCode: 0 });
-        const args = ['-vvv', '-i', 'inventory.yaml', 'site.yml'];
-        const env = { ...collections, ...withoutSsh };
-        expect(await quietly(ansible, 'ansible-playbook', args, { cwd, env }))
-          .to.include(
-            `with ${command === 'init' ? 'script' : 'ansible_collections.inventory_script.core.plugins.inventory.inventory'} plugin`,
-          )
+    // Without -i, the play reads the inventory that the new ansible.cfg names.
+    for (const [title, collections, source, reader] of [
+      ['with the collection', 'installed', [], pluginModule],
+      ['without the collection', 'missing', ['-i', 'inventory.yaml'], 'script'],
+      ['without the collection, through the link', 'missing', ['-i', 'inventory-script'], 'script'],
+    ] as const)
+      it(`gives \`vars\` to localhost, and obeys \`connection: local\`, ${title}`, async () => {
+        const cwd = writeFolder({});
+        const installing = { ANSIBLE_COLLECTIONS_PATH: join(cwd, 'installed') };
+        expect(await runIn(cwd, 'init', installing)).to.include({ exitCode: 0 });
+        symlinkSync(tool, join(cwd, 'inventory-script'));
+        writeFileSync(join(cwd, 'site.yml'), plays);
+        const env = { ...withoutSsh, ANSIBLE_COLLECTIONS_PATH: join(cwd, collections) };
+        const args = ['-vvv', ...source, 'site.yml'];
+        const { code, stdout, stderr } = await ansible.run('ansible-playbook', args, { cwd, env });
+        expect(code, stderr).to.equal(0);
+        expect(stderr.match(/(?<=\[WARNING\]: )[^,\n]*/g) ?? []).to.deep.equal(
+          reader === 'script' ? ['Failed to load inventory plugin'] : [],
+        );
+        expect(stdout)
+          .to.include(`with ${reader} plugin`)
           .and.to.include('"localhost is in UTC"')
           .and.to.include('"ran here for 192.0.2.7"')
           .and.to.include('"web1 is in Europe/Berlin"');

@@ -2,22 +2,26 @@ import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { runInit } from '../../src/cli/commands/init.js';
+import { runInit } from '../../src/cli/init/run-init.js';
 import {
   newProjectConfig,
+  pluginSettings,
   starterConfig,
   starterIgnore,
   starterInventory,
 } from '../../src/cli/init/starter.js';
 import { renderText } from '../../src/base/diagnostics/render-text.js';
 import { validatePath } from '../../src/inventory/pipeline.js';
-import { nodeSystem } from '../../src/base/platform/system.js';
+import { nodeSystem, overlay } from '../../src/base/platform/system.js';
+import { version } from '../../src/base/platform/version.js';
 import { shellWord } from '../../src/base/text/shell-word.js';
 import { temporaryFolder } from '../support/ansible.js';
 import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
 
 const next =
   '\nnext:\n  ./inventory.yaml validate\n  ./inventory.yaml explain web1\n  ansible-inventory -i inventory.yaml --graph\n';
+const home = { cwd: '/fleet', env: { HOME: '/home/anna' } };
+const installed = `installed inventory_script.core ${version} in /home/anna/.ansible/collections\n`;
 const addSetting =
   'inventory-script: `ansible.cfg` already exists; add the line `any_unparsed_is_failed = true` to its section `[inventory]`\n';
 
@@ -35,7 +39,7 @@ describe('runInit', () => {
       title: 'writes its files',
       existing: {},
       exitCode: 0,
-      stdout: `wrote inventory.yaml\nwrote ansible.cfg\nwrote .gitignore\n${next}`,
+      stdout: `wrote inventory.yaml\nwrote ansible.cfg\n${installed}wrote .gitignore\n${next}`,
       stderr: '',
     },
     {
@@ -87,14 +91,14 @@ describe('runInit', () => {
       title: 'keeps a .gitignore, and reports which lines for states it lacks',
       existing: { '/fleet/.gitignore': '*.retry\n# .*.state.json*\n' },
       exitCode: 0,
-      stdout: `wrote inventory.yaml\nwrote ansible.cfg\n.gitignore already exists; to keep applied values out of Git, add these lines:\n.*.state.json*\n.*.state.history/\n${next}`,
+      stdout: `wrote inventory.yaml\nwrote ansible.cfg\n${installed}.gitignore already exists; to keep applied values out of Git, add these lines:\n.*.state.json*\n.*.state.history/\n${next}`,
       stderr: '',
     },
     {
       title: 'does not mention a .gitignore that has the lines for states',
       existing: { '/fleet/.gitignore': '.*.state.history/\r\n.*.state.json*\r\n' },
       exitCode: 0,
-      stdout: `wrote inventory.yaml\nwrote ansible.cfg\n${next}`,
+      stdout: `wrote inventory.yaml\nwrote ansible.cfg\n${installed}${next}`,
       stderr: '',
     },
     {
@@ -111,7 +115,7 @@ describe('runInit', () => {
   ];
   for (const { title, existing, ...result } of rows) {
     it(title, async () => {
-      const system = memorySystem({ '/fleet': { folder: true }, ...existing }, { cwd: '/fleet' });
+      const system = memorySystem({ '/fleet': { folder: true }, ...existing }, home);
       expect(await runInit(system)).to.deep.equal(result);
       for (const [path, entry] of Object.entries(existing))
         expect(system.files.get(path), path).to.equal(entry);
@@ -119,21 +123,23 @@ describe('runInit', () => {
   }
 
   it('creates the folder and prints the next steps', async () => {
-    const system = memorySystem({ '/fleet': { folder: true } }, { cwd: '/fleet' });
-    const result = await runInit(system, 'the net');
+    const system = memorySystem({ '/fleet': { folder: true } }, home);
+    const result = await runInit(system, { directory: 'the net' });
     expect(result.stdout).to.equal(
-      `wrote the net/inventory.yaml\nwrote the net/ansible.cfg\nwrote the net/.gitignore\n${next.replace('next:\n', "next:\n  cd 'the net'\n")}`,
+      `wrote the net/inventory.yaml\nwrote the net/ansible.cfg\n${installed}wrote the net/.gitignore\n${next.replace('next:\n', "next:\n  cd 'the net'\n")}`,
     );
     expect(system.files.get('/fleet/the net/inventory.yaml')).to.equal(starterInventory);
-    expect(system.files.get('/fleet/the net/ansible.cfg')).to.equal(newProjectConfig);
+    expect(system.files.get('/fleet/the net/ansible.cfg')).to.equal(
+      newProjectConfig + pluginSettings,
+    );
     expect(system.files.get('/fleet/the net/.gitignore')).to.equal(starterIgnore);
     expect(system.modes.get('/fleet/the net/inventory.yaml')).to.equal(0o755);
     expect(system.modes.get('/fleet/the net/ansible.cfg')).to.equal(0o644);
   });
 
   it('reports a folder that cannot be created', async () => {
-    const system = memorySystem({ '/fleet/x': 'a file' }, { cwd: '/fleet' });
-    expect(await runInit(system, 'x')).to.deep.equal({
+    const system = memorySystem({ '/fleet/x': 'a file' }, home);
+    expect(await runInit(system, { directory: 'x' })).to.deep.equal({
       exitCode: 1,
       stdout: '',
       stderr: 'inventory-script: folder `x` cannot be created: it already exists\n',
@@ -141,22 +147,23 @@ describe('runInit', () => {
   });
 
   it('reports files that cannot be written', async () => {
-    const system = memorySystem({}, { cwd: '/fleet' });
+    const system = memorySystem({}, home);
     const refusing = {
       ...system,
       createFile: () => ({ failure: 'forbidden', detail: 'permission denied' }) as const,
     };
-    expect(await runInit(refusing)).to.deep.equal({
-      exitCode: 1,
-      stdout: '',
-      stderr: ['inventory.yaml', 'ansible.cfg', '.gitignore']
-        .map((name) => `inventory-script: \`${name}\` cannot be written: permission denied\n`)
-        .join(''),
-    });
+    const { exitCode, stdout, stderr } = await runInit(refusing);
+    expect([exitCode, stdout]).to.deep.equal([1, '']);
+    for (const name of ['inventory.yaml', 'ansible.cfg', '.gitignore'])
+      expect(stderr).to.include(
+        `inventory-script: \`${name}\` cannot be written: permission denied\n`,
+      );
   });
 
   it('escapes control characters in the name of the folder', async () => {
-    const result = await runInit(memorySystem({ '/x\x1b[31m': 'a file' }), '/x\x1b[31m');
+    const result = await runInit(memorySystem({ '/x\x1b[31m': 'a file' }), {
+      directory: '/x\x1b[31m',
+    });
     expect(result.stderr).to.equal(
       'inventory-script: folder `/x\\x1b[31m` cannot be created: it already exists\n',
     );
@@ -164,9 +171,10 @@ describe('runInit', () => {
 
   it('creates an executable inventory on disk', async () => {
     const folder = temporaryFolder('init');
-    expect((await runInit(nodeSystem, folder)).exitCode).to.equal(0);
+    const system = overlay(nodeSystem, { env: { HOME: temporaryFolder('home') } });
+    expect((await runInit(system, { directory: folder })).exitCode).to.equal(0);
     expect(statSync(join(folder, 'inventory.yaml')).mode & 0o100).to.equal(0o100);
-    expect((await runInit(nodeSystem, folder)).exitCode).to.equal(1);
+    expect((await runInit(system, { directory: folder })).exitCode).to.equal(1);
   });
 });
 
@@ -175,8 +183,8 @@ describe('init with ansible-lint settings', () => {
     files: Record<string, MemoryEntry>,
     directory = '.',
   ): Promise<ReturnType<typeof memorySystem>> => {
-    const system = memorySystem({ '/fleet': { folder: true }, ...files }, { cwd: '/fleet' });
-    await runInit(system, directory);
+    const system = memorySystem({ '/fleet': { folder: true }, ...files }, home);
+    await runInit(system, { directory });
     return system;
   };
   const before = '---\n# strict\nprofile: production   # all of it\n\nwarn_list: [yaml,  jinja]\n';
@@ -236,15 +244,15 @@ describe('init with ansible-lint settings', () => {
     it(`finds ${name}, also in a parent folder, and uses a relative path`, async () => {
       const system = memorySystem(
         { '/fleet': { folder: true }, [`/fleet/${name}`]: 'offline: true\n' },
-        { cwd: '/fleet' },
+        home,
       );
-      const { stdout, exitCode } = await runInit(system, 'net/prod');
+      const { stdout, exitCode } = await runInit(system, { directory: 'net/prod' });
       expect(stdout).to.include(`added net/prod/inventory.yaml to exclude_paths in ${name}\n`);
       expect(exitCode).to.equal(0);
       expect(system.files.get(`/fleet/${name}`)).to.equal(
         'offline: true\nexclude_paths:\n  - net/prod/inventory.yaml\n',
       );
-      expect((await runInit(system, 'net/prod')).stdout).to.equal('');
+      expect((await runInit(system, { directory: 'net/prod' })).stdout).to.equal('');
     });
 
   it('does not search above the repository, and prints nothing without settings', async () => {
@@ -264,7 +272,7 @@ describe('init with ansible-lint settings', () => {
     it(`prints what to add to settings in another form: ${JSON.stringify(text)}`, async () => {
       const system = memorySystem(
         { '/fleet': { folder: true }, '/fleet/.ansible-lint': text },
-        { cwd: '/fleet' },
+        home,
       );
       expect(await runInit(system)).to.deep.include({
         exitCode: 1,

@@ -194,6 +194,8 @@ export function nextSteps(options: ImportOptions, result: ImportResult): readonl
       ? "# check Ansible's settings, which must now name the new file"
       : "# check Ansible's settings, and find old variables files that still apply",
     command(['doctor', ...playbookFlag, ...options.vault.map(shellWord)].join(' ')),
+    '# then enable the inventory plugin in ansible.cfg, so that plays on many hosts start faster',
+    'inventory-script init --plugin',
     `# in CI, until you remove the ${keepsFiles(result) ? 'old lists of hosts' : 'sources'}: report drift`,
     `inventory-script import --check ${sourceFlags.join(' ')} -o ${fileWord(output)}`,
   ];

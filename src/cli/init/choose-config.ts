@@ -20,7 +20,7 @@ import {
 import { isNewProject } from './is-new-project.js';
 import { newProjectConfig, starterConfig } from './starter.js';
 
-const configName = 'ansible.cfg';
+export const configName = 'ansible.cfg';
 
 /** The text of a new `ansible.cfg` in `folder`. Call it before the inventory is written. */
 export function chooseSettings(system: System, folder: string): string {
@@ -28,9 +28,9 @@ export function chooseSettings(system: System, folder: string): string {
 }
 
 /** Plays for an existing inventory run in the working directory, if only that has settings. */
-export function choosePlayFolder(system: System, folder: string, hasInventory: boolean): string {
+export function choosePlayFolder(system: System, folder: string): string {
   const hasConfig = (each: string): boolean => system.kindOf(join(each, configName)) === 'file';
-  return hasInventory && !hasConfig(folder) && hasConfig(system.cwd) ? system.cwd : folder;
+  return !hasConfig(folder) && hasConfig(system.cwd) ? system.cwd : folder;
 }
 
 /** The file that `ANSIBLE_CONFIG` names, which Ansible prefers, or else that of the folder. */

@@ -27,8 +27,7 @@ import {
   explainIgnored,
   type HiddenConfig,
 } from './choose-config.js';
-
-const enablingLine = `enable_plugins = ${pluginName}, host_list, script, auto, yaml, ini, toml`;
+import { enablingLine, pluginLines, pluginSettings } from './starter.js';
 
 /** `folder` is the absolute path of the folder in which plays run. A new file of settings starts with `base`. */
 export async function setUpPlugin(
@@ -81,8 +80,7 @@ function explainOverride(config: AnsibleConfig): string | undefined {
 }
 
 function createConfig(system: System, path: string, name: string, base: string): Result<string> {
-  const text = `${base}# Read the inventory through its plugin. The other names are Ansible's default.\n${enablingLine}\n`;
-  const failure = system.createFile(path, text, 0o644);
+  const failure = system.createFile(path, base + pluginSettings, 0o644);
   return failure === undefined ? ok(`wrote ${name}\n`) : fail(failure.detail);
 }
 
@@ -103,7 +101,7 @@ async function extendConfig(system: System, path: string, name: string): Promise
   if (!enablesPlugin(config)) {
     text =
       prependItem(text, 'inventory', 'enable_plugins', pluginName) ??
-      addOption(text, 'inventory', enablingLine);
+      pluginLines.reduceRight((before, line) => addOption(before, 'inventory', line), text);
     report += `enabled ${pluginName} in ${name}\n`;
   }
   if (report === '') return ok(`${name} already enables the plugin\n`);

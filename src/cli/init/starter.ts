@@ -2,6 +2,7 @@
  * The files that `init` creates: a small example inventory, Ansible's settings for it, and a
  * `.gitignore`.
  */
+import { pluginName } from '../../base/text/collection-names.js';
 
 export const starterInventory = `#!/usr/bin/env inventory-script
 # An inventory for Ansible: hosts, and the tags that give them variables and services.
@@ -10,9 +11,8 @@ export const starterInventory = `#!/usr/bin/env inventory-script
 #   ./inventory.yaml explain web1                show where each value comes from
 #   ansible-inventory -i inventory.yaml --graph  show what Ansible sees
 #
-# If plays start slowly with thousands of hosts, run \`inventory-script init --plugin\`.
-#
-# Ansible runs this file because of its first line. The next line keeps Ansible's other inventory plugins from reading it.
+# The next line gives this file to the plugin of inventory-script, and keeps Ansible's other inventory plugins from reading it.
+# Without that plugin, Ansible runs the file as a script, because of its first line.
 plugin: inventory-script
 
 ansible:
@@ -90,6 +90,17 @@ export const starterConfig = `[inventory]
 # Stop if inventory-script cannot be started. By default, Ansible only warns and continues without hosts.
 any_unparsed_is_failed = true
 `;
+
+export const enablingLine = `enable_plugins = ${pluginName}, host_list, script, auto, yaml, ini, toml`;
+
+/** More lines for the section `[inventory]`. The comment quotes Ansible's warning on a machine without the collection. */
+export const pluginLines = [
+  "# With the first plugin, plays on many hosts start faster. The other names are Ansible's default.",
+  '# If Ansible warns "Failed to load inventory plugin", run `inventory-script collection install`.',
+  enablingLine,
+];
+
+export const pluginSettings = pluginLines.map((line) => `${line}\n`).join('');
 
 /** The settings for a folder that has no playbook and no other inventory. */
 export const newProjectConfig = `[defaults]

@@ -2,7 +2,7 @@
  * Checks what the inventory plugin needs, if Ansible is set up to use it: the collection, the key
  * `plugin` and the program.
  */
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { System } from '../../base/platform/system.js';
 import { isCurrent, findNewerVersion } from '../../ansible/plugin-setup/install-collection.js';
@@ -29,6 +29,10 @@ import {
   listPackageFolders,
 } from '../../ansible/plugin-setup/python-packages.js';
 import { inspectPluginProgram } from './plugin-program.js';
+import { linkName } from './program-link.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import { isInventoryName } from '../../inventory/load/recognize.js';
 
 const executableSetting = {
   type: 'string',
@@ -52,10 +56,10 @@ export function withPluginFindings(
   if (!isEnabled && pluginConfig === undefined) return ofScript;
   const isClaimed = isEnabled && hasPluginKey(file.text);
   const copies = findCopies(system, config, file);
+  if (copies.used === undefined && pluginConfig === undefined)
+    return [...ofScript, reportMissing(system, file, runsAsScript(config, ofScript))];
   const collection = inspectCollection(system, copies, file);
   if (!isClaimed && pluginConfig === undefined) return [...ofScript, collection, unclaimed(file)];
-  const isForScript = ({ subject }: CheckResult): boolean =>
-    subject === 'exec-bit' || subject === 'shebang';
   return [
     ...(isClaimed
       ? ofScript.filter((finding) => !isForScript(finding))
@@ -64,7 +68,7 @@ export function withPluginFindings(
             ? { ...finding, level: 'note' as const }
             : finding,
         )),
-    ...(isClaimed ? [ok('plugin', `the inventory plugin reads \`${file.name}\``)] : []),
+    ...(isClaimed ? [describeClaim(system, file)] : []),
     ...(pluginConfig === undefined ? [] : [describePluginConfig(system, pluginConfig, file)]),
     collection,
     inspectPluginProgram(system, file, {
@@ -72,6 +76,31 @@ export function withPluginFindings(
       ofWheel: copies.used && findProgramOfWheel(system, copies.used),
     }),
   ];
+}
+
+function isForScript({ subject }: CheckResult): boolean {
+  return subject === 'exec-bit' || subject === 'shebang';
+}
+
+/** Whether Ansible can run the inventory as a script if it cannot load the plugin. */
+function runsAsScript(config: AnsibleConfig, ofScript: readonly CheckResult[]): boolean {
+  const enabled = config.get(settings.INVENTORY_ENABLED)?.value.map(shortPluginName) ?? [];
+  return (
+    enabled.includes('script') &&
+    ofScript.some(({ subject }) => subject === 'shebang') &&
+    ofScript.filter(isForScript).every(({ level }) => level !== 'error')
+  );
+}
+
+/** The link of `init --link` serves the inventory of the usual name beside it. */
+function describeClaim(system: System, { path, name }: Source): CheckResult {
+  const link = join(dirname(path), linkName);
+  const isLinked =
+    isInventoryName(basename(path)) &&
+    system.machine().linkTarget(link) !== undefined &&
+    system.kindOf(link) === 'file';
+  const throughLink = isLinked ? `, also through the link \`${displayName(system, link)}\`` : '';
+  return ok('plugin', `the inventory plugin reads \`${name}\`${throughLink}`);
 }
 
 function describePluginConfig(system: System, { path }: PluginConfig, file: Source): CheckResult {
@@ -121,7 +150,7 @@ function findCopies(system: System, config: AnsibleConfig, file: InventoryFile):
 }
 
 function inspectCollection(system: System, { used, ofPip }: Copies, file: Source): CheckResult {
-  if (used === undefined) return reportMissing(system, file);
+  if (used === undefined) return reportMissing(system, file, false);
   const folder = collectionFolder(used);
   const copy = `the collection \`${collectionName}\` in \`${displayName(system, used)}\``;
   const warn = (problem: string, remedy: string): CheckResult => ({
@@ -146,16 +175,19 @@ function inspectCollection(system: System, { used, ofPip }: Copies, file: Source
     : warn(`has the newer version ${newer}`, `update inventory-script, or run ${install}`);
 }
 
-function reportMissing(system: System, { path }: Source): CheckResult {
+function reportMissing(system: System, { path }: Source, scriptServes: boolean): CheckResult {
   const beside = findInstalled(system, [join(dirname(path), 'collections')]);
   const hint =
     beside === undefined
       ? ''
       : `; Ansible looks in \`${displayName(system, beside)}\` only for playbooks next to that folder, which \`--playbook-dir\` names`;
+  const effect = scriptServes
+    ? 'Ansible prints a warning and runs the inventory as a script'
+    : 'the plugin cannot be loaded';
   return {
     subject: 'plugin',
-    level: 'error',
-    message: `the collection \`${collectionName}\` is not in Ansible's collections paths, so the plugin cannot be loaded${hint}`,
+    level: scriptServes ? 'note' : 'error',
+    message: `the collection \`${collectionName}\` is not in Ansible's collections paths, so ${effect}${hint}`,
     remedy: 'run `inventory-script collection install`',
   };
 }

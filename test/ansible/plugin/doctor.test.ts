@@ -1,8 +1,9 @@
 /** What `doctor` and `lint` report about the plugin. */
-import { writeFileSync } from 'node:fs';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { pluginName } from '../../../src/base/text/collection-names.js';
+import { tool } from '../../support/ansible.js';
 import { about, bad, findingsIn } from '../../support/doctor.js';
 import {
   enabledPlugins,
@@ -43,6 +44,12 @@ describe('doctor, about the plugin,', () => {
   for (const [title, files, env, expected] of [
     ['needs no executable bit', { 'ansible.cfg': enabled }, withCollection, []],
     ['accepts a configuration file', { 'plugin.yml': pluginConfig }, withCollection, []],
+    [
+      'misses the collection and the executable bit',
+      { 'ansible.cfg': enabled },
+      {},
+      ['error exec-bit', 'error plugin'],
+    ],
     ['misses the collection', { 'plugin.yml': pluginConfig }, {}, ['error plugin']],
     [
       'finds another version next to the playbooks',
@@ -73,6 +80,22 @@ describe('doctor, about the plugin,', () => {
       const folder = writeFolder({ 'inventory.yaml': notExecutable, ...files });
       expect(bad(await findingsIn(folder, { env }))).to.deep.equal(expected);
     });
+
+  it('misses the collection if `script` is not enabled', async () => {
+    const folder = writeFolder({
+      'inventory.yaml*': notExecutable,
+      'ansible.cfg': `[inventory]\nenable_plugins = ${pluginName}\n`,
+    });
+    expect(bad(await findingsIn(folder))).to.deep.equal(['error plugin']);
+  });
+
+  it('names the link to the program', async () => {
+    const folder = writeFolder({ 'inventory.yaml': inventory, 'ansible.cfg': enabled });
+    symlinkSync(tool, join(folder, 'inventory-script'));
+    expect(about(await findingsIn(folder, { env: withCollection }), 'plugin').message).to.equal(
+      'the inventory plugin reads `inventory.yaml`, also through the link `inventory-script`',
+    );
+  });
 
   it('leads from the configuration file to its inventory', async () => {
     const folder = writeFolder({
@@ -111,7 +134,17 @@ describe('doctor, about the plugin,', () => {
 });
 
 describe('lint and doctor suggest the plugin', () => {
-  const large = `vars: {text: ${'x'.repeat(6000)}}\nhosts: [{name: "web[1:1000]"}]\n`;
+  const large = `ansible: {group_variables: true}\nvars: {text: ${'x'.repeat(12_000)}}\nhosts: [{name: "web[1:500]"}]\n`;
+
+  for (const [count, isAdvised] of [
+    [999, false],
+    [1000, true],
+  ] as const)
+    it(`${isAdvised ? 'for' : 'not for'} ${count} hosts without values`, async () => {
+      const folder = writeFolder({ 'inventory.yaml': `hosts: [{name: "web[1:${count}]"}]\n` });
+      expect((await runIn(folder, 'doctor')).stdout.includes('init --plugin')).to.equal(isAdvised);
+    });
+
   for (const [name, text] of [
     ['ansible.cfg', enabled],
     ['a/ansible.cfg', enabled],

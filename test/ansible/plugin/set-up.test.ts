@@ -1,10 +1,11 @@
-/** `collection install` and `init --plugin`. */
+/** `collection install`, and how `init` sets up the plugin. */
 import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { version } from '../../../src/base/platform/version.js';
 import { pluginName } from '../../../src/base/text/collection-names.js';
-import { bad, findingsIn } from '../../support/doctor.js';
+import { pluginLines } from '../../../src/cli/init/starter.js';
+import { bad, findingsIn, programs } from '../../support/doctor.js';
 import { enabledPlugins, runIn, writeFolder } from '../../support/plugin.js';
 
 const core = 'ansible_collections/inventory_script/core';
@@ -101,24 +102,80 @@ describe('collection install', () => {
     });
 });
 
-describe('init --plugin', () => {
-  it('writes a project in which doctor finds nothing to fix', async () => {
-    const folder = writeFolder({});
-    const { exitCode, stdout } = await runIn(folder, 'init fleet --plugin');
-    expect(exitCode).to.equal(0);
-    expect(stdout).to.match(
-      /^wrote fleet\/ansible.cfg\ninstalled .*\nwrote fleet\/inventory.yaml\n/,
-    );
-    const findings = await findingsIn(join(folder, 'fleet'), {
-      env: { HOME: join(folder, 'home') },
+describe('init', () => {
+  const readConfig = (folder: string) => readFileSync(join(folder, 'ansible.cfg'), 'utf8');
+
+  for (const flags of ['', ' --plugin'])
+    it(`init fleet${flags} sets up the plugin, and doctor finds nothing to fix`, async () => {
+      const folder = writeFolder({});
+      const { exitCode, stdout, stderr } = await runIn(folder, `init fleet${flags}`);
+      expect([exitCode, stderr]).to.deep.equal([0, '']);
+      expect(stdout).to.match(/^wrote fleet\/inventory.yaml\nwrote fleet\/ansible.cfg\ninstalled /);
+      expect(readConfig(join(folder, 'fleet'))).to.include(`collection install\`.\n${enabling}\n`);
+      const findings = await findingsIn(join(folder, 'fleet'), {
+        env: { HOME: join(folder, 'home') },
+      });
+      expect(bad(findings)).to.deep.equal([]);
+      expect(findings.filter(({ subject }) => subject === 'plugin')).to.have.length(3);
     });
-    expect(bad(findings)).to.deep.equal([]);
-    expect(findings.filter(({ subject }) => subject === 'plugin')).to.have.length(3);
+
+  it('leaves the inventory to the script if the collection cannot be installed', async () => {
+    const folder = writeFolder({ 'home/.ansible': 'a file' });
+    const { exitCode, stderr } = await runIn(folder, 'init');
+    expect(exitCode).to.equal(0);
+    expect(stderr).to.match(/cannot be written[^]*as a script; .*`inventory-script init --plugin`/);
+    expect(readConfig(folder)).to.include(stops).and.not.include('enable_plugins');
+    expect(bad(await findingsIn(folder))).to.deep.equal([]);
   });
 
+  for (const [title, files, isEnabled] of [
+    ['an ansible.cfg', { 'ansible.cfg': `[inventory]\n${stops}\n` }, false],
+    ['an ordinary inventory.yaml', { 'inventory.yaml': 'all: {hosts: {a: }}\n' }, false],
+    ['a typed inventory.yaml', { 'inventory.yaml': inventory }, true],
+  ] as const)
+    it(`${isEnabled ? 'sets up' : 'does not set up'} the plugin beside ${title}`, async () => {
+      const folder = writeFolder(files);
+      await runIn(folder, 'init');
+      const isInstalled = existsSync(join(folder, 'home/.ansible/collections', plugin));
+      expect([readConfig(folder).includes(enabling), isInstalled]).to.deep.equal([
+        isEnabled,
+        isEnabled,
+      ]);
+    });
+
+  for (const [title, HOME, pluginLevels] of [
+    ['with', 'home', ['ok', 'ok', 'ok']],
+    ['without', 'colleague', ['note']],
+  ] as const)
+    it(`writes a project that passes the checks ${title} the collection`, async () => {
+      const folder = writeFolder({});
+      await runIn(folder, 'init');
+      const env = { HOME: join(folder, HOME), PATH: programs };
+      for (const line of [
+        'doctor --strict',
+        'validate --strict',
+        'lint --strict',
+        'explain web1',
+      ]) {
+        const { exitCode, stdout, stderr } = await runIn(folder, line, env);
+        expect(exitCode, stdout + stderr).to.equal(0);
+      }
+      const findings = (await findingsIn(folder, { env })).filter(
+        ({ subject }) => subject === 'plugin',
+      );
+      expect(findings.map(({ level }) => level)).to.deep.equal(pluginLevels);
+    });
+});
+
+describe('init --plugin', () => {
+  const added = pluginLines.join('\n');
+
   for (const [before, after] of [
-    ['[defaults]\nforks = 9', `[defaults]\nforks = 9\n\n[inventory]\n${enabling}\n${stops}\n`],
-    [`[inventory]\r\n  ${stops}\r\n`, `[inventory]\r\n  ${enabling}\r\n  ${stops}\r\n`],
+    ['[defaults]\nforks = 9', `[defaults]\nforks = 9\n\n[inventory]\n${added}\n${stops}\n`],
+    [
+      `[inventory]\r\n  ${stops}\r\n`,
+      `[inventory]\r\n  ${pluginLines.join('\r\n  ')}\r\n  ${stops}\r\n`,
+    ],
     [
       '[inventory]\n# enable_plugins = a\nany_unparsed_is_failed = no\nenable_plugins: yaml,\n  ini\n',
       `[inventory]\n# enable_plugins = a\nany_unparsed_is_failed = no\nenable_plugins: ${pluginName}, yaml,\n  ini\n`,

@@ -2,13 +2,13 @@
 import { execFileSync } from 'node:child_process';
 import { expect } from 'chai';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
-import { runInitWithLink } from '../../../src/cli/commands/init.js';
+import { runInit } from '../../../src/cli/init/run-init.js';
 import { tool } from '../../support/ansible.js';
 import { findingsIn } from '../../support/doctor.js';
 import { testRepository } from '../../support/repository.js';
 
 const inventory = { 'inventory.yaml': 'plugin: inventory-script\nhosts: []\n' };
-const init = (cwd: string) => runInitWithLink(overlay(nodeSystem, { cwd }), tool);
+const init = (cwd: string) => runInit(overlay(nodeSystem, { cwd }), { link: { scriptPath: tool } });
 const remediesIn = async (cwd: string) =>
   (await findingsIn(cwd, { env: { PATH: process.env.PATH ?? '', HOME: '/nowhere' } }))
     .filter(({ subject }) => subject === 'symlink')
