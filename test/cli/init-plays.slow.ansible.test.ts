@@ -1,8 +1,10 @@
 /** Plays that run on the controller work in a project that `init` has made, also on a machine without the collection. */
+import { spawnSync } from 'node:child_process';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { ansibleVersions, tool } from '../support/ansible.js';
+import { pluginSettings } from '../../src/cli/init/starter.js';
+import { ansibleVersions, tool, toolPath } from '../support/ansible.js';
 import { runIn, writeFolder } from '../support/plugin.js';
 
 /** Nothing may reach the address of `db1`, even if the test fails. */
@@ -56,4 +58,20 @@ for (const ansible of await ansibleVersions())
           .and.to.include('"ran here for 192.0.2.7"')
           .and.to.include('"web1 is in Europe/Berlin"');
       });
+
+    it('lets `import` work quietly without the collection, and name the step to the plugin', async () => {
+      const cwd = writeFolder({
+        'hosts.ini': '[web]\nw1\n',
+        'ansible.cfg': `[inventory]\n${pluginSettings}`,
+      });
+      const env = {
+        ...ansible.environment,
+        ANSIBLE_CONFIG: join(cwd, 'ansible.cfg'),
+        PATH: `${ansible.programs}:${toolPath()}`,
+      };
+      const args = ['import', '-i', 'hosts.ini', '-o', 'inventory.yaml'];
+      const { status, stdout, stderr } = spawnSync(tool, args, { cwd, env, encoding: 'utf8' });
+      expect([status, stderr]).to.deep.equal([0, '']);
+      expect(stdout).to.include('\n  inventory-script init --plugin\n');
+    });
   });

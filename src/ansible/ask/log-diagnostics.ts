@@ -6,6 +6,7 @@ import { extname, resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import type { System } from '../../base/platform/system.js';
+import { pluginName } from '../../base/text/collection-names.js';
 import { counted } from '../../base/text/counted.js';
 import { displayName } from '../../base/source/display-name.js';
 import { lineRange } from '../../base/source/position.js';
@@ -110,6 +111,8 @@ export function fileStart(system: System, name: string): Span {
  */
 function isRelevant({ kind, text, origin }: AnsibleMessage): boolean {
   if (kind === 'error') return true;
+  // Without our collection, Ansible runs a typed inventory as a script.
+  if (text === `Failed to load inventory plugin, skipping ${pluginName}`) return false;
   if (
     /^Deprecation warnings can be disabled|^Unable to parse|^(?!Failed).*duplicate (?:dict|mapping) key/i.test(
       text,

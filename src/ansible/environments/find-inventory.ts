@@ -3,7 +3,7 @@
  * path, or the reason why there is none, which `locate.ts` turns into a message. The file may still be
  * unreadable, which the loader reports. Commands use this through `find-environment.ts`.
  */
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import { runFolder } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
@@ -94,11 +94,24 @@ function findNamed(
   const kind = system.kindOf(path);
   if (kind === 'folder')
     return lookIn(system, path, 'named') ?? { cause: 'empty-folder', folder: path, namedBy };
-  if (kind !== undefined) return { path, origin: 'named' };
+  if (kind !== undefined) return findThroughLink(system, path) ?? { path, origin: 'named' };
   const read = readBytes(system, path);
   return !read.ok && read.error.failure === 'missing'
     ? { cause: 'missing', missingPath: path, argument, namedBy }
     : { path, origin: 'named' };
+}
+
+/** The link of `init --link` stands for the inventory that Ansible gets through it. Undefined for any other file. */
+function findThroughLink(system: System, path: string): Found | NotFound | undefined {
+  const isLink =
+    basename(path) === 'inventory-script' && system.machine().linkTarget(path) !== undefined;
+  if (!isLink || basename(system.realPath(path)) !== 'inventory-script') return undefined;
+  const beside = lookIn(system, dirname(path), 'named');
+  if (beside !== undefined) return beside;
+  const [configured, other] = findConfiguredInventories(system);
+  return configured !== undefined && other === undefined
+    ? { path: configured, origin: 'named' }
+    : { cause: 'empty-folder', folder: dirname(path), namedBy: undefined };
 }
 
 /** The folders to search if no inventory is specified, in order, each with a description. */

@@ -42,13 +42,11 @@ export async function runInit(
     );
   const hasInventory = (): boolean =>
     plan === 'link' || findInventoryIn(system, folder) !== undefined;
-  const reports: Report[] = [];
-  if (plugin) reports.push(...(await initWithPlugin(system, folder)));
-  else if (link === undefined || !hasInventory())
-    reports.push(...(await initWithoutEdits(system, folder)));
-  if (link !== undefined && (plugin || hasInventory()))
-    reports.push(await linkProgram(system, folder, link.scriptPath));
-  return joinReports(...reports);
+  const createFiles = plugin ? initWithPlugin : initWithoutEdits;
+  const isOnlyLink = link !== undefined && !plugin && hasInventory();
+  const reports = isOnlyLink ? [] : await createFiles(system, folder);
+  if (link === undefined || !(plugin || hasInventory())) return joinReports(...reports);
+  return joinReports(...reports, await linkProgram(system, folder, link.scriptPath));
 }
 
 async function initWithoutEdits(system: System, folder: string): Promise<readonly Report[]> {

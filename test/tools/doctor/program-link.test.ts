@@ -1,10 +1,13 @@
 /** The link of `init --link` stays out of Git, and `doctor` reports one that is dead or committed. */
 import { execFileSync } from 'node:child_process';
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import { runInit } from '../../../src/cli/init/run-init.js';
 import { tool } from '../../support/ansible.js';
 import { findingsIn } from '../../support/doctor.js';
+import { runIn, writeFolder } from '../../support/plugin.js';
 import { testRepository } from '../../support/repository.js';
 
 const inventory = { 'inventory.yaml': 'plugin: inventory-script\nhosts: []\n' };
@@ -15,6 +18,23 @@ const remediesIn = async (cwd: string) =>
     .map(({ level, remedy }) => `${level}: ${remedy}`);
 
 describe('the link to the program', () => {
+  const named = 'plugin: inventory-script\nhosts: [{name: web1}]\n';
+  for (const [title, files, output] of [
+    ['beside it', { 'inventory.yaml': named }, /^web1\b/],
+    [
+      'of ansible.cfg',
+      { 'a.yaml': named, 'ansible.cfg': '[defaults]\ninventory = a.yaml\n' },
+      /^web1\b/,
+    ],
+    ['that is missing', {}, /does not contain `inventory.yaml`/],
+  ] as const)
+    it(`stands for the inventory ${title}, after -i`, async () => {
+      const cwd = writeFolder(files);
+      symlinkSync(tool, join(cwd, 'inventory-script'));
+      const { stdout, stderr } = await runIn(cwd, '-i inventory-script hosts');
+      expect(stdout + stderr).to.match(output);
+    });
+
   for (const [linkTo, remedy] of [
     ['/gone/inventory-script', 'error: run `inventory-script init --link`'],
     ['node_modules/.bin/inventory-script', 'error: run `npm install`'],
