@@ -59,7 +59,7 @@ for (const ansible of await ansibleVersions())
           .and.to.include('"web1 is in Europe/Berlin"');
       });
 
-    it('lets `import` work quietly without the collection, and name the step to the plugin', async () => {
+    it('reads an ordinary inventory without a word about the missing collection', () => {
       const cwd = writeFolder({
         'hosts.ini': '[web]\nw1\n',
         'ansible.cfg': `[inventory]\n${pluginSettings}`,
@@ -73,5 +73,7 @@ for (const ansible of await ansibleVersions())
       const { status, stdout, stderr } = spawnSync(tool, args, { cwd, env, encoding: 'utf8' });
       expect([status, stderr]).to.deep.equal([0, '']);
       expect(stdout).to.include('\n  inventory-script init --plugin\n');
+      const listed = spawnSync(tool, ['-i', 'hosts.ini', 'hosts'], { cwd, env, encoding: 'utf8' });
+      expect([listed.stdout, listed.stderr]).to.deep.equal(['w1\n', '']);
     });
   });

@@ -102,7 +102,7 @@ function findNamed(
 }
 
 /** The link of `init --link` stands for the inventory that Ansible gets through it. Undefined for any other file. */
-function findThroughLink(system: System, path: string): Found | NotFound | undefined {
+export function findThroughLink(system: System, path: string): Found | NotFound | undefined {
   const isLink =
     basename(path) === 'inventory-script' && system.machine().linkTarget(path) !== undefined;
   if (!isLink || basename(system.realPath(path)) !== 'inventory-script') return undefined;

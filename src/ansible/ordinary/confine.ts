@@ -38,8 +38,8 @@ const harmlessSettings = {
 /** Ansible's own plugins that only parse text. */
 const defaultParsers = ['host_list', 'yaml', 'ini', 'toml'];
 const parsers = new Set([...defaultParsers, 'advanced_host_list']);
-/** These only run for a script or a plugin's configuration file, and such sources are refused. */
-const runners = new Set(['script', 'auto', 'constructed', 'generator']);
+/** These only run for a script, a typed inventory or a plugin's configuration file, none of which Ansible is given. */
+const runners = new Set(['script', 'auto', 'constructed', 'generator', pluginName]);
 const filesPlugin = 'host_group_vars';
 
 const trustHelp = 'if you trust this project, pass `--run-sources`';

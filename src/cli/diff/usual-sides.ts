@@ -1,4 +1,6 @@
 /** Finds the sides of the inventory that the command line names, or that `get` would read, and says why there are none. */
+import { resolve } from 'node:path';
+import { findThroughLink } from '../../ansible/environments/find-inventory.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
@@ -35,9 +37,14 @@ export interface UsualSides {
 export async function findUsualSides(
   machine: Machine,
   { command, options }: DiffRequest,
-  { operands, files }: Pick<PairOptions, 'operands' | 'files'>,
+  { operands, files: namedFiles }: Pick<PairOptions, 'operands' | 'files'>,
 ): Promise<UsualSides | FailedChoice> {
   const { system } = machine;
+  // Git usually ignores the link of `init --link`, so no revision has it.
+  const files = namedFiles.map((file) => {
+    const served = findThroughLink(system, resolve(system.cwd, file));
+    return served !== undefined && 'path' in served ? served.path : file;
+  });
   const comparison = comparisonOf(system, operands, options.git);
   const search = { scriptPath: command.scriptPath, hasPassword: options.hasPassword, files };
   const locate = (words: readonly string[]): Environment | Diagnostic => {

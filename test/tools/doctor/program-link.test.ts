@@ -58,6 +58,16 @@ describe('the link to the program', () => {
     expect(await remediesIn(root)).to.deep.equal([]);
   });
 
+  it('stands for its inventory in `diff`, although no revision has it', async () => {
+    const { root, write } = testRepository(inventory);
+    await init(root);
+    write({ 'inventory.yaml': named });
+    const { stdout, stderr } = await runIn(root, 'diff -i inventory-script', {
+      PATH: process.env.PATH,
+    });
+    expect(stdout, stderr).to.include('1 host is added');
+  });
+
   it('is replaced if it is dead, with the step that takes it out of Git', async () => {
     const { root } = testRepository({ ...inventory, 'inventory-script': { linkTo: '/gone' } });
     const { exitCode, stderr } = await init(root);
