@@ -27,9 +27,10 @@ def fill_inventory(inventory: InventoryData, listing: Listing) -> None:
     earlier_hosts = set(hosts)
     sources = find_typed_sources(inventory)
     sources.begin(listing.hosts.keys())
+    special_names = {*LOCALHOST, *groups, *(group.name for group in listing.groups)}
 
     def create_host(name: str) -> Host:
-        if name in LOCALHOST or name in groups:
+        if name in special_names:
             return hosts[inventory.add_host(name)]
         host = hosts[name] = Host(name)
         return host
@@ -55,11 +56,8 @@ def combine_with_namesake(
     inventory: InventoryData, name: str, variables: Variables, source_variables: Variables
 ) -> None:
     """Another source has a host or a group of this name, so Ansible decides how values combine."""
-    host = inventory.hosts[name]
     for variable, value in variables.items():
-        if variable in source_variables and value is source_variables[variable]:
-            host.vars.setdefault(variable, value)
-        else:
+        if variable not in source_variables or value is not source_variables[variable]:
             inventory.set_variable(name, variable, value)
 
 

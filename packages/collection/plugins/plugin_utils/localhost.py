@@ -36,7 +36,7 @@ class ImplicitLocalhost(Host):
     """Does not show that group in `group_names`."""
 
     def get_magic_vars(self) -> dict[str, Any]:
-        variables = super().get_magic_vars()
+        variables: dict[str, Any] = super().get_magic_vars()
         variables["group_names"].remove(NAME)
         return variables
 
