@@ -67,7 +67,7 @@ const unusable: readonly (readonly [string, MemoryEntry, string, string])[] = [
   ['an INI file', '[net]\ngena ansible_host=192.0.2.7\n', 'syntax/invalid', 'inventory.yaml'],
   ['binary data', Uint8Array.of(0x7f, 0x45, 0x4c, 0x46, 0, 1, 2), 'load/not-text', 'binary data'],
   ['UTF-16', Uint8Array.of(0xff, 0xfe, 0x68, 0), 'load/not-text', 'UTF-16'],
-  ['half a character', Uint8Array.of(0x61, 0xc3), 'load/not-text', 'unexpected byte 0xC3'],
+  ['half a character', Uint8Array.of(0x61, 0xc3), 'load/not-text', 'not valid UTF-8'],
   ['a vault', '$ANSIBLE_VAULT;1.1;AES256\n3132\n', 'syntax/whole-file-vault', '!vault'],
   ['a file without hosts', 'tags: {}\n', 'schema/no-hosts', '`hosts`'],
 ];

@@ -16,8 +16,8 @@ const lostFile = (severity: string, name = 'mail'): string =>
 const mail = { 'group_vars/mail.yml': 'relay: a\n' };
 const other = (group: string): Files => ({ 'inventories/staging/hosts': `[${group}]\nweb9\n` });
 const openTask = play('tasks: [{add_host: {name: a, groups: "{{ wanted }}"}}]');
-const withTag = (tag: string): Files => ({
-  'inventory.yaml': `tags: {${tag}: {}}\nhosts: [{name: web1, tags: [${tag}]}]\n`,
+const withTag = (tag: string, names = 'both'): Files => ({
+  'inventory.yaml': `ansible: {group_names: ${names}}\ntags: {${tag}: {}}\nhosts: [{name: web1, tags: [${tag}]}]\n`,
 });
 
 const names: readonly Row[] = [
@@ -125,9 +125,10 @@ const names: readonly Row[] = [
     },
     [unmatched('`wbe`')],
   ],
+  ['a tag with dashes', { ...withTag('eu-west-1'), ...on('eu-west-1') }, []],
   [
     'a tag that is renamed',
-    { ...withTag('eu-west-1'), ...on('eu-west-1') },
+    { ...withTag('eu-west-1', 'safe'), ...on('eu-west-1') },
     [unmatched('the tag `eu-west-1` becomes the group `eu_west_1`')],
   ],
 ];

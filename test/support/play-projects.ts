@@ -1,5 +1,6 @@
 /** Random projects with `group_vars` and `host_vars` beside the inventory, beside a second source and beside the playbook. */
 import fc from 'fast-check';
+import { acceptLosses } from './accept-losses.js';
 import { varyNotation } from './vary-notation.js';
 
 export const hostNames = ['h1', 'h2.example.org', 'h3', 'h4'];
@@ -58,7 +59,7 @@ const inventory = fc
     [
       '#!/usr/bin/env inventory-script',
       'plugin: inventory-script',
-      `ansible: {${mode}, groups: {big: "inventory_hostname == 'h3'"},`,
+      `ansible: {${mode}, ${acceptLosses}, groups: {big: "inventory_hostname == 'h3'"},`,
       `  keyed_groups: [{key: "'h' if inventory_hostname == 'h1' else nope", prefix: kind, parent_group: Z}]}`,
       'services: {app: {order: 1, binaries: {app: {type: deb, package: app}}}}',
       `vars: ${vars}`,

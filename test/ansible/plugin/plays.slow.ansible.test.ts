@@ -24,7 +24,7 @@ async function writeFleet(ran: string): Promise<string> {
     { set_fact: { longer: '{{ ports.append(inventory_hostname) or ports }}' } },
     { debug: { msg: '{{ [greeting, literal, secret, huge, ports, longer, nested, theirs] }}' } },
     { debug: { msg: '{{ [inventory_dir, group_names, of_group, hostvars.two.ports] }}' } },
-    { debug: { msg: '{{ "unknown" if "later" in inventory_unknown else later }}' } },
+    { debug: { msg: 'unknown' }, when: '"later" in inventory_unknown' },
   ];
   const folder = writeFolder({
     'inventory.yaml*': `${head}upstreams: {network: {source: network}}
@@ -99,7 +99,7 @@ for (const ansible of versions)
     it('is set up by one command, and renews its cache when Ansible asks', async () => {
       const tasks = [{ meta: 'refresh_inventory' }];
       const cwd = writeFolder({
-        'program*': `#!/bin/sh\necho "$1 $2" >> calls\nexec '${tool}' "$@"\n`,
+        'program*': `#!/bin/sh\necho "$*" >> calls\nexec '${tool}' "$@"\n`,
         'ansible.cfg':
           '[defaults]\ncollections_path = here\n[inventory]\ncache = true\n[inventory_script]\nexecutable = ./program\n',
         'play.json': JSON.stringify([{ hosts: 'web1', gather_facts: false, tasks }]),
@@ -115,8 +115,8 @@ for (const ansible of versions)
         );
       const calls = readFileSync(join(cwd, 'calls'), 'utf8').trim().split('\n');
       expect(calls.map((call) => call.replace(cwd, '.'))).to.deep.equal([
-        '--plugin-cache=3600 ./inventory.yaml',
-        ...Array.from({ length: 3 }, () => '--plugin-cache=3600 --renew'),
+        './inventory.yaml --plugin-cache=3600',
+        ...Array.from({ length: 3 }, () => './inventory.yaml --plugin-cache=3600 --renew'),
       ]);
       expect(
         readdirSync(join(cwd, 'cache')).filter((name) => name.endsWith('.entry')),
