@@ -1,14 +1,16 @@
 /** Changes that would damage a host. The tests of a core build on each other; `damage.release.test.ts` has more. */
 import { expect } from 'chai';
-import { exampleVersions } from '../../support/ansible.js';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { exampleVersions, projectRoot } from '../../support/ansible.js';
 import { useDamageProject } from '../../support/damage-project.js';
 import { only } from '../../support/host-project.js';
-import { unpackReleasedCollection } from '../../support/services.js';
+import { unpackReleasedCollection, write } from '../../support/services.js';
 
 for (const ansible of await exampleVersions()) {
   describe(`a host that services could damage, with ${ansible.label}`, function () {
     this.timeout(600_000);
-    const { apply, deploy, change, shell } = useDamageProject(ansible);
+    const { cwd, apply, deploy, change, shell } = useDamageProject(ansible);
 
     it('keeps the files that dpkg and ucf assign to a package that stays', async () => {
       await shell('touch /etc/ssh/banner');
@@ -118,6 +120,46 @@ for (const ansible of await exampleVersions()) {
       expect((await apply(2, 'old-clock')).output).to.include(reason);
       change('      old-clock: {}\n', '      new-clock: {state: absent}\n');
       expect((await apply(2, 'new-clock')).output).to.include(reason);
+    });
+
+    it('keeps undeclared packages that depend on those of an absent service', async () => {
+      await shell(
+        'apt-get update; apt-get install -y skin; rpm -i /srv/rpm/*/core-* /srv/rpm/*/extra-*',
+      );
+      expect((await apply(2, 'base')).output).to.include('remove addon, skin, which no service');
+      expect((await apply(2, 'core')).output).to.include('remove extra, which no service');
+      await shell('dpkg -s base addon skin; rpm -q core extra');
+      const more = 'addon: {type: deb, package: addon}, skin: {type: deb, package: skin}';
+      change('package: base}', `package: base}, ${more}`);
+      expect((await apply(0, 'base')).steps).to.have.members(
+        ['base', 'addon', 'skin'].map((name) => `uninstall ${name}`),
+      );
+    });
+
+    it('gets a secret only in a private file, and keeps the original after `state: absent`', async () => {
+      const encrypted = join(projectRoot, 'test/fixtures/services/encrypted.yaml');
+      write(join(cwd, 'host_vars/first.yml'), readFileSync(encrypted, 'utf8'));
+      write(join(cwd, 'password'), 'open-sesame');
+      const shop = (code: number) =>
+        apply(code, 'shop', '--vault-password-file=password', '--diff');
+      try {
+        await shell('echo mine > /etc/shop.env');
+        expect((await shop(2)).output).to.include('/etc/shop.env is made from a secret');
+        await shell('test ! -e /etc/systemd/system/shop.service; grep mine /etc/shop.env');
+        await shell('chown nobody /etc/shop.env; chmod 600 /etc/shop.env');
+        expect((await shop(0)).output).to.not.include('s3cret');
+        expect(
+          await shell('systemctl is-active shop; stat -c %a /etc/shop.env; cat /etc/shop.env'),
+        ).to.equal('active\n600\nKEY=s3cret-file\n');
+      } finally {
+        write(join(cwd, 'host_vars/first.yml'), '');
+      }
+      change('template: {inline: "KEY={{ key }}\\n"}', 'state: absent');
+      expect((await shop(0)).steps.join()).to.include('save the original of /etc/shop.env as');
+      const copy = '/var/lib/inventory-script/removed/*/shop.env';
+      expect(await shell(`test ! -e /etc/shop.env; stat -c '%U %a' ${copy}; cat ${copy}`)).to.equal(
+        'root 600\nmine\n',
+      );
     });
 
     it('ends a rollout if a daemon dies soon after its start, and restarts it in the next', async () => {

@@ -29,6 +29,8 @@ interface Row {
   /** More fields for the removal. */
   readonly atLast?: object;
   readonly left: Entry;
+  /** The original of which the removal names a copy. */
+  readonly saved?: Entry;
   readonly warning?: string;
   /** Whether the removal warns that an earlier release may have written what is left. */
   readonly isAdopted?: true;
@@ -118,6 +120,13 @@ const rows: readonly Row[] = [
     atLast: { state: 'absent' },
     left: null,
   },
+  ...['an earlier file', link].map((entry) => ({
+    title: `deletes a file with \`state: absent\`, and keeps ${entry === link ? 'a link' : 'a file'} that it replaced`,
+    put: { first: entry },
+    atLast: { state: 'absent' },
+    left: null,
+    saved: entry,
+  })),
   {
     title: 'keeps the file of a config that was dropped',
     services: { removal: null },
@@ -227,9 +236,13 @@ for (const ansible of await exampleVersions())
       removal = await run('removal', 0);
     });
 
-    for (const [index, { title, left, warning, isAdopted = false }] of rows.entries())
+    for (const [index, { title, left, saved, warning, isAdopted = false }] of rows.entries())
       it(title, () => {
         expect(read(join(root, `f${index}`))).to.deep.equal(left);
+        const copy = new RegExp(`original of \\S+/f${index} as (\\S+)`).exec(
+          removal.steps.join(' '),
+        );
+        expect(copy?.[1] && read(copy[1])).to.deep.equal(saved);
         const pattern = `/f${index} stays as it is, because it ([^;]+);[^\\[]*? \`state: absent\``;
         expect(new RegExp(pattern).exec(removal.text)?.[1]).to.equal(warning);
         expect(removal.text.includes(`/f${index} is left as it was`)).to.equal(isAdopted);

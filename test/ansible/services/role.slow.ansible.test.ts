@@ -22,7 +22,7 @@ const contents: readonly (readonly [title: string, config: object, content: stri
   ['a lookup from above the template', { template: { file: 'templates/a.j2' } }, 'open-sesame'],
   ['no temporary path', inline('{{ template_path }} {{ template_fullpath }}'), 'inline inline'],
   ['a copy as it is', { copy: { file: 'binary' } }, '\0\r\n{{ size }}'],
-  ['a secret in an ordinary file', inline(secret("'value'")), 's3cret-value'],
+  ['a secret with a mode', inline(secret("'value'"), { mode: '0644' }), 's3cret-value'],
   ['the text of an upstream literally', inline('a ${other.text}'), 'a {{ 6 * 7 }}'],
 ];
 
@@ -32,6 +32,8 @@ const faults: readonly (readonly [title: string, config: object, message: RegExp
   ['a missing template', { template: { file: 'none.j2' } }, /none.j2 does not exist/],
   ['a binary template', { template: { file: 'binary' } }, /is binary; write `copy`/],
   ['a missing file to copy', { copy: { file: 'none' } }, /none: No such file/],
+  ['a secret without a mode', inline(secret("'value'")), /set its `mode`, or add `sensitive/],
+  ['an encrypted file to copy without a mode', { copy: { file: 'vault.yaml' } }, /from a secret/],
   ['a missing key', hidden(secret("'none'")), /secret `none` .*there is no such key/],
   ['an undeclared source', inline(secret("'a', source='none'")), /no secret source `none`/],
   ['a missing source', hidden(secret("'a', source='lost'")), /lost.yaml: No such file/],
@@ -136,9 +138,9 @@ services:
     pre_tasks: none.yml
     roles: [none]
     configs:
-      one: {path: /one, template: {inline: "{{ value }}"}, validate: false %s}
-      two: {path: /two, template: {inline: "{{ value | upper }}"}, validate: "false"}
-      three: {path: /three, copy: {file: vault.yaml}}
+      one: {path: /one, template: {inline: "{{ value }}"}, mode: "0640", validate: false %s}
+      two: {path: /two, template: {inline: "{{ value | upper }}"}, mode: "0640", validate: "false"}
+      three: {path: /three, copy: {file: vault.yaml}, mode: "0640"}
       old: {path: /old, state: absent}
     processes: {app: {type: systemd, unit: app.service, shared: true, reload_on: [config.old]}}
 hosts: [{name: a, tags: [app]}]
@@ -203,9 +205,9 @@ for (const ansible of await exampleVersions()) {
         'skipped: pre_tasks /none.yml (below services_root)',
         'skipped: role none (below services_root)',
         'skipped: validate with `false %s` (below services_root)',
-        'write /a/one (content not shown, replaces a link to elsewhere)',
-        'write /a/three (content not shown)',
-        'write /a/two (content not shown)',
+        'write /a/one (mode 0640, content not shown, replaces a link to elsewhere)',
+        'write /a/three (mode 0640, content not shown)',
+        'write /a/two (mode 0640, content not shown)',
         'remove /a/old (a link to elsewhere)',
         'skipped: validate with `false` (below services_root)',
         'skipped: unit app.service (units are not managed)',

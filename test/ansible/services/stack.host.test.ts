@@ -60,7 +60,7 @@ print(urlopen(Request('http://127.0.0.1', headers={'Host': '${site}.example.org'
       expect(await get('app')).to.equal('Hello from app\n');
     });
 
-    it('refuses to uninstall what nginx needs, and lists what would go once nginx may', async () => {
+    it('refuses to uninstall what nginx needs, until an absent service declares nginx', async () => {
       change('inventory.yaml', '{nginx: {},', '{nginx: {}, old: {state: absent},');
       change(
         'inventory.yaml',
@@ -71,6 +71,15 @@ print(urlopen(Request('http://127.0.0.1', headers={'Host': '${site}.example.org'
         'that would remove nginx, which the service nginx declares',
       );
       change('inventory.yaml', '{nginx: {},', '{');
+      expect((await deploy(2, only('old'))).output).to.match(
+        /that would remove nginx\b[^:]*, which no service of this host declares/,
+      );
+      change('inventory.yaml', '{ old:', '{nginx: {state: absent}, old:');
+      change(
+        'services/nginx.yaml',
+        'binaries:',
+        'binaries:\n  common: {type: deb, package: nginx-common}',
+      );
       expect((await deploy(0, ['--check', ...only('old')])).steps).to.include.members([
         'uninstall iproute2',
         'uninstall nginx, which needs iproute2',

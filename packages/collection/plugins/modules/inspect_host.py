@@ -74,20 +74,27 @@ def inspect_file(module, path):
         "gid": status.st_gid,
         "context": module.selinux_context(path) if has_context else [],
         "is_public": is_public(path, root),
+        "is_private": not is_readable(path, root, stat.S_IRWXO),
     }
 
 
 def is_public(path, root):
     # type: (str, str) -> bool
-    """Whether every user can read the file. The root and the folders above it do not count."""
+    """Whether every user can read the file."""
+    return is_readable(path, root, stat.S_IRWXG | stat.S_IRWXO)
+
+
+def is_readable(path, root, users):
+    # type: (str, str, int) -> bool
+    """`users` is a mask of the mode. The root and the folders above it do not count."""
     path, root = os.path.realpath(path), os.path.realpath(root or "/")
     if not os.path.isfile(path):
         return False
-    needed = stat.S_IRGRP | stat.S_IROTH
+    needed = users & 0o444
     while path not in (root, "/"):
         if os.stat(path).st_mode & needed != needed:
             return False
-        path, needed = os.path.dirname(path), stat.S_IXGRP | stat.S_IXOTH
+        path, needed = os.path.dirname(path), users & 0o111
     return True
 
 

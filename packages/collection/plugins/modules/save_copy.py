@@ -11,6 +11,7 @@ author: The inventory-script authors (!UNKNOWN)
 options:
   root: {description: The prefix of the path., type: str, default: ""}
   path: {description: The regular file to copy., type: str, required: true}
+  original: {description: Copy the saved original of the path instead if there is one., type: bool, default: false}
 """
 
 EXAMPLES = """
@@ -25,31 +26,37 @@ import os
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.copies import clone, flush
-from ..module_utils.records import make_private_folder, name_claim
+from ..module_utils.records import locate_original, make_private_folder, name_claim
 
 COPY_FOLDER = "/var/lib/inventory-script/removed"
 
 
-def locate_copy(root, path):
-    # type: (str, str) -> str
+def is_same(source, copy):
+    # type: (str, str) -> bool
+    links = [os.readlink(each) if os.path.islink(each) else None for each in (source, copy)]
+    return links[0] == links[1] if any(links) else filecmp.cmp(source, copy, shallow=False)
+
+
+def locate_copy(root, path, source):
+    # type: (str, str, str) -> str
     """The first place for the file that holds no other version of it."""
     number = 1
     while True:
         folder = name_claim(root, path)[:12] + "-" + str(number)
         copy = os.path.join(root + COPY_FOLDER, folder, os.path.basename(path))
-        if not os.path.lexists(copy) or filecmp.cmp(root + path, copy, shallow=False):
+        if not os.path.lexists(copy) or is_same(source, copy):
             return copy
         number += 1
 
 
-def save_copy(module, root, path):
-    # type: (AnsibleModule, str, str) -> str
-    copy = locate_copy(root, path)
+def save_copy(module, root, path, source):
+    # type: (AnsibleModule, str, str, str) -> str
+    copy = locate_copy(root, path, source)
     if not module.check_mode:
         for folder in (root + COPY_FOLDER, os.path.dirname(copy)):
             make_private_folder(folder)
             flush(os.path.dirname(folder))
-        clone(module, root + path, copy, (os.geteuid(), os.getegid(), 0o600))
+        clone(module, source, copy, (os.geteuid(), os.getegid(), 0o600))
     return copy
 
 
@@ -59,16 +66,20 @@ def main():
         argument_spec={
             "root": {"type": "str", "default": ""},
             "path": {"type": "str", "required": True},
+            "original": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )
     root, path = module.params["root"], module.params["path"]
+    source = locate_original(root, path) if module.params["original"] else root + path
+    if module.params["original"] and not os.path.lexists(source):
+        module.exit_json(changed=False)
     try:
-        copy = save_copy(module, root, path)
+        copy = save_copy(module, root, path, source)
     except OSError as error:
-        module.fail_json(msg="cannot save a copy of " + path + ", so it stays: " + str(error))
+        module.fail_json(msg="cannot save a copy of " + source + ", so it stays: " + str(error))
     # Ansible adds the `owner`, `group` and `mode` of `path`.
-    module.exit_json(changed=True, copy=copy, path=root + path)
+    module.exit_json(changed=True, copy=copy, path=source)
 
 
 if __name__ == "__main__":

@@ -57,7 +57,7 @@ def check_services(run: Run, services: list[Service], *, is_due: bool = False) -
         faults = [*check_paths(run, service), *check_connection(run, service)]
         if service.is_present:
             planned += [file for file in service.files if file.is_for_systemd]
-            faults += check_manager(run, service)
+            faults += [*check_manager(run, service), *check_secrets(run, service)]
             faults += check_accounts(run, service, after_packages or after_tasks)
             for process in service.processes if run.settings.manages_units else []:
                 is_new = run.host.units[process.unit].load_state == "not-found"
@@ -94,6 +94,17 @@ def check_paths(run: Run, service: Service) -> Iterator[Fault]:
                 else f"run `systemctl unmask {name}`"
             )
             yield Fault(file.component, f"{name} is masked; {fix}")
+
+
+def check_secrets(run: Run, service: Service) -> Iterator[Fault]:
+    """A guessed mode could lock out the program that reads the file. A file keeps its own mode."""
+    for file in service.present_files:
+        if not (file.mode or run.host.files[file.path].is_private) and run.render(file).is_secret:
+            yield Fault(
+                file.component,
+                f"{file.path} is made from a secret, and every user of the host could read it; "
+                "set its `mode`, or add `sensitive: true`, which gives it the mode 0600",
+            )
 
 
 def check_connection(run: Run, service: Service) -> Iterator[Fault]:

@@ -75,13 +75,13 @@ def list_definitions(variables: Fields) -> list[tuple[Fields, Fields]]:
     return [(each, find_definition(each, variables)) for each in assignments]
 
 
-def find_kept_packages(variables: Fields) -> dict[str, str]:
-    """Maps the key of each package of a present service, without an architecture, to its name."""
+def find_declared_packages(variables: Fields, state: str) -> dict[str, str]:
+    """Maps each package's key, without an architecture, to its service, if that has this state."""
     return {
         f"{fields['type']}:{fields['package'].partition(':')[0]}": assignment["name"]
         for assignment, definition in list_definitions(variables)
         for fields in definition["binaries"].values()
-        if assignment["state"] == "present" and "package" in fields
+        if assignment["state"] == state and "package" in fields
     }
 
 

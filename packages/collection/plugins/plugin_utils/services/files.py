@@ -27,12 +27,10 @@ def is_mask(run: Run, file: File) -> bool:
 
 def warn_of_readable_secrets(run: Run, service: Service) -> None:
     for file in service.present_files:
-        mode = int(file.mode, 8) if file.mode else run.host.files[file.path].mode
-        if run.render(file).is_secret and (mode is None or mode & stat.S_IROTH):
-            fix = "change its `mode`" if file.mode else "add `sensitive: true`, or set its `mode`"
+        if file.mode and int(file.mode, 8) & stat.S_IROTH and run.render(file).is_secret:
             run.warn(
                 f"{service.name}, {file.component}: {file.path} may hold a secret, "
-                f"and every user of the host can read it; {fix}"
+                "and every user of the host can read it; change its `mode`"
             )
 
 

@@ -57,6 +57,8 @@ class FileState:
     """The target, if it is a symbolic link."""
     is_public: bool = False
     """Whether every user can read its content."""
+    is_private: bool = False
+    """Whether it is a regular file that users outside its owner and groups cannot read."""
 
     @property
     def exists(self) -> bool:

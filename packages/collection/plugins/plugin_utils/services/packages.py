@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from .components import Package, Service
-from .definitions import find_kept_packages
+from .definitions import find_declared_packages
 from .failure import ServiceError
 from .modules import Result, describe_failure
 from .run import Run
@@ -93,13 +93,13 @@ def simulate_installation(run: Run, manager: str, specs: list[str], kept: list[s
 
 def list_kept(run: Run, kind: str) -> list[str]:
     """The names of the packages of this kind that present services declare."""
-    keys = find_kept_packages(run.modules.variables)
+    keys = find_declared_packages(run.modules.variables, "present")
     return [key.removeprefix(f"{kind}:") for key in keys if key.startswith(f"{kind}:")]
 
 
 def describe_needed(run: Run, kind: str, simulation: Result) -> str:
     """Names the packages that would go but must stay, and why. Is empty if all may go."""
-    kept = find_kept_packages(run.modules.variables)
+    kept = find_declared_packages(run.modules.variables, "present")
     provided = {
         make_key(kind, package): name
         for name, packages in simulation.get("providers", {}).items()
@@ -137,7 +137,7 @@ def find_installed(run: Run, service: Service) -> list[Package]:
 
 
 def find_dependents(run: Run, service: Service) -> list[str]:
-    """Returns what would be uninstalled with the packages of a service. Fails if any must stay."""
+    """Returns what would go with the packages of a service. An absent service must declare it."""
     packages = find_installed(run, service)
     if not packages:
         return []
@@ -156,7 +156,16 @@ def find_dependents(run: Run, service: Service) -> list[str]:
             f"{service.name} to keep it. These would go: {', '.join(sorted(result['packages']))}"
         )
     own = {*names, *(name.partition(":")[0] for name in names)}
-    return sorted(set(result["packages"]) - own)
+    dependents = sorted(set(result["packages"]) - own)
+    unwanted = find_declared_packages(run.modules.variables, "absent")
+    undeclared = [name for name in dependents if make_key(kind, name) not in unwanted]
+    if undeclared:
+        raise ServiceError(
+            f"{subject}: that would remove {', '.join(undeclared)}, which no service of this host "
+            f"declares; to keep them, take the package out of {service.name}; to uninstall them "
+            "too, add them to its `binaries`"
+        )
+    return dependents
 
 
 def remove_packages(run: Run, service: Service, dependents: list[str]) -> None:

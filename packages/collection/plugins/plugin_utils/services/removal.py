@@ -135,6 +135,29 @@ def save_copy(run: Run, service: Service, file: File) -> None:
     )
 
 
+def save_original(run: Run, service: Service, file: File) -> None:
+    """The original goes with its record, and `state: absent` forbids putting it back."""
+    claim = run.host.claims[file.path]
+    if claim is None or not (claim.original or claim.is_damaged):
+        return
+    arguments: dict[str, object] = {"root": run.settings.root, "path": file.path, "original": True}
+    copy = run.modules.run("inventory_script.core.save_copy", arguments).get("copy")
+    if copy is None:
+        return
+    run.report_change(f"save the original of {run.settings.root}{file.path} as {copy}")
+    original = claim.original
+    attributes = (
+        f"; it had owner {original['uid']}, group {original['gid']} and mode {original['mode']:04o}"
+        if original and original["mode"] is not None
+        else ""
+    )
+    run.warn(
+        f"{service.name}, {file.component}: {file.path} has `state: absent`, so the file that was "
+        f"there before the service {'would be' if run.modules.is_check else 'is'} kept as "
+        f"{copy}{attributes}"
+    )
+
+
 def delete_file(run: Run, file: File) -> None:
     path = run.settings.root + file.path
     if not run.modules.is_check:
@@ -158,6 +181,9 @@ def finish_removal(run: Run, service: Service, removal: Removal) -> None:
     """Call this once the files can no longer be put back. Until then, they need their claims."""
     claims = dict(removal.claims)
     gone = [file for file in service.files if file.path in claims]
+    for file in gone:
+        if file.is_declared_absent:
+            save_original(run, service, file)
     for folder in sorted({file.drop_in_folder for file in gone if file.drop_in_folder}):
         if run.host.claims[folder] is not None and not run.modules.is_check:
             # This fails, as it should, if the folder holds the drop-ins of others.

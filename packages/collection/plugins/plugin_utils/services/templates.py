@@ -35,7 +35,7 @@ class Content:
 
 
 def render(modules: Modules, file: File) -> Content:
-    with watch_secrets() as has_read_secret:
+    with watch_secrets(modules.action._loader, modules.variables) as has_read_secret:
         if file.copy_file is not None:
             data = read_copy(modules, file.copy_file)
         else:
