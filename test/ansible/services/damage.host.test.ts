@@ -126,13 +126,13 @@ for (const ansible of await exampleVersions()) {
       await shell(
         'apt-get update; apt-get install -y skin; rpm -i /srv/rpm/*/core-* /srv/rpm/*/extra-*',
       );
-      expect((await apply(2, 'base')).output).to.include('remove addon, skin, which no service');
+      expect((await apply(2, 'kit')).output).to.include('remove addon, skin, which no service');
       expect((await apply(2, 'core')).output).to.include('remove extra, which no service');
-      await shell('dpkg -s base addon skin; rpm -q core extra');
+      await shell('dpkg -s kit addon skin; rpm -q core extra');
       const more = 'addon: {type: deb, package: addon}, skin: {type: deb, package: skin}';
-      change('package: base}', `package: base}, ${more}`);
-      expect((await apply(0, 'base')).steps).to.have.members(
-        ['base', 'addon', 'skin'].map((name) => `uninstall ${name}`),
+      change('package: kit}', `package: kit}, ${more}`);
+      expect((await apply(0, 'kit')).steps).to.have.members(
+        ['kit', 'addon', 'skin'].map((name) => `uninstall ${name}`),
       );
     });
 

@@ -51,7 +51,7 @@ const files = {
   password: 'open-sesame',
   'part.j2': '{{ token }}',
   'group_vars/all/plain.yml':
-    '{plain: 4711, alias: "{{ token }}", pin_alias: "{{ pin }}", remote_alias: "{{ remote }}"}',
+    '{plain: 80, alias: "{{ token }}", pin_alias: "{{ pin }}", remote_alias: "{{ remote }}"}',
   'group_vars/all/nested.yml': 'nested: {key: "{{ remote }}"}',
   'host_vars/a.yml': 'overridden: open',
   'site.yml': `- hosts: a
@@ -94,5 +94,5 @@ for (const ansible of await ansibleVersions())
     write(join(cwd, 'inventory.yaml'), withModes, 0o755);
     const diff = await runPlay(ansible, cwd, ['site.yml', ...options, '--check']);
     expect(diff.code, diff.output).to.equal(0);
-    expect(diff.output.match(/^\+(?!\+).*/gm)).to.deep.equal(['+4711', '+4711', '+open']);
+    expect(diff.output.match(/^\+(?!\+).*/gm)).to.deep.equal(['+80', '+80', '+open']);
   });
