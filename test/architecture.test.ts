@@ -73,7 +73,7 @@ describe('in the sources,', () => {
       for (const { to } of importsByFile.get(file) ?? [])
         if (to.startsWith('.') && !to.includes('package.json'))
           reached.add(join(dirname(file), to).replace(/\.js$/, '.ts'));
-    expect(reached).to.include('ansible/fetch/terraform-records.ts');
+    expect(reached).to.include('ansible/fetch/netbox/netbox-records.ts');
     const reachedWings = new Set([...reached].map((file) => file.replace(/\/.*/, '/')));
     expect([...reachedWings]).to.have.members([...wings.slice(0, 4), 'cli/']);
   });

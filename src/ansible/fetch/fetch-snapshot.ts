@@ -1,7 +1,7 @@
 /** Fetches one source and prepares its new snapshot. Writes nothing. */
 import { byCodePoint } from '../../base/data/order.js';
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import type { Answer, RawRecord, StateVersion } from '../../inventory/host-sources/answer.js';
+import type { Answer, StateVersion } from '../../inventory/host-sources/answer.js';
 import {
   findChange,
   locateSnapshot,
@@ -9,18 +9,17 @@ import {
 } from '../../inventory/host-sources/load-records.js';
 import { findNullFields } from '../../inventory/host-sources/null-fields.js';
 import { pickFields } from '../../inventory/host-sources/pick-fields.js';
-import {
-  writeFields,
-  writeSnapshot,
-  type Snapshot,
-} from '../../inventory/host-sources/snapshot.js';
+import { writeSnapshot, type Snapshot } from '../../inventory/host-sources/snapshot.js';
 import { digestDeclaration, digestPluginFile } from '../../inventory/host-sources/source-digest.js';
-import type { HostRecord, HostSource, RecordId } from '../../inventory/model/host-source.js';
+import type { HostSource, RecordId } from '../../inventory/model/host-source.js';
 import { displayName } from '../../base/source/display-name.js';
 import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import { isolateFetch } from './isolate-fetch.js';
 import { fetchAnswer } from './source-types.js';
 import { digestEnvironment } from '../../inventory/host-sources/fetch-environment.js';
+import { takeDoubts } from '../../inventory/host-sources/doubts.js';
+import { withConflict } from '../../inventory/host-sources/read-file-answer.js';
+import { haveSameRecords } from '../../inventory/host-sources/same-records.js';
 import { withStableIds } from './record-ids.js';
 
 export interface SnapshotDraft {
@@ -46,17 +45,26 @@ export async function fetchSnapshot(
   const start = new Date(system.now()).toISOString();
   const fetched = await fetchAnswer(isolateFetch(system, inventory), hostSource);
   const answer = fetched.value;
-  const picked = answer && pickFields(hostSource, sortedById(answer));
+  const picked =
+    answer && withConflict(hostSource, answer, pickFields(hostSource, sortedById(answer)));
   const diagnostics = [...fetched.diagnostics, ...(picked?.diagnostics ?? [])].map((fault) =>
     withoutPlacesIn(fault, ({ path }) => path === '', hostSource),
   );
   if (answer === undefined || picked === undefined || hasErrors(diagnostics))
     return { value: undefined, diagnostics };
   const { state } = answer;
+  const { doubts, others } = takeDoubts(hostSource, answer, picked.value, diagnostics);
   const isLive = hostSource.maxAgeMilliseconds !== undefined;
   const time = isLive ? start : start.replace(/\.\d+Z$/, 'Z');
   const environment = isLive ? digestEnvironment(system, hostSource) : undefined;
-  const head = { digest: digestDeclaration(hostSource), pluginDigest, time, state, environment };
+  const head = {
+    digest: digestDeclaration(hostSource),
+    pluginDigest,
+    time,
+    state,
+    environment,
+    doubts,
+  };
   const path = located.value;
   const text = writeSnapshot(hostSource, head, withStableIds(hostSource, picked.value));
   const isChanged =
@@ -64,6 +72,7 @@ export async function fetchSnapshot(
     findChange(system, hostSource, earlier) !== undefined ||
     earlier.state?.lineage !== state?.lineage ||
     (earlier.state?.serial ?? 0) > (state?.serial ?? 0) ||
+    JSON.stringify(earlier.doubts ?? []) !== JSON.stringify(doubts) ||
     !haveSameRecords(hostSource, earlier.records, picked.value);
   // Every play would print them for a live source, so only a likely mistake counts there.
   const nullFields = findNullFields(hostSource, picked.value, answer.records).filter(
@@ -72,7 +81,7 @@ export async function fetchSnapshot(
   const file = { path, name: displayName(system, path), text };
   return {
     value: { file, isChanged, count: picked.value.length, state },
-    diagnostics: [...diagnostics, ...nullFields],
+    diagnostics: [...others, ...nullFields],
   };
 }
 
@@ -100,24 +109,4 @@ function sortedById(answer: Answer): Answer {
 /** Numbers count by their value, so that `web[10]` follows `web[9]`. */
 function sortKey(id: RecordId): string {
   return String(id).replace(/\d+/g, (digits) => digits.padStart(20, '0'));
-}
-
-/** A position does not identify a record, so a list that was only shuffled is not a change. */
-export function haveSameRecords(
-  { fields }: HostSource,
-  earlier: readonly RawRecord[],
-  current: readonly HostRecord[],
-): boolean {
-  if (earlier.length !== current.length) return false;
-  const hasIds = current.some(({ id }) => typeof id === 'string');
-  const label = (id: RecordId): string => (hasIds ? String(id) : '');
-  const before = earlier.map(
-    (record) => label(record.id) + writeFields(fields.map(({ name }) => [name, record.get(name)])),
-  );
-  const after = current.map(
-    ({ id, values }) =>
-      label(id) + writeFields(fields.map(({ name }, index) => [name, values[index]])),
-  );
-  after.sort(byCodePoint);
-  return before.sort(byCodePoint).every((text, index) => text === after[index]);
 }

@@ -221,14 +221,16 @@ function checkGuards(
       }),
     ];
   const hosts = listSourceHosts(before.resolved, name);
+  // Another workspace has another state, which a live source follows.
+  const isForeign = earlier && isFromOtherEnvironment(context.system, hostSource, earlier);
+  const isSwitched = isForeign && earlier.state?.lineage !== draft.state?.lineage;
   const refusals = [
-    ...checkStateVersion(hostSource, earlier?.state, draft.state, help),
+    ...(isSwitched ? [] : checkStateVersion(hostSource, earlier?.state, draft.state, help)),
     ...(hosts.size === 0
       ? checkRecordLoss(hostSource, earlier?.records.length ?? 0, draft.count, help)
       : checkLoss(hostSource, hosts, listSourceHosts(after.resolved, name), help)),
   ];
-  if (earlier === undefined || !isFromOtherEnvironment(context.system, hostSource, earlier))
-    return refusals;
+  if (!isForeign) return refusals;
   return refusals.map((refusal) => ({
     ...refusal,
     message: `${refusal.message}; its snapshot was fetched in another environment, perhaps for another account`,

@@ -1,9 +1,7 @@
 /** The answer to `--list` for a loaded inventory. */
 import { emitListChunks } from '../../ansible/output/list.js';
 import { emitForPlugin } from '../../ansible/output/plugin-output.js';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { listSourceWarnings } from '../../inventory/host-sources/add-source-hosts.js';
-import { findNewerStates } from '../../ansible/fetch/newer-states.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { cacheList } from './cache-list.js';
@@ -33,31 +31,15 @@ export function answerList(
   const chunks = plugin ? emitForPlugin(resolved) : emitListChunks(resolved, compact);
 
   // 4. Let the cache copy them on the way, unless there are warnings, which a cached answer would lose.
-  const warnings = listWarnings(call, inventory, diagnostics);
+  const { hostSources, workspace } = loaded.value;
+  const warnings = hostSources
+    ? listSourceWarnings(hostSources, workspace.documents, diagnostics)
+    : [];
   const cached = warnings.length === 0 ? cacheList(call, inventory, resolved, chunks) : undefined;
   if (cached !== undefined)
     return { exitCode: 0, stdout: cached.output, stderr: '', onDelivered: cached.finish };
   const stderr = diagnosticsText(system, warnings, undefined, maxWarnings);
   return { exitCode: 0, stdout: textsOf(chunks), stderr };
-}
-
-/**
- * Lists the warnings that Ansible gets. These are only the ones about host sources, such as a Terraform state
- * that is newer than its snapshot.
- */
-function listWarnings(
-  { system, path }: AnsibleCall,
-  { loaded, observer }: ObservedInventory,
-  diagnostics: readonly Diagnostic[],
-): readonly Diagnostic[] {
-  const { hostSources, workspace } = loaded.value;
-  if (hostSources === undefined) return [];
-  const { sources } = hostSources;
-  // The observer must see the states being read, so that a change of one ends the cached output.
-  const context = { system: observer?.system ?? system, outside: system, inventory: path };
-  const hasTerraformState = sources.some(({ state }) => state);
-  const newer = hasTerraformState ? findNewerStates(context, sources) : [];
-  return listSourceWarnings(hostSources, workspace.documents, [...newer, ...diagnostics]);
 }
 
 function* textsOf(chunks: Iterable<{ readonly text: string }>): Generator<string> {

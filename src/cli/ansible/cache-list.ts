@@ -39,9 +39,10 @@ export function cacheList(
     hasDefaults: hasDefaults(resolved.inventory),
     expiresAt: findExpiry(live),
     socketFolders: resolved.inventory.socketFolders,
-    environments: live.map(({ hostSource: { type, source }, environment }) => ({
+    environments: live.map(({ hostSource: { type, source, words }, environment }) => ({
       type,
       source: { path: source.path },
+      words,
       digest: environment,
     })),
   });

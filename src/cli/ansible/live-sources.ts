@@ -23,10 +23,10 @@ export function isFresh(system: System, source: LoadedSource, now: number): bool
   const age = now - Date.parse(source.time ?? '');
   const { maxAgeMilliseconds = 0 } = source.hostSource;
   const isYoung = age > -clockTolerance && Math.max(age, 0) < maxAgeMilliseconds;
-  return isYoung && !isForeign(system, source);
+  return isYoung && source.isBehind !== true && !isForeign(system, source);
 }
 
-/** Whether the snapshot was fetched with other variables of the environment, such as another `AWS_PROFILE`. */
+/** Whether the snapshot was fetched in another environment, such as another `AWS_PROFILE` or workspace. */
 export function isForeign(system: System, source: LoadedSource): boolean {
   return source.time !== undefined && isFromOtherEnvironment(system, source.hostSource, source);
 }

@@ -61,7 +61,11 @@ export async function loadWithLiveSources(
   const fetched = await fetchLiveSources(system, renewal, (liveFolder) => load(call, liveFolder));
   if (!fetched.ok) return fetched;
   const { value: renewed, diagnostics } = fetched.value;
-  const fetchWarnings = diagnosticsText(system, diagnostics);
+  // The loaded inventory has the likely mistakes too.
+  const fetchWarnings = diagnosticsText(
+    system,
+    diagnostics.filter(({ mistake }) => mistake === undefined),
+  );
   if (listLive(renewed.loaded.value).some((source) => isForeign(system, source)))
     return fail({ exitCode: 1, stdout: '', stderr: fetchWarnings + snapshotWasReplaced });
   return ok({ inventory: renewed, fetchWarnings });

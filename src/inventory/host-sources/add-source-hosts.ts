@@ -22,6 +22,8 @@ import { reportInvalidRecord, type RecordError } from './answer.js';
 import { checkEntries } from './check-entries.js';
 import { compileEntry } from './compile-entry.js';
 import { declareSources } from './declare-sources.js';
+import { reportDoubts } from './doubts.js';
+import { isBehindState, reportNewerState } from './newer-states.js';
 import { loadRecords, type LoadedRecords, type RecordContext } from './load-records.js';
 import { findTakenNames, type NameOwner, type RecordDefinition } from './unique-names.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
@@ -88,7 +90,10 @@ export function addSourceHosts(
     .flatMap((definition) =>
       definition.entry?.each === undefined ? [definition] : expand(definition),
     );
-  const loadedSources = [...sources.values()].map((source) => finishSource(expansion, source));
+  const loadedSources = [...sources.values()].map((source) => ({
+    ...finishSource(expansion, source),
+    ...checkSnapshot(context, source, filled, diagnostics),
+  }));
   const value: SourcedDefinitions = {
     files: files.map((file) => ({
       ...file,
@@ -105,6 +110,23 @@ export function addSourceHosts(
     },
   };
   return { value, diagnostics };
+}
+
+/** Reports the doubts of a snapshot, and a Terraform state that has moved on. A live source is fetched again instead. */
+function checkSnapshot(
+  context: RecordContext,
+  { hostSource, records, snapshot, ids }: LoadedRecords & { readonly hostSource: HostSource },
+  filled: ReadonlyMap<HostDefinition, readonly RecordDefinition[]>,
+  diagnostics: Diagnostic[],
+): Pick<LoadedSource, 'isBehind'> {
+  if (snapshot === undefined || context.acceptsOutdated === true) return {};
+  const { doubts = [], state } = snapshot;
+  if (ids !== undefined && records !== undefined)
+    pushAll(diagnostics, reportDoubts(hostSource, { doubts, ids }, [...filled.values()].flat()));
+  if (state === undefined || !isBehindState(context, hostSource, state)) return {};
+  if (hostSource.maxAgeMilliseconds === undefined)
+    diagnostics.push(reportNewerState(context, hostSource));
+  return { isBehind: true };
 }
 
 /** Returns the definitions that each entry with `each` gives. */
@@ -220,6 +242,6 @@ function finishSource(
       ),
     );
   }
-  const { time, environment, state } = snapshot ?? {};
-  return { hostSource, count, time, environment, state, nullFields };
+  const { time, environment } = snapshot ?? {};
+  return { hostSource, count, time, environment, nullFields };
 }

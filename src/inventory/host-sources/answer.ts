@@ -23,12 +23,15 @@ export interface Answer {
   readonly findUndecoded?: () => TextFault | undefined;
   /** True if an empty string stands for a value that is not set. */
   readonly isBlankNull?: boolean;
+  /** Names the resource or output of a Terraform state whose sensitive value a text contains. */
+  readonly findSecretOrigin?: (text: string) => string | undefined;
   /** The version of a Terraform state. */
   readonly state?: StateVersion;
 }
 
 export interface Columns {
   readonly names: readonly string[];
+  readonly delimiter: string;
   readonly has: (key: string) => boolean;
   /** True if the row was recognized as the header by a name that the source reads. */
   readonly isCertain: boolean;

@@ -4,6 +4,7 @@
  * case, and the text `FALSE`, which is true.
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import type { Spanned } from '../../base/source/source.js';
 import { spanWithin } from '../../base/source/span-within.js';
@@ -73,7 +74,9 @@ export function checkComparisons(
     if (finding === undefined || reported.has(subject)) return [];
     reported.add(subject);
     const { message, help } = finding;
-    return diagnostic('source/comparison', spanWithin(text, subject), message, { help });
+    return asLikelyMistake(
+      diagnostic('source/comparison', spanWithin(text, subject), message, { help }),
+    );
   });
 }
 
@@ -180,7 +183,7 @@ function checkEqual(
     (value) => isText(value) !== (typeof constant === 'string') || !('value' in value),
   );
   const isMeant = (value: Node): boolean =>
-    fold(value) === String(constant).toLowerCase() &&
+    fold(value)?.trim() === String(constant).toLowerCase().trim() &&
     !(isText(value) && spelled?.has(value.value) === true);
   const other = others.find(isMeant) ?? (others.length === values.length ? others[0] : undefined);
   if (other === undefined) return checkCase(name, constant, values, isMeant);
@@ -235,6 +238,11 @@ function checkCase(
   isMeant: (value: Node) => boolean,
 ): Finding | undefined {
   const near = values.find((value) => isText(value) && value.value !== constant && isMeant(value));
+  if (near !== undefined && fold(near) !== String(constant).toLowerCase())
+    return {
+      message: `\`${name}\` can be ${describeValue(near)}, which differs from \`${constant}\` in the spaces around it`,
+      help: `compare \`(${name} | default('') | trim | lower)\` with \`'${String(constant).toLowerCase().trim()}'\``,
+    };
   return (
     near && {
       message: `\`${name}\` can be ${describeValue(near)}, which differs from \`${constant}\` only in letter case`,

@@ -9,7 +9,7 @@ import { pushAll } from '../../base/data/arrays.js';
 import type { HostSource, SourceField } from '../model/host-source.js';
 import type { FileDefinitions } from '../model/inventory.js';
 import { checkLocal } from '../model/local-path.js';
-import { childMap, entriesOf, nonEmptyTextAt, textAt, textOf } from '../model/read.js';
+import { childMap, entriesOf, itemsOf, nonEmptyTextAt, textAt, textOf } from '../model/read.js';
 import { validateShape } from '../schema/validate.js';
 import { isEncoding } from '../../base/source/code-pages.js';
 import { spanOf, type Span, type Spanned } from '../../base/source/source.js';
@@ -106,6 +106,12 @@ function declareSource(entry: Entry, types: TypeScope): Outcome<HostSource | und
     type,
     options,
     directFile,
+    words: [
+      ...itemsOf(options, 'command').map(textOf),
+      textAt(options, 'inventory')?.value,
+    ].flatMap(
+      (text) => text?.match(/[^\s=;&|'"()]+/g)?.concat(text.replace(/^-[\w-]+=/, '')) ?? [],
+    ),
     where,
     fields: fields.map((field) => field.value),
     skipsInvalid: textAt(options, 'invalid')?.value === 'skip',

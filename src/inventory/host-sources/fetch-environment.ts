@@ -1,18 +1,20 @@
 /**
- * The environment in which a source is fetched: its variables and its working directory. Either
- * can select other hosts, as `AWS_PROFILE` does, so a live snapshot stores a digest of both.
+ * The environment in which a source is fetched: its variables, its working directory, and the selected workspace.
+ * Each can select other hosts, as `AWS_PROFILE` does, so a live snapshot stores a digest of them.
  * Loads late: only fetches and live sources need it.
  */
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
 import type { HostSource } from '../model/host-source.js';
+import { describeSelections } from './selected-accounts.js';
 
 /** What decides the working directory of a fetch. */
 export interface FetchPlace {
   readonly type: string;
   /** The file that declares the source. */
   readonly source: { readonly path: string };
+  readonly words?: HostSource['words'];
 }
 
 /**
@@ -44,7 +46,8 @@ export function digestEnvironment(system: System, place: FetchPlace): string {
     .filter(([name]) => !harmlessVariables.some((pattern) => pattern.test(name)))
     .sort(([a], [b]) => byCodePoint(a, b));
   const folder = system.realPath(chooseFetchFolder(system, place));
-  return `sha256:${system.machine().sha256(JSON.stringify([folder, variables]))}`;
+  const selections = describeSelections(system, folder, place.words ?? []);
+  return `sha256:${system.machine().sha256(JSON.stringify([folder, variables, ...selections]))}`;
 }
 
 /** Ansible reads the `ansible.cfg` of its working directory, which may say where the plugin is. */

@@ -41,6 +41,8 @@ export interface LoadedRecords {
   readonly records: readonly HostRecord[] | undefined;
   /** The snapshot without its records, if it could be read. */
   readonly snapshot?: Omit<Snapshot, 'records'>;
+  /** The IDs of the snapshot's records, if it has doubts, which refer to them by position. */
+  readonly ids?: readonly RawRecord['id'][] | undefined;
   readonly nullFields?: readonly Diagnostic[];
 }
 
@@ -108,7 +110,8 @@ function loadSnapshot(context: RecordContext, hostSource: HostSource): Outcome<L
   const fields = hostSource.fields.map((field) => ({ ...field, from: undefined }));
   const picked = pickFields(hostSource, { records }, { fields, where: undefined });
   const { value, diagnostics } = asLoaded(hostSource, picked);
-  return { value: { ...value, snapshot }, diagnostics };
+  const ids = snapshot.doubts?.length ? records.map(({ id }) => id) : undefined;
+  return { value: { ...value, snapshot, ids }, diagnostics };
 }
 
 /** The path of a source's snapshot. Fails if a live source has no private place for it. */

@@ -32,6 +32,8 @@ import {
   type ReadFault,
   type RecordReader,
 } from './record-expressions.js';
+import { reportSensitive, type Reading } from './report-sensitive.js';
+import { compileThousandsCheck } from './thousands.js';
 import { warnOfSpacedCell } from './spaced-cells.js';
 import { hasSpacedWords } from './split-cell.js';
 import { passes } from '../types/find-mismatches.js';
@@ -115,7 +117,7 @@ function pickRecords(
     ...[condition, ...fields].flatMap((each) => each?.reader.check?.(answer) ?? []),
   ];
   if (hasErrors(diagnostics)) return { value: [], diagnostics };
-  const selects = condition ? selector(hostSource, condition) : () => ok(true);
+  const selects = condition ? selector(hostSource, condition, answer) : () => ok(true);
   const pickers = fields.map((reading) => fieldPicker(hostSource, reading, answer));
   const records: HostRecord[] = [];
   for (const raw of answer.records) {
@@ -139,7 +141,7 @@ function pickRecords(
   };
 }
 
-/** One warning if the field has split a cell at a space unasked. */
+/** One finding if the field has split a cell at a space unasked. */
 function checkSplits(hostSource: HostSource, { field, splitCells }: FieldReading): Diagnostic[] {
   for (const [text, record] of splitCells)
     if (hasSpacedWords(text))
@@ -170,11 +172,14 @@ function pickRecord(
 function selector(
   hostSource: HostSource,
   { span, reader }: { readonly span: Span; readonly reader: RecordReader },
+  answer: Answer,
 ): Picker<boolean> {
   return (record) => {
     const read = reader.read(record);
     if (!read.ok)
-      return fail(describeFault(hostSource, record, { name: 'where', span }, read.error));
+      return fail(
+        describeFault(hostSource, record, { name: 'where', span, reader, answer }, read.error),
+      );
     const { value } = read;
     if (value.kind === 'bool' || value.kind === 'null')
       return ok(value.kind === 'bool' && value.value);
@@ -197,17 +202,12 @@ function selector(
 
 function describeFault(
   hostSource: HostSource,
-  { id }: RawRecord,
-  { name, span }: { readonly name: string; readonly span: Span },
+  record: RawRecord,
+  reading: Reading,
   fault: ReadFault,
 ): Fault {
-  if (fault.kind === 'sensitive')
-    return diagnostic(
-      'source/sensitive',
-      span,
-      `\`${name}\` reads a value that is marked as sensitive, or a copy of one, in ${describeRecord({ hostSource, id })}`,
-      { help: 'read only the other values; a snapshot is not encrypted' },
-    );
+  if (fault.kind === 'sensitive') return reportSensitive(hostSource, record, reading);
+  const { name, span } = reading;
   return {
     message: `: \`${name}\` cannot be evaluated: ${fault.message}`,
     help:
@@ -224,8 +224,9 @@ const maxRemembered = 256;
 function fieldPicker(
   hostSource: HostSource,
   { field, reader, splitCells }: FieldReading,
-  { columns, isBlankNull = false }: Answer,
+  answer: Answer,
 ): Picker<Node> {
+  const { columns, isBlankNull = false } = answer;
   const isText = columns !== undefined;
   const convert = (node: Node): Node | undefined =>
     convertValue(node, field.type, isText, field.separators);
@@ -242,7 +243,8 @@ function fieldPicker(
     return fail(describeDamagedField(field, plain) ?? describeMismatch(field, plain, isText));
   };
   const results = new Map<string, Result<Node, Fault>>();
-  const subject = { name: field.name, span: field.from?.span ?? field };
+  const subject = { name: field.name, span: field.from?.span ?? field, reader, answer };
+  const checkThousands = columns && compileThousandsCheck(field, reader, answer.records, columns);
   return (record) => {
     const read = reader.read(record);
     if (!read.ok) return fail(describeFault(hostSource, record, subject, read.error));
@@ -250,7 +252,9 @@ function fieldPicker(
     if (node.kind !== 'string') return fit(node);
     const remembered = results.get(node.value);
     if (remembered !== undefined) return remembered;
-    const result = fit(node);
+    const fitted = fit(node);
+    const ambiguity = fitted.ok ? checkThousands?.(node.value, fitted.value) : undefined;
+    const result = ambiguity === undefined ? fitted : fail(ambiguity);
     if (results.size <= maxRemembered) results.set(node.value, result);
     const isSplit = result.ok && result.value.kind === 'list' && field.separators === undefined;
     if (isSplit && !splitCells.has(node.value)) splitCells.set(node.value, record);

@@ -77,15 +77,62 @@ export function readCsv(
   // The name of a column that seems to be missing may be among those that could not be decoded.
   if (wanted.some((key) => !indexes.has(key) && /\P{ASCII}/u.test(key)))
     noteUndecoded(table, names.join(), 'the header', start);
+  const dataRows = withoutRepeatedHeaders(rows.slice(layout.header + 1), table, wanted);
+  if (!dataRows.ok) return dataRows;
   return ok({
-    records: rows.slice(layout.header + 1).map((row) => new CsvRecord(table, row)),
+    records: dataRows.value.map((row) => new CsvRecord(table, row)),
     columns: {
       names: table.names,
+      delimiter: layout.delimiter,
       has: (key) => rows.length === 0 || indexes.has(key),
       isCertain: layout.matches > 0,
     },
     findUndecoded: () => table.undecoded,
   });
+}
+
+/**
+ * After `cat a.csv b.csv`, the second header is among the rows, perhaps with a byte-order mark before its quotes.
+ * It is dropped if it has the columns that the source reads in the same places. Otherwise its rows would be misread.
+ */
+function withoutRepeatedHeaders(
+  rows: readonly Row[],
+  { source, indexes, names }: Table,
+  wanted: readonly string[],
+): Result<readonly Row[], TextFault> {
+  const keys = (wanted.length === 0 ? names : wanted).filter((key) => indexes.has(key));
+  const columns = new Map(keys.map((key) => [foldColumn(key), indexes.get(key)]));
+  const fold = (cell: string): string => foldColumn(cell.trim().replace(/^"(.*)"$/, '$1'));
+  const initials = new Set([...columns.keys()].map((name) => name[0]));
+  const mayBeName = (cell: string): boolean =>
+    initials.has(/[\p{L}\p{N}]/u.exec(cell)?.[0].toLowerCase());
+  const kept: Row[] = [];
+  for (const row of rows) {
+    const named = row.cells.map((cell) => (mayBeName(cell) ? fold(cell) : ''));
+    const found = [...columns].filter(([name]) => named.includes(name));
+    const isInPlace =
+      found.length === columns.size && found.every(([name, index]) => named[index ?? -1] === name);
+    if (found.length > 0 && isInPlace) continue;
+    if (found.length > 0 && isMostlyNames(row, names, fold))
+      return fail({
+        span: { source, start: row.start, end: row.start },
+        message: `line ${row.line} is a second header, with other columns than the first`,
+        help: 'give both parts the same columns in the same order, or make each a source of its own',
+      });
+    kept.push(row);
+  }
+  return ok(kept);
+}
+
+/** Whether at least two cells, and more than half of them, are names of columns. */
+function isMostlyNames(
+  { cells }: Row,
+  names: readonly string[],
+  fold: (cell: string) => string,
+): boolean {
+  const texts = new Set(cells.map(fold).filter(Boolean));
+  const count = names.filter((name) => texts.has(fold(name))).length;
+  return count >= 2 && count * 2 > texts.size;
 }
 
 /** The columns with exactly this name, or else those whose names differ only in case and separators. */

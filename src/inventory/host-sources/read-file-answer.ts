@@ -6,6 +6,7 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
+import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 import type { HostRecord, HostSource } from '../model/host-source.js';
 import { textAt } from '../model/read.js';
 import type { System } from '../../base/platform/system.js';
@@ -56,7 +57,8 @@ export function parseAnswer(hostSource: HostSource, text: SourceText): Result<An
       : readJsonRecords(text, textAt(hostSource.options, 'records'));
   if (!answer.ok) return fail(reportUnreadable(hostSource, findConflict(text) ?? answer.error));
   // JSON with a conflict is never valid, but a table is. A line of `=` alone may just underline its title.
-  const mayHaveConflict = hostSource.type === 'csv' && text.text.includes('<<<<<<< ');
+  const mayHaveConflict =
+    hostSource.type === 'csv' && ['<<<<<<< ', '>>>>>>> '].some((sign) => text.text.includes(sign));
   const conflict = mayHaveConflict ? findConflict(text) : undefined;
   return ok({ ...chooseRecords(hostSource, answer.value), conflict });
 }
@@ -70,7 +72,7 @@ function findConflict(file: Source): TextFault | undefined {
 
 /**
  * Names the merge conflict of a table in place of the errors that it causes. If there are none, because
- * `where` or `invalid: skip` drops the markers, it is a warning.
+ * `where` or `invalid: skip` drops the markers, it is a likely mistake.
  */
 export function withConflict(
   hostSource: HostSource,
@@ -81,13 +83,14 @@ export function withConflict(
   if (hasErrors(picked.diagnostics))
     return { value: [], diagnostics: [reportUnreadable(hostSource, conflict)] };
   const { span, message, help } = conflict;
-  const warning = diagnostic(
+  // It stands at the declaration, because a table cannot have the comment that accepts it.
+  const finding = diagnostic(
     'source/merge-conflict',
-    span,
+    hostSource,
     `${message}, so \`${hostSource.name}\` has the rows of both sides`,
-    { help },
+    { help, related: [{ span, message: 'the marker' }] },
   );
-  return { ...picked, diagnostics: [warning, ...picked.diagnostics] };
+  return { ...picked, diagnostics: [asLikelyMistake(finding), ...picked.diagnostics] };
 }
 
 export function readFileAnswer(

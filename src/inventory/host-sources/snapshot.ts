@@ -5,7 +5,7 @@
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { HostRecord, HostSource, RecordId } from '../model/host-source.js';
 import { nodeToJson, type JsonStyle } from '../model/json.js';
-import { childMap, textAt } from '../model/read.js';
+import { childMap, itemsOf, textAt } from '../model/read.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
 import { startOf, type Source, type Span } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
@@ -17,7 +17,25 @@ import { maxOf } from '../../base/data/arrays.js';
 
 const format = 1;
 
+export const doubtCodes = [
+  'source/comparison',
+  'source/split-at-spaces',
+  'source/merge-conflict',
+] as const;
+
+/** A likely mistake that the fetch has found (`doubts.ts`). */
+export interface Doubt {
+  readonly code: (typeof doubtCodes)[number];
+  /** Undefined if it concerns `where`, or the whole source. */
+  readonly field: string | undefined;
+  readonly message: string;
+  readonly help: string | undefined;
+  /** For a live source, the positions of the records that cause it. */
+  readonly rows: readonly number[];
+}
+
 export interface SnapshotHead {
+  readonly doubts?: readonly Doubt[] | undefined;
   /** The digest of the declaration, and of the plugin's file if there is one. */
   readonly digest: string;
   readonly pluginDigest: string | undefined;
@@ -45,7 +63,7 @@ export function writeFields(entries: readonly (readonly [string, Node | undefine
 
 export function writeSnapshot(
   { name, fields }: HostSource,
-  { digest, pluginDigest, time, state, environment }: SnapshotHead,
+  { digest, pluginDigest, time, state, environment, doubts = [] }: SnapshotHead,
   records: readonly HostRecord[],
 ): string {
   const head = {
@@ -56,6 +74,7 @@ export function writeSnapshot(
     environment,
     time,
     ...state,
+    doubts: doubts.length === 0 ? undefined : doubts,
     count: records.length,
   };
   const headLines = Object.entries(head).flatMap(([key, value]) =>
@@ -149,7 +168,28 @@ function readHead(root: MapNode): SnapshotHead | undefined {
   const state = lineage === undefined || serial === undefined ? undefined : { lineage, serial };
   return digest === undefined || time === undefined
     ? undefined
-    : { digest, pluginDigest, time, state, environment: textAt(root, 'environment')?.value };
+    : {
+        digest,
+        pluginDigest,
+        time,
+        state,
+        environment: textAt(root, 'environment')?.value,
+        doubts: readDoubts(root),
+      };
+}
+
+function readDoubts(root: MapNode): Doubt[] {
+  return itemsOf(root, 'doubts').flatMap((item) => {
+    if (item.kind !== 'map') return [];
+    const [written, field, message = '', help] = ['code', 'field', 'message', 'help'].map(
+      (key) => textAt(item, key)?.value,
+    );
+    const code = doubtCodes.find((each) => each === written);
+    const rows = itemsOf(item, 'rows').flatMap((row) =>
+      row.kind === 'int' ? Number(row.value) : [],
+    );
+    return code === undefined ? [] : { code, field, message, help, rows };
+  });
 }
 
 function readRecords(items: readonly Node[]): Result<RawRecord[], TextFault> {

@@ -22,7 +22,6 @@ export function listSourceWarnings(
       mistake !== undefined ||
       code === 'source/comparison' ||
       code === 'source/host-gone' ||
-      code === 'source/newer-state' ||
       code === 'source/numeric-name' ||
       (code === 'source/skipped-record' && files.has(span.source.path)),
   );

@@ -1,9 +1,10 @@
 /**
- * Warns of a list field without a `separator` that has split a cell at a space. `web db` may be two
+ * Reports a list field without a `separator` that has split a cell at a space. `web db` may be two
  * items, but `Non Production` is one, and only the author knows.
  * Loads late: most tables have no such cell.
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
 import { findWrittenSecrets } from '../../base/secrecy/written-secrets.js';
 import { spanOf } from '../../base/source/source.js';
@@ -29,7 +30,7 @@ export function warnOfSpacedCell(
     : `\`${shorten(text.replace(/\s+/g, ' '), 60)}\` in ${place} is also split at its spaces, into ${listItems(text)}`;
   const withSpaces = writeSeparators([...findMarks(cells), ' ']);
   const enumStep = listChoices(field.type) ? ', and list the whole values in its enum' : '';
-  return diagnostic(
+  const finding = diagnostic(
     'source/split-at-spaces',
     field,
     `\`${field.name}\` has no \`separator\`, so ${problem}`,
@@ -38,6 +39,7 @@ export function warnOfSpacedCell(
       help: `to keep the words together, add \`${writeWithoutSpaces(cells)}\` beside the field's \`type\`${enumStep}; if spaces do separate the items, add \`${withSpaces}\``,
     },
   );
+  return asLikelyMistake(finding);
 }
 
 function mayBeSecret({ name, from }: SourceField, text: string): boolean {

@@ -14,6 +14,8 @@ export interface HostSource extends Span {
   readonly options: MapNode;
   /** The CSV or JSON file that every command reads; undefined if the records are in a snapshot. */
   readonly directFile: Spanned<string> | undefined;
+  /** The words of its `command` or `inventory`, some of which may be paths. */
+  readonly words: readonly string[];
   readonly where: Spanned<string> | undefined;
   readonly fields: readonly SourceField[];
   /** True for `invalid: skip`. */
@@ -55,8 +57,8 @@ export interface LoadedSource {
   readonly time: string | undefined;
   /** The digest of the environment in which a live snapshot was fetched. */
   readonly environment?: string | undefined;
-  /** The version of the Terraform state that the snapshot was taken from. */
-  readonly state?: { readonly lineage: string; readonly serial: number } | undefined;
+  /** True if the Terraform state in its `file` has moved on, and gives other records than the snapshot. */
+  readonly isBehind?: boolean;
   /** The findings of `lint` about fields that are null in every record. */
   readonly nullFields?: readonly Diagnostic[] | undefined;
 }

@@ -146,7 +146,7 @@ export async function examineInventory(
     ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
     ...inspectInventorySetting(inventory, path),
     ...inspectRenamedGroups(loaded.inventory, settings),
-    ...inspectHostSources(system, resolution),
+    ...inspectHostSources(resolution),
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),
   ];

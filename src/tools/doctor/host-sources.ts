@@ -1,15 +1,10 @@
 /** Checks whether each host source has the snapshot that `--list` needs. Fetches nothing. */
-import type { System } from '../../base/platform/system.js';
 import type { Resolution } from '../../inventory/pipeline.js';
 import type { Span } from '../../base/source/source.js';
 import { counted } from '../../base/text/counted.js';
-import { findNewerStates } from '../../ansible/fetch/newer-states.js';
 import { ok, type CheckResult } from './finding.js';
 
-export function inspectHostSources(
-  system: System,
-  { loaded, diagnostics }: Resolution,
-): CheckResult[] {
+export function inspectHostSources({ loaded, diagnostics }: Resolution): CheckResult[] {
   const sources = loaded.hostSources?.sources ?? [];
   const isLive = ({ source, start }: Span): boolean =>
     sources.some(
@@ -34,13 +29,5 @@ export function inspectHostSources(
       `source \`${hostSource.name}\` has ${counted(count, 'record')} from ${origin}`,
     );
   });
-  const newer = findNewerStates({ system, inventory: loaded.workspace.path }, sources).map(
-    ({ message, help }): CheckResult => ({
-      subject: 'host-sources',
-      level: 'warning',
-      message,
-      ...(help !== undefined && { remedy: help }),
-    }),
-  );
-  return [...absent, ...newer, ...present];
+  return [...absent, ...present];
 }

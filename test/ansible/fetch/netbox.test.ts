@@ -116,6 +116,26 @@ hosts:
         expect(stderr.includes('ignores the filter')).to.equal(!/[Tt]rue/.test(value));
       });
 
+  for (const [wanted, hosts] of [
+    ['prod', ['box1', 'box3']],
+    ['[prod, preprod]', ['box1', 'box2', 'box3']],
+  ] as const)
+    it(`keeps only whole matches of the custom text ${wanted}`, async () => {
+      const { url } = await serve((response) => {
+        const query = new URLSearchParams(response.req.url);
+        if (query.get('cf_env') === '\0')
+          return response.writeHead(400).end('{"cf_env": ["Null characters are not allowed."]}');
+        const results = ['prod', 'preprod', 'Prod', 'prod-old'].map((env, index) => ({
+          id: index + 1,
+          name: `box${index + 1}`,
+          ...(query.get('fields')?.includes('custom_fields') && { custom_fields: { env } }),
+        }));
+        return response.end(JSON.stringify({ next: null, results }));
+      });
+      const fleet = fleetAt(url, `20s, filter: {cf_env: ${wanted}}`);
+      expect(listedHosts(await fleet.run('--list'))).to.deep.equal(hosts);
+    });
+
   const failures: readonly (readonly [string, Answer[], string])[] = [
     ['stays overloaded', [status(503, { 'retry-after': '0' })], 'status 503'],
     ['asks for a pause beyond the timeout', [status(429, { 'retry-after': '999' })], 'status 429'],

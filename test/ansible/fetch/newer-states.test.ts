@@ -1,4 +1,4 @@
-/** The warnings about a state that is newer than its snapshot, and about a field that is null in every record. */
+/** The findings about a state that is newer than its snapshot, and about a field that is null in every record. */
 import { rmSync } from 'node:fs';
 import { expect } from 'chai';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
@@ -43,7 +43,7 @@ async function refreshed(from = 'ip') {
 }
 
 describe('a state beside its snapshot', () => {
-  for (const [title, text, warns] of [
+  for (const [title, text, stops] of [
     ['a higher serial and another address', state(4, moved), true],
     [
       'a serial after the resources',
@@ -53,27 +53,29 @@ describe('a state beside its snapshot', () => {
     ['no resources', state(4, first, { resources: [] }), true],
     ['a higher serial and the same records', state(4, first), false],
     ['a lower serial', state(2, moved), false],
-    ['another lineage', state(4, moved, { lineage: 'two' }), false],
+    ['another lineage', state(4, moved, { lineage: 'two' }), true],
+    ['another lineage and the same records', state(1, first, { lineage: 'two' }), false],
     ['half of its text', state(4, moved).slice(0, 2000), false],
     ['no file', undefined, false],
   ] as const)
-    it(`${warns ? 'gives a' : 'gives no'} warning with ${title}`, async () => {
+    it(`${stops ? 'stops' : 'stops no'} plays with ${title}`, async () => {
       const { run, write, cwd } = await refreshed();
       const calls = [['--list'], ['--list', '--plugin-format', '2']];
       for (const args of calls) expect((await run(...args)).stdout).to.include(first);
       if (text === undefined) rmSync(`${cwd}/state.json`);
       else write('state.json', text);
-      for (const args of [...calls, ...calls]) {
+      for (const args of [...calls, ...calls, ['--host', 'web1']]) {
         const { exitCode, stdout, stderr } = await run(...args);
-        expect(exitCode).to.equal(0);
-        expect(stdout).to.include(first);
+        expect(exitCode).to.equal(stops ? 1 : 0);
+        expect(stdout.includes(first)).to.equal(!stops);
         expect(stderr)
-          .to.match(warns ? /a play goes on.*refresh vms.*\[source\/newer-state\]/ : /^$/)
+          .to.match(stops ? /error: .*refresh vms.*\[source\/newer-state\]/ : /^$/)
           .and.not.include(moved);
       }
-      const { stdout } = await run('doctor');
-      expect(stdout).to.match(
-        warns ? /^warning.*newer than its snapshot/m : /^ok.*from a snapshot/m,
+      expect((await run('validate')).exitCode).to.equal(stops ? 1 : 0);
+      expect((await run('show')).stdout).to.include(first);
+      expect((await run('doctor')).stdout.includes('has changed since its snapshot')).to.equal(
+        stops,
       );
     });
 

@@ -99,6 +99,66 @@ hosts: [{each: tf, name: "\${tf.name}"}]
       Array.from({ length }, (_, index) => `web${index + 1}`),
     );
   });
+
+  async function applied(source: string) {
+    const tofu = await findTofu();
+    const env = { PATH: process.env.PATH, CHECKPOINT_DISABLE: '1', HOME: temporaryFolder('home') };
+    const project = sourceProject(
+      {
+        'infra/main.tf': `variable "ip" {}
+resource "terraform_data" "team" { input = sensitive("shopfloor") }
+resource "terraform_data" "web" { input = { name = "shopfloor-web1", ip = var.ip } }
+`,
+        'inventory.yaml': `host_sources:
+  tf: {type: terraform, ${source.replace('TOFU', tofu)}, resource: terraform_data, where: "resource.name == 'web'",
+    not_secret: [terraform_data.team], fields: {name: {type: hostname, from: input.name}, ip: {type: ip, from: input.ip}}}
+hosts: [{each: tf, name: "\${tf.name}", transport: {host: "\${tf.ip}"}}]
+`,
+      },
+      { ...env, INVENTORY_SCRIPT_CACHE: '1' },
+    );
+    const terraform = (...args: string[]) =>
+      execFileSync(tofu, ['-chdir=infra', ...args], { cwd: project.cwd, env });
+    const apply = (ip: string) => terraform('apply', '-auto-approve', `-var=ip=${ip}`);
+    apply('192.0.2.1');
+    return { ...project, terraform, apply };
+  }
+
+  it('stops plays after an apply until `refresh`, and names the origin of a sensitive word', async () => {
+    const { run, apply, read, write } = await applied('file: infra/terraform.tfstate');
+    await run('refresh');
+    expect((await run('--list')).stdout).to.include('192.0.2.1');
+    apply('192.0.2.2');
+    expect(await run('--list')).to.include({ exitCode: 1, stdout: '' });
+    await run('refresh');
+    expect((await run('--list')).stdout).to.include('192.0.2.2');
+    write(
+      'inventory.yaml',
+      read('inventory.yaml').replace('not_secret: [terraform_data.team],', ''),
+    );
+    expect((await run('refresh')).stderr)
+      .to.include('not_secret: ["terraform_data.team"]')
+      .and.not.include('shopfloor');
+  });
+
+  it('fetches a live source again after an apply', async () => {
+    const { run, apply } = await applied('file: infra/terraform.tfstate, max_age: 1h');
+    expect((await run('--list')).stdout).to.include('192.0.2.1');
+    apply('192.0.2.2');
+    expect((await run('--list')).stdout).to.include('192.0.2.2');
+  });
+
+  it('never serves the hosts of the previous workspace', async () => {
+    const { run, apply, terraform } = await applied(
+      'command: [TOFU, -chdir=infra, state, pull], max_age: 1h',
+    );
+    expect((await run('--list')).stdout).to.include('192.0.2.1');
+    terraform('workspace', 'new', 'staging');
+    apply('192.0.2.2');
+    expect((await run('--list')).stdout).to.include('192.0.2.2');
+    terraform('workspace', 'select', 'default');
+    expect((await run('--list')).stdout).to.include('192.0.2.1');
+  });
 });
 
 /** Ends early, as the environment says. Its `note` is not marked as unsafe. */

@@ -6,7 +6,9 @@ import { fail, ok, type Result } from '../../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { scalarText } from '../../../inventory/host-sources/field-references.js';
 import type { HostSource } from '../../../inventory/model/host-source.js';
-import { entriesOf } from '../../../inventory/model/read.js';
+import type { RawRecord } from '../../../inventory/host-sources/answer.js';
+import { followKeys } from '../../../inventory/host-sources/key-path.js';
+import { entriesOf, textOf } from '../../../inventory/model/read.js';
 import { findEntry, type Entry, type Node } from '../../../formats/yaml/node.js';
 import { didYouMean, nearest } from '../../../base/text/suggest.js';
 import { reportFailedFetch } from '../read-input.js';
@@ -34,6 +36,37 @@ export function readFilters({ options }: HostSource): Query {
 
 function listValues(value: Node): string[] {
   return (value.kind === 'list' ? value.items : [value]).map((item) => scalarText(item) ?? 'null');
+}
+
+/** The filters on custom fields, each with the name of its field. */
+export function listCustomFilters({
+  options,
+}: HostSource): { readonly field: string; readonly texts: string[] }[] {
+  return entriesOf(options, 'filter')
+    .filter(({ key }) => key.startsWith('cf_') && !key.includes('__'))
+    .map(({ key, value }) => ({
+      field: key.slice('cf_'.length),
+      texts: listValues(value).map((text) => text.toLowerCase()),
+    }));
+}
+
+/**
+ * By default, NetBox searches a custom text field with `icontains`, so that `cf_env: prod` also finds `preprod`.
+ * Returns the records without those that only contain what a filter asks for.
+ */
+export function withoutPartialMatches(
+  hostSource: HostSource,
+  records: readonly RawRecord[],
+): RawRecord[] {
+  const filters = listCustomFilters(hostSource);
+  return records.filter((record) =>
+    filters.every(({ field, texts }) => {
+      const value = textOf(followKeys(record.get('custom_fields'), [field]))?.toLowerCase();
+      return (
+        value === undefined || texts.includes(value) || !texts.some((text) => value.includes(text))
+      );
+    }),
+  );
 }
 
 /** Reports the filters that NetBox would ignore. */

@@ -13,7 +13,13 @@ import { didYouMean, knownNames, nearest } from '../../../base/text/suggest.js';
 import { failedFetch, type Fetched } from '../fetcher.js';
 import { reportFailedFetch } from '../read-input.js';
 import { connectToNetbox, type ListObjects, type Query } from './netbox-client.js';
-import { checkFilters, readFilters, readId } from './netbox-filters.js';
+import {
+  checkFilters,
+  listCustomFilters,
+  readFilters,
+  readId,
+  withoutPartialMatches,
+} from './netbox-filters.js';
 
 /** The largest page that NetBox allows by default. It sends less if its limit is lower. */
 const pageSize = 1000;
@@ -48,10 +54,13 @@ async function fetchPages(
   list: ListObjects,
   keys: readonly string[] | undefined,
 ): Promise<Fetched> {
+  const custom = listCustomFilters(hostSource).length === 0 ? [] : ['custom_fields'];
   const shape: Query = [
     ['limit', String(pageSize)],
     ['ordering', 'id'],
-    ...(keys === undefined ? [] : [['fields', keys.join(',')] as const]),
+    ...(keys === undefined
+      ? []
+      : [['fields', [...new Set([...keys, ...custom])].join(',')] as const]),
     ...(keys?.includes('config_context') === false ? [['exclude', 'config_context'] as const] : []),
   ];
   const disordered = reportFailedFetch(hostSource, 'NetBox did not answer in the order of IDs');
@@ -67,7 +76,11 @@ async function fetchPages(
       records.push(createRecord(String(id), object, hostSource));
       lastId = id;
     }
-    if (!hasNext) return { value: { records, isBlankNull: true }, diagnostics: [] };
+    if (!hasNext)
+      return {
+        value: { records: withoutPartialMatches(hostSource, records), isBlankNull: true },
+        diagnostics: [],
+      };
     if (results.length === 0) return failedFetch(disordered);
     filters = [...filters.filter(([name]) => name !== 'id__gt'), ['id__gt', String(lastId)]];
   }

@@ -274,7 +274,7 @@ source/comparison:
   severity: warning
   cause: >-
     A comparison in `where` or `from` does not match records that it probably should match. Their value differs only in letter
-    case or in type, or it is a string such as `FALSE`, which counts as true because it is not empty.
+    case, in the spaces around it or in type, or it is a string such as `FALSE`, which counts as true because it is not empty.
   example:
     inventory.yaml: |
       host_sources:
@@ -427,9 +427,8 @@ source/merge-conflict:
 source/newer-state:
   severity: warning
   cause: >-
-    The Terraform state in a source's `file` is newer than the snapshot that `refresh` saved, and has other records. Plays
-    still run, with the hosts of the snapshot. Ansible prints this warning as an error, because it labels every message of an
-    inventory script that way.
+    The Terraform state in a source's `file` is newer than the snapshot that `refresh` saved, or has replaced its state, and has
+    other records. A play could reach an address that Terraform has given up.
   situation: >-
     `terraform apply` has replaced a machine, and nobody has run `refresh` since.
   fix: >-
@@ -681,7 +680,8 @@ source/sensitive:
   situation: >-
     A field reads the attribute `password` of a resource.
   fix: >-
-    Remove the field. Pass the secret as a `!vault` value, or as a sensitive export of another inventory.
+    Remove the field. Pass the secret as a `!vault` value, or as a sensitive export of another inventory. If the message names a
+    resource whose value is no secret, list that resource in the source's `not_secret`.
 
 source/tainted:
   severity: warning

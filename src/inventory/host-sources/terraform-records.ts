@@ -4,26 +4,20 @@
  * marks as sensitive are marked here too.
  */
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import {
   createRecord,
   type Answer,
   type RawRecord,
   type StateVersion,
   type TextFault,
-} from '../../inventory/host-sources/answer.js';
-import { nullNode, textNode } from '../../inventory/host-sources/field-values.js';
-import { reportUnreadable } from '../../inventory/host-sources/answer.js';
-import {
-  chooseRecords,
-  listEntries,
-  listItems,
-} from '../../inventory/host-sources/list-records.js';
-import type { HostSource } from '../../inventory/model/host-source.js';
-import { childMap, entriesOf, itemsOf, textAt, textOf } from '../../inventory/model/read.js';
-import { isOutput } from '../../inventory/state/supplied-values.js';
-import type { System } from '../../base/platform/system.js';
-import { whollySecret } from '../../base/secrecy/secret-sources.js';
+} from './answer.js';
+import { nullNode, textNode } from './field-values.js';
+import { reportUnreadable } from './answer.js';
+import { chooseRecords, listEntries, listItems } from './list-records.js';
+import type { HostSource } from '../model/host-source.js';
+import { childMap, entriesOf, itemsOf, textAt, textOf } from '../model/read.js';
+import { isOutput } from '../state/supplied-values.js';
 import {
   nowhere,
   startOf,
@@ -35,9 +29,8 @@ import { findEntry, type Entry, type MapNode, type Node } from '../../formats/ya
 import { readJson } from '../../formats/yaml/read/json.js';
 import { suggestion } from '../../base/text/suggest.js';
 import { ansibleTypes, describeAnsibleResources, type Instance } from './ansible-resources.js';
-import { failedFetch, type Fetched } from './fetcher.js';
-import { readInput } from './read-input.js';
 import {
+  addressOf,
   findSecrets,
   isSensitiveOutput,
   markSecrets,
@@ -45,30 +38,26 @@ import {
   type HoldsSecret,
 } from './state-secrets.js';
 
-export async function fetchTerraform(system: System, hostSource: HostSource): Promise<Fetched> {
-  const text = await readInput(system, hostSource);
-  if (!text.ok) return failedFetch(text.error);
-  const state = readState(whollySecret(text.value), hostSource);
-  if (!state.ok) return failedFetch(reportUnreadable(hostSource, state.error));
-  return listStateRecords(state.value, hostSource);
-}
-
 export function listStateRecords(
   { root, version }: StateDocument,
   hostSource: HostSource,
-): Fetched {
+): Outcome<Answer | undefined> {
   const output = textAt(hostSource.options, 'output');
-  const holdsSecret = findSecrets(root);
+  const plain = itemsOf(hostSource.options, 'not_secret').flatMap((item) => textOf(item) ?? []);
+  const findOrigin = findSecrets(root, plain);
+  const holdsSecret: HoldsSecret = (text) => findOrigin(text) !== undefined;
   const records = output
     ? listOutput(root, output, holdsSecret)
     : listInstances(root, hostSource, holdsSecret);
-  if (!records.ok) return failedFetch(reportUnreadable(hostSource, records.error));
+  if (!records.ok)
+    return { value: undefined, diagnostics: [reportUnreadable(hostSource, records.error)] };
   const wanted = textAt(hostSource.options, 'resource')?.value;
   const isOmitted = (type: string): boolean => type !== wanted && ansibleTypes.test(type);
   const value: Answer = {
     ...chooseRecords(hostSource, records.value),
     listOmitted: () => describeAnsibleResources(readInstances(root, isOmitted, holdsSecret)),
     isBlankNull: true,
+    findSecretOrigin: findOrigin,
     ...(version && { state: version }),
   };
   return { value, diagnostics: [] };
@@ -223,12 +212,10 @@ function warnOfTaint(hostSource: HostSource, { id }: RawRecord): Diagnostic {
 }
 
 function readInstance(resource: MapNode, instance: MapNode, holdsSecret: HoldsSecret): RawRecord {
-  const [module, type = '', name = ''] = ['module', 'type', 'name'].map(
-    (key) => textAt(resource, key)?.value,
-  );
+  const [module, name = ''] = ['module', 'name'].map((key) => textAt(resource, key)?.value);
   const index = findEntry(instance, 'index_key')?.value;
   const key = index?.kind === 'int' ? String(index.value) : JSON.stringify(textOf(index));
-  const address = `${module === undefined ? '' : `${module}.`}${type}.${name}${index === undefined ? '' : `[${key}]`}`;
+  const address = `${addressOf(resource)}${index === undefined ? '' : `[${key}]`}`;
   const identity = createMap([
     ['address', textNode(address)],
     ['module', module === undefined ? nullNode : textNode(module)],

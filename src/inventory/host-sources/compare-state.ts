@@ -1,18 +1,18 @@
 /**
  * Compares the state in a source's `file` with the source's snapshot.
- * Loads late: only a state with a higher serial needs it.
+ * Loads late: only a state with a higher serial or another lineage needs it.
  */
 import { hasErrors } from '../../base/diagnostics/diagnostic.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
 import type { Spanned } from '../../base/source/source.js';
-import { openSnapshot, type RecordContext } from '../../inventory/host-sources/load-records.js';
-import { pickFields } from '../../inventory/host-sources/pick-fields.js';
-import { readSourceFile } from '../../inventory/host-sources/read-file-answer.js';
-import type { HostSource } from '../../inventory/model/host-source.js';
-import { haveSameRecords } from './fetch-snapshot.js';
+import { openSnapshot, type RecordContext } from './load-records.js';
+import { pickFields } from './pick-fields.js';
+import { readSourceFile } from './read-file-answer.js';
+import type { HostSource } from '../model/host-source.js';
+import { haveSameRecords } from './same-records.js';
 import { readState, listStateRecords } from './terraform-records.js';
 
-/** Whether the file is a later version of the snapshot's state, and gives other records. A half-written one is not. */
+/** Whether the file is a later version of the snapshot's state or a new state, and gives other records. A half-written one is not. */
 export function hasOtherRecords(
   context: RecordContext,
   hostSource: HostSource,
@@ -24,7 +24,7 @@ export function hasOtherRecords(
   if (!state.ok || !opened.ok || opened.value?.state === undefined) return false;
   const { state: stored, records } = opened.value;
   const { version } = state.value;
-  if (version?.lineage !== stored.lineage || version.serial <= stored.serial) return false;
+  if (version?.lineage === stored.lineage && version.serial <= stored.serial) return false;
   const answer = listStateRecords(state.value, hostSource).value;
   // There is no answer if the last resource of the type, or the output, is gone.
   if (answer === undefined) return records.length > 0;

@@ -5,10 +5,10 @@
 import { memo } from '../../base/data/memo.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
-import { nullNode } from '../../inventory/host-sources/field-values.js';
-import { followKeys } from '../../inventory/host-sources/key-path.js';
-import { boolOf, childMap, entriesOf, itemsOf, textOf } from '../../inventory/model/read.js';
-import { formats } from '../../inventory/types/formats.js';
+import { nullNode } from './field-values.js';
+import { followKeys } from './key-path.js';
+import { boolOf, childMap, entriesOf, itemsOf, textAt, textOf } from '../model/read.js';
+import { formats } from '../types/formats.js';
 import { mapParts } from '../../formats/yaml/walk.js';
 
 /** Whether a string is a secret of the state, or contains one. */
@@ -16,7 +16,7 @@ export type HoldsSecret = (text: string) => boolean;
 
 /** Strings that are shorter, or one of these words, are equal by chance. */
 const minSecretLength = 4;
-const commonWords = /^(?:true|false|none|null)$/i;
+const commonWords = /^(?:true|false|none|null|production|staging|development|testing)$/i;
 
 /** A secret is searched inside other text from this length on, unless it is a short plain word. */
 const minPartLength = 6;
@@ -25,36 +25,60 @@ const minPartLength = 6;
 const labelKeys =
   /(?:^|_)(?:(?:host)?name|fqdn|host|id|dns|role|group|env|environment|region|zone|site|location|type|size|os|status|user(?:name)?|port)s?$/i;
 
-export function findSecrets(root: MapNode): HoldsSecret {
-  const instances = itemsOf(root, 'resources')
-    .flatMap((resource) => (resource.kind === 'map' ? itemsOf(resource, 'instances') : []))
-    .filter((instance) => instance.kind === 'map');
-  const outputs = entriesOf(root, 'outputs').flatMap(({ value: output }) =>
-    isSensitiveOutput(output) ? (followKeys(output, ['value']) ?? []) : [],
+/** The address of a resource, such as `module.app.data.vault_secret.db`, without the key of an instance. */
+export function addressOf(resource: MapNode): string {
+  const [module, mode, type, name] = ['module', 'mode', 'type', 'name'].map(
+    (key) => textAt(resource, key)?.value,
   );
-  const marked = [
-    ...instances.flatMap((each) => listMarked(unwrapAttributes(each), each)),
-    ...outputs,
-  ];
+  return [module, mode === 'data' ? mode : undefined, type, name].filter(Boolean).join('.');
+}
+
+/** Each marked value, with the address of its resource or output. */
+function listOrigins(root: MapNode): { readonly origin: string; readonly node: Node }[] {
+  const ofResources = itemsOf(root, 'resources')
+    .filter((resource) => resource.kind === 'map')
+    .flatMap((resource) =>
+      itemsOf(resource, 'instances')
+        .filter((instance) => instance.kind === 'map')
+        .flatMap((instance) => listMarked(unwrapAttributes(instance), instance))
+        .map((node) => ({ origin: addressOf(resource), node })),
+    );
+  const ofOutputs = entriesOf(root, 'outputs').flatMap(({ key, value: output }) => {
+    const node = isSensitiveOutput(output) ? followKeys(output, ['value']) : undefined;
+    return node === undefined ? [] : { origin: `output.${key}`, node };
+  });
+  return [...ofResources, ...ofOutputs];
+}
+
+/**
+ * Returns a function that names the resource or output whose secret a string is or contains. The values of those
+ * in `plain`, the option `not_secret`, are not searched for.
+ */
+export function findSecrets(
+  root: MapNode,
+  plain: readonly string[],
+): (text: string) => string | undefined {
   const isLabel = (text: string, key: string): boolean =>
     formats.get('ip')?.accepts(text) === true ||
     (labelKeys.test(key) && formats.get('hostname')?.accepts(text) === true);
-  const secrets = new Set(
-    marked
-      .flatMap((node) => listTexts(node, '', node.kind === 'string' ? undefined : isLabel))
-      .filter((text) => text.length >= minSecretLength && !commonWords.test(text)),
-  );
+  const secrets = new Map<string, string>();
+  for (const { origin, node } of listOrigins(root).filter((each) => !plain.includes(each.origin)))
+    for (const text of listTexts(node, '', node.kind === 'string' ? undefined : isLabel))
+      if (text.length >= minSecretLength && !commonWords.test(text))
+        memo(secrets, text, () => origin);
   const lengthsByStart = new Map<string, Set<number>>();
-  for (const secret of secrets)
+  for (const secret of secrets.keys())
     if (secret.length >= minPartLength && !/^[a-z]{1,7}$/.test(secret))
       memo(lengthsByStart, secret.slice(0, minPartLength), () => new Set<number>()).add(
         secret.length,
       );
   return (text) => {
     for (let at = 0; lengthsByStart.size > 0 && at + minPartLength <= text.length; at++)
-      for (const length of lengthsByStart.get(text.slice(at, at + minPartLength)) ?? [])
-        if (secrets.has(text.slice(at, at + length))) return true;
-    return secrets.has(text);
+      for (const length of lengthsByStart.get(text.slice(at, at + minPartLength)) ?? []) {
+        const origin = secrets.get(text.slice(at, at + length));
+        if (origin !== undefined) return origin;
+      }
+    return secrets.get(text);
   };
 }
 

@@ -7,8 +7,8 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { holdsSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { RawRecord } from '../../inventory/host-sources/answer.js';
-import { scalarText } from '../../inventory/host-sources/field-references.js';
+import type { RawRecord } from './answer.js';
+import { scalarText } from './field-references.js';
 
 export interface Instance {
   readonly type: string;
