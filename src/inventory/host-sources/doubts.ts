@@ -26,12 +26,13 @@ export function takeDoubts(
     const raw = raws.get(id);
     if (raw === undefined || finding.code === 'source/merge-conflict') return true;
     return pickFields(hostSource, { ...answer, records: [raw] }).diagnostics.some(
-      ({ code, span }) => code === finding.code && span.start === finding.span.start,
+      ({ code, span, mistake }) =>
+        mistake !== undefined && code === finding.code && span.start === finding.span.start,
     );
   };
   for (const finding of diagnostics) {
     const code = doubtCodes.find((each) => each === finding.code);
-    if (code === undefined) {
+    if (code === undefined || finding.mistake === undefined) {
       others.push(finding);
       continue;
     }
@@ -63,7 +64,7 @@ export function reportDoubts(
     if (hostSource.maxAgeMilliseconds === undefined) return asLikelyMistake(finding);
     const doubtful = new Set(rows.map((row) => ids[row]));
     const hosts = definitions
-      .filter(({ record }) => record?.hostSource === hostSource && doubtful.has(record.id))
+      .filter(({ record }) => record.hostSource === hostSource && doubtful.has(record.id))
       .map(({ name }) => name.name);
     return hosts.length === 0 ? finding : asLikelyMistake(finding, hosts);
   });

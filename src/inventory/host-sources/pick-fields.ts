@@ -35,7 +35,7 @@ import {
 import { reportSensitive, type Reading } from './report-sensitive.js';
 import { compileThousandsCheck } from './thousands.js';
 import { warnOfSpacedCell } from './spaced-cells.js';
-import { hasSpacedWords } from './split-cell.js';
+import { hasSpacedWords, mayBePhrase } from './split-cell.js';
 import { passes } from '../types/find-mismatches.js';
 
 /** A fault of one record, or of the declaration, which no other record is read after. */
@@ -143,10 +143,10 @@ function pickRecords(
 
 /** One finding if the field has split a cell at a space unasked. */
 function checkSplits(hostSource: HostSource, { field, splitCells }: FieldReading): Diagnostic[] {
-  for (const [text, record] of splitCells)
-    if (hasSpacedWords(text))
-      return [warnOfSpacedCell(hostSource, field, { record, text }, [...splitCells.keys()])];
-  return [];
+  const spaced = [...splitCells].filter(([text]) => hasSpacedWords(text));
+  const [text, record] = spaced.find(([cell]) => mayBePhrase(cell)) ?? spaced[0] ?? [];
+  if (text === undefined || record === undefined) return [];
+  return [warnOfSpacedCell(hostSource, field, { record, text }, [...splitCells.keys()])];
 }
 
 /** The values of a record; undefined if it is not selected. */

@@ -109,11 +109,12 @@ function withoutRepeatedHeaders(
   const kept: Row[] = [];
   for (const row of rows) {
     const named = row.cells.map((cell) => (mayBeName(cell) ? fold(cell) : ''));
-    const found = [...columns].filter(([name]) => named.includes(name));
+    const present = [...columns].filter(([name]) => named.includes(name));
     const isInPlace =
-      found.length === columns.size && found.every(([name, index]) => named[index ?? -1] === name);
-    if (found.length > 0 && isInPlace) continue;
-    if (found.length > 0 && isMostlyNames(row, names, fold))
+      present.length === columns.size &&
+      present.every(([name, index]) => named[index ?? -1] === name);
+    if (present.length > 0 && isInPlace) continue;
+    if (present.length > 0 && isMostlyNames(row, names, fold))
       return fail({
         span: { source, start: row.start, end: row.start },
         message: `line ${row.line} is a second header, with other columns than the first`,

@@ -13,7 +13,13 @@ import { describeRecord, type HostSource, type SourceField } from '../model/host
 import type { RawRecord } from './answer.js';
 import { foldColumn } from './check-paths.js';
 import { listChoices } from './data-tags.js';
-import { findMarks, splitCell, writeSeparators, writeWithoutSpaces } from './split-cell.js';
+import {
+  findMarks,
+  mayBePhrase,
+  splitCell,
+  writeSeparators,
+  writeWithoutSpaces,
+} from './split-cell.js';
 
 const maxShownItems = 6;
 
@@ -39,7 +45,7 @@ export function warnOfSpacedCell(
       help: `to keep the words together, add \`${writeWithoutSpaces(cells)}\` beside the field's \`type\`${enumStep}; if spaces do separate the items, add \`${withSpaces}\``,
     },
   );
-  return asLikelyMistake(finding);
+  return mayBePhrase(text) ? asLikelyMistake(finding) : finding;
 }
 
 function mayBeSecret({ name, from }: SourceField, text: string): boolean {

@@ -29,6 +29,11 @@ export function hasSpacedWords(text: string): boolean {
   return /[^\s,;][^\S\n]+[^\s,;]/.test(text);
 }
 
+/** Whether a cell has spaced words that may belong together. Numbers and addresses such as `80 443` do not. */
+export function mayBePhrase(text: string): boolean {
+  return hasSpacedWords(text) && /\p{L}/u.test(text);
+}
+
 /** Which of comma and semicolon occur in the cells. */
 export function findMarks(cells: readonly string[]): Separators {
   return usualMarks.filter((mark) => cells.some((cell) => cell.includes(mark)));

@@ -74,9 +74,7 @@ describe('a state beside its snapshot', () => {
       }
       expect((await run('validate')).exitCode).to.equal(stops ? 1 : 0);
       expect((await run('show')).stdout).to.include(first);
-      expect((await run('doctor')).stdout.includes('has changed since its snapshot')).to.equal(
-        stops,
-      );
+      expect((await run('doctor')).stdout.includes('`inventory.yaml` has 1 error')).to.equal(stops);
     });
 
   it('is read only at its head if the serial is equal', async () => {
@@ -112,7 +110,8 @@ describe('a field that is null in every record', () => {
       });
       for (const command of ['lint', 'refresh']) {
         const { exitCode, stderr } = await run(command);
-        expect(exitCode).to.equal(0);
+        // As a subtraction, this path reads `ips`, which is a likely mistake for `ip`.
+        expect(exitCode).to.equal(command === 'lint' && from === 'nic.all-ips[0]' ? 1 : 0);
         expect(stderr).to.match(expected);
       }
     });

@@ -8,7 +8,10 @@ function projectOf(table: string, options: string, input = 'file: hosts.csv') {
   s: {type: csv, ${input}, ${options}}
 hosts: [{each: s, name: "\${s.name}"${options.includes('size') ? ', vars: {size: "${s.size}"}' : ''}}]
 `;
-  const env = { PATH: process.env.PATH, INVENTORY_SCRIPT_CACHE_DIR: temporaryFolder('cache') };
+  const env = {
+    PATH: process.env.PATH,
+    INVENTORY_SCRIPT_CACHE_DIR: `${temporaryFolder('cache')}/own`,
+  };
   return sourceProject({ 'inventory.yaml': inventory, 'hosts.csv': table }, env);
 }
 
@@ -56,9 +59,17 @@ describe('a doubtful row', () => {
       for (const turn of ['fetched', 'stored']) {
         const { stdout, stderr } = await run('--list');
         expect(stdout, turn).to.include('web1').and.not.include('web2');
-        expect(stderr.match(/warning: /g), turn).to.have.length(1);
+        expect(stderr.match(/warning: /g), `${turn}: ${stderr}`).to.have.length(1);
       }
     });
+
+  it('is not one with numbers or addresses between its spaces', async () => {
+    const { run } = projectOf(
+      'name,to\nweb1,80 192.0.2.1\n',
+      'fields: {name: hostname, to: list<string>}',
+    );
+    expect((await run('--list')).exitCode).to.equal(0);
+  });
 
   it('leaves the snapshot once it is corrected, even if the records stay the same', async () => {
     const [[, table, options]] = doubts;
