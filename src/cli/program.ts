@@ -31,6 +31,7 @@ import { outputKind, safeResult } from './terminal/safe-output.js';
 import { withRelativeNames, withShortNames, wrapResult } from './terminal/prose.js';
 import { withScreen } from './terminal/screen.js';
 import { withProgress } from './terminal/progress.js';
+import { expectWorkload } from '../base/platform/capacity.js';
 import { versionText } from '../base/platform/version.js';
 import { withReplyStore } from '../ansible/ordinary/reply-store.js';
 
@@ -45,6 +46,7 @@ export async function runWithProgress(
   const command = commandOf(ordered, allCommands);
   const isQuick = command?.isQuick === true;
   if (command !== undefined && 'extra-vars' in command.flags) optimizeLate();
+  if (command?.workload !== undefined) expectWorkload(command.workload);
   if (isQuick || ordered.includes('--watch') || chooseHelp(ordered, valueFlags(allCommands)))
     return await runProgram(system, args, scriptPath);
   // The progress line would overwrite Ansible's password prompt.

@@ -76,7 +76,8 @@ export function listNamedFiles(project: Project): readonly FileReference[] {
 function referenceMaker(
   project: Project,
 ): (how: FileReference['how'], span: Span, text: string, located: Located) => FileReference {
-  return (how, span, text, { paths, isTemplated }) => ({
+  return (how, span, text, { paths, isTemplated, isCut }) => ({
+    ...(isCut && { isCut }),
     how,
     span,
     text,

@@ -11,7 +11,6 @@ import { inputsOf, type Task } from './tasks.js';
 import type { Gap, ProjectFiles } from './project-files.js';
 import type { ResolvedName } from './resolve-name.js';
 import type { Span } from '../../base/source/source.js';
-import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 
@@ -30,6 +29,8 @@ export interface Located {
   /** The existing files or folders, also outside the project. At most one, unless `isTemplated`. */
   readonly paths: readonly string[];
   readonly isTemplated: boolean;
+  /** True if more paths fit the name than are listed. */
+  readonly isCut?: boolean;
 }
 
 const maxCandidates = 1000;
@@ -50,12 +51,14 @@ export function locate(place: Place, subfolder: string, name: string): Located {
     return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
   }
   const starts = bases.filter((base) => !isOpenName(path) || basename(base) === subfolder);
-  const paths = (isAbsolute(path) ? ['/'] : starts).flatMap((base) =>
+  const fitting = (isAbsolute(path) ? ['/'] : starts).map((base) =>
     expandPattern(project.files, base, path),
   );
   if (path.startsWith(`${wildcard}/`))
     for (const base of [...bases, project.root, ...project.inventoryFolders])
-      pushAll(paths, expandPattern(project.files, base, path.slice(2)));
+      fitting.push(expandPattern(project.files, base, path.slice(2)));
+  const paths = fitting.flatMap((each) => each.paths);
+  const isCut = fitting.some((each) => each.isCut);
   const isHidden = (other: string): boolean =>
     role !== undefined &&
     callers.some(
@@ -64,7 +67,11 @@ export function locate(place: Place, subfolder: string, name: string): Located {
     );
   const isCandidate = (other: string): boolean =>
     !isHidden(other) && !(subfolder === 'vars' && holdsTasks(project, other));
-  return { paths: [...new Set(paths)].filter(isCandidate), isTemplated: true };
+  return {
+    paths: [...new Set(paths)].filter(isCandidate),
+    isTemplated: true,
+    ...(isCut && { isCut }),
+  };
 }
 
 /** Ansible also looks for variables beside a task, where `{{ system }}_{{ version }}.yml` fits other files of tasks. */
@@ -117,11 +124,12 @@ export function joinLocated(all: readonly Located[]): Located {
   return {
     paths: [...new Set(all.flatMap(({ paths }) => paths))],
     isTemplated: all.some((located) => located.isTemplated),
+    ...(all.some((located) => located.isCut) && { isCut: true }),
   };
 }
 
 /** What a name leads to for one host. */
-export interface Found {
+export interface Found extends Pick<Located, 'isCut'> {
   /** Only those that may be read. */
   readonly paths: readonly string[];
   /** False if they are candidates. */
@@ -146,7 +154,12 @@ export function locateResolved(
   const all = [...located.paths, ...nestedPaths, ...beside];
   const paths = [...new Set(all)].filter((path) => place.project.files.admits(path));
   const isKnown = reach === 'known' && paths.length < 2;
-  return { paths, isKnown, isOutside: paths.length < new Set(all).size };
+  return {
+    paths,
+    isKnown,
+    isOutside: paths.length < new Set(all).size,
+    ...(located.isCut && { isCut: true }),
+  };
 }
 
 /** Up to ansible-core 2.18, the name `vars/a.yml` first means `vars/vars/a.yml`. */
@@ -164,7 +177,7 @@ function listBeside(place: Place, subfolder: string, name: string): readonly str
     subfolder === 'vars' ? !/^- /m.test(text) : /^- /m.test(text) && !looksLikePlaybook(text);
   // Facts are capitalized, or are named after the few systems that there are.
   return [...new Set([role?.path ?? [], dirname(file), folder.path].flat())]
-    .flatMap((base) => expandPattern(project.files, base, path))
+    .flatMap((base) => expandPattern(project.files, base, path).paths)
     .filter((other) => other !== file && mayBeFact(basename(other)))
     .filter((other) => project.files.readIf(other, fits));
 }
@@ -184,16 +197,23 @@ function isOpenName(path: string): boolean {
 /** The gap of a name, if it leads to nothing that may be read, or may lead to more than was found. */
 export function noteUnlocated(
   { files }: Project,
-  { paths, isOutside }: Pick<Found, 'paths' | 'isOutside'>,
+  { paths, isOutside, isCut }: Pick<Found, 'paths' | 'isOutside' | 'isCut'>,
   { text, written, reach }: ResolvedName & { readonly written: string },
   span: Span,
 ): Gap | undefined {
   const note = (kind: Gap['kind'], name: string, reason: string): Gap =>
     files.note(kind, name, span, `\`${name}\` ${reason}`);
+  if (isCut === true) return noteCut(files, written, span);
   if (reach === 'open' || (reach === 'fitting' && paths.length === 0))
     return note('templated', written, 'is a name that only a run decides');
   if (isOutside === true) return note('outside', text, 'is outside the project');
   return paths.length === 0 ? note('missing-file', text, 'does not exist') : undefined;
+}
+
+/** The gap of a name that more paths fit than are read. */
+export function noteCut(files: ProjectFiles, name: string, span: Span): Gap {
+  const message = `more than ${maxCandidates} files fit \`${name}\`, and only the first ${maxCandidates} are read`;
+  return files.note('limit', name, span, message);
 }
 
 /** The names that a task's loop or `vars` give for a name without fixed text, or else the name itself. */
@@ -205,16 +225,22 @@ export function listSpellings(name: string, task: Task): readonly string[] {
   return inputs.length === 0 ? [name] : inputs;
 }
 
+interface Fitting {
+  readonly paths: readonly string[];
+  readonly isCut: boolean;
+}
+
 /** Many plays name the same `vars/{{ stage }}.yml`, in a folder that grows with the project. */
-const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, readonly string[]>());
+const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, Fitting>());
 
 /** The existing paths below `base` that fit a path with wildcards. */
-export function expandPattern(files: ProjectFiles, base: string, path: string): readonly string[] {
+export function expandPattern(files: ProjectFiles, base: string, path: string): Fitting {
   return memo(expansions(files), `${base}\n${path}`, () => listFitting(files, base, path));
 }
 
-function listFitting(files: ProjectFiles, base: string, path: string): readonly string[] {
+function listFitting(files: ProjectFiles, base: string, path: string): Fitting {
   let paths = [base];
+  let isCut = false;
   const segments = path.split('/');
   for (const [index, segment] of segments.entries()) {
     const pattern = segment.split(wildcard);
@@ -224,9 +250,14 @@ function listFitting(files: ProjectFiles, base: string, path: string): readonly 
       return names.filter((name) => fitsPattern(pattern, name)).map((name) => join(folder, name));
     };
     const needsFolder = (segments[index + 1] ?? '..') !== '..';
-    paths = [...new Set(paths.flatMap(enter))]
-      .filter((entered) => !needsFolder || files.system.kindOf(entered) !== 'file')
-      .slice(0, maxCandidates);
+    paths = [...new Set(paths.flatMap(enter))].filter(
+      (entered) => !needsFolder || files.system.kindOf(entered) !== 'file',
+    );
+    isCut ||= paths.length > maxCandidates;
+    paths = paths.slice(0, maxCandidates);
   }
-  return paths.filter((candidate) => files.system.kindOf(candidate) !== undefined);
+  return {
+    paths: paths.filter((candidate) => files.system.kindOf(candidate) !== undefined),
+    isCut,
+  };
 }

@@ -60,7 +60,7 @@ function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSea
     code === 'playbook_dir' ? folder.path : wildcard,
   );
   const isRole = (path: string): boolean => hasRoleFiles(system, path);
-  if (isAbsolute(name)) return expandPattern(files, '/', name.slice(1)).filter(isRole);
+  if (isAbsolute(name)) return expandPattern(files, '/', name.slice(1)).paths.filter(isRole);
   const namesIn = (parent: string, paths: readonly string[]): readonly string[] =>
     paths.map((path) => relativePath(parent, path));
   const homes = listRoleFolders(system, folder);
@@ -69,11 +69,11 @@ function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSea
     ({ index }) => `${name.slice(0, index)}${wildcard}/${name.slice(index)}`,
   );
   return [
-    ...homes.flatMap((home) => namesIn(home, expandPattern(files, home, name))),
+    ...homes.flatMap((home) => namesIn(home, expandPattern(files, home, name).paths)),
     ...[...homes, folder.path, folder.config.start].flatMap((parent) =>
       namesIn(
         parent,
-        [name, ...deeper].flatMap((own) => expandPattern(files, parent, own)).filter(isRole),
+        [name, ...deeper].flatMap((own) => expandPattern(files, parent, own).paths).filter(isRole),
       ),
     ),
   ];

@@ -7,7 +7,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
 import { itemsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import { locate, locateForTask, type Place } from './locate-files.js';
+import { locate, locateForTask, noteCut, type Place } from './locate-files.js';
 import type { Play, PlaybookFolder, Project, Role, RoleUse, TaskScope } from './model.js';
 import { isTemplated } from './name-pattern.js';
 import type { Gap } from './project-files.js';
@@ -56,6 +56,8 @@ export interface PlayContents {
   /** The tasks outside roles come first. */
   readonly scopes: readonly TaskScope[];
   readonly gaps: readonly Gap[];
+  /** The roles that are reached in more ways than `scopes` lists. Unlike a gap, that hides no file of tasks. */
+  readonly untried: readonly Gap[];
 }
 
 const contents = new WeakMap<Play, PlayContents>();
@@ -63,8 +65,8 @@ const contents = new WeakMap<Play, PlayContents>();
 export function contentsOf(project: Project, play: Play): PlayContents {
   return memo(contents, play, () => {
     const scopes: TaskScope[] = [];
-    const gaps = new Set<Gap>();
-    const [hasNewValues, hasNewFiles] = [wayCounter(), wayCounter()];
+    const [gaps, untried] = [new Set<Gap>(), new Set<Gap>()];
+    const [addValues, addFiles] = [wayCounter(), wayCounter()];
     const enter = (use: RoleUse | undefined, parents: readonly RoleUse[]): void => {
       const links = linksOf(project, play, use);
       scopes.push({ play, use, parents, taskFiles: links.taskFiles });
@@ -74,13 +76,14 @@ export function contentsOf(project: Project, play: Play): PlayContents {
       const files = [values, ...new Set(chain.map(describeVarsFiles))].join('\n');
       for (const next of [...links.entries, ...links.calls.map((call) => call.use)]) {
         const gap = checkChain(project, chain, next);
+        const ways = gap === undefined ? [addValues(next, values), addFiles(next, files)] : [];
         if (gap !== undefined) gaps.add(gap);
-        else if ([hasNewValues(next, values), hasNewFiles(next, files)].includes(true))
-          enter(next, chain);
+        if (ways.includes('new')) enter(next, chain);
+        else if (ways.includes('left out')) untried.add(noteWays(project, next));
       }
     };
     enter(undefined, []);
-    return { scopes, gaps: [...gaps] };
+    return { scopes, gaps: [...gaps], untried: [...untried] };
   });
 }
 
@@ -90,15 +93,21 @@ export function contentsOf(project: Project, play: Play): PlayContents {
  */
 const maxWays = 8;
 
-/** Returns a function that records a way to a use, and says whether it is new and within the limit. */
-function wayCounter(): (use: RoleUse, way: string) => boolean {
+/** Returns a function that records a way to a use, and says whether it is new, known, or beyond the limit. */
+function wayCounter(): (use: RoleUse, way: string) => 'new' | 'known' | 'left out' {
   const waysOf = oncePerObject((_use: RoleUse) => new Set<string>());
   return (use, way) => {
     const ways = waysOf(use);
-    if (ways.has(way) || ways.size >= maxWays) return false;
+    if (ways.has(way)) return 'known';
+    if (ways.size >= maxWays) return 'left out';
     ways.add(way);
-    return true;
+    return 'new';
   };
+}
+
+function noteWays({ files }: Project, { role, node }: RoleUse): Gap {
+  const message = `a play reaches the role \`${role.name}\` here in more than ${maxWays} ways, and only the first ${maxWays} are tried`;
+  return files.note('limit', 'ways', node, message);
 }
 
 function describeVarsFiles({ role, args }: RoleUse): string {
@@ -318,6 +327,7 @@ export function locateTasks(
   const paths = existing.filter(
     (path) => files.admits(path) && (!located.isTemplated || /\.ya?ml$/.test(basename(path))),
   );
+  if (located.isCut === true) return { isGuess: true, paths, gap: noteCut(files, name, task.node) };
   if (paths.length > 0) return { isGuess: located.isTemplated, paths };
   const note = (kind: Gap['kind'], reason: string): Gap =>
     files.note(kind, name, task.node, `the task file \`${name}\` ${reason}`);

@@ -160,7 +160,7 @@ function searchTerms(
     for (const path of files) paths.add(path);
     isKnown &&= files.length === 0 ? name.reach !== 'open' : name.reach === 'known';
     isKnown &&= paths.size <= 1;
-    if (name.reach === 'open' || located.isOutside === true)
+    if (name.reach === 'open' || located.isOutside === true || located.isCut === true)
       gap ??= noteUnlocated(project, { ...located, paths: [] }, { ...name, written }, step.node);
     if (name.reach === 'known' && files.length > 0) break;
   }

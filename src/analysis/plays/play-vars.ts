@@ -138,7 +138,7 @@ function findFirstOf(
         locateResolved(place, 'vars', name),
       );
       gaps.last = noteUnlocated(project, located, { ...name, written }, node);
-      if (name.reach === 'open') gaps.open ??= gaps.last;
+      if (name.reach === 'open' || located.isCut === true) gaps.open ??= gaps.last;
       return located;
     });
     if (names.length > 1 || results.some(({ isKnown }) => !isKnown))

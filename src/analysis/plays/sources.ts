@@ -162,7 +162,7 @@ function listGlob(access: Access, search: Search, pattern: string): readonly str
     (name === pattern ? search.listFolders?.() : undefined) ?? (folder ? [folder] : []);
   const matches = folders.map((one) =>
     expandPattern(access.files, one, name.replaceAll('*', wildcard))
-      .filter((path) => name.startsWith('.') || !basename(path).startsWith('.'))
+      .paths.filter((path) => name.startsWith('.') || !basename(path).startsWith('.'))
       .filter((path) => access.files.system.kindOf(path) === 'file' && mayRead(path)),
   );
   return matches.find(({ length }) => length > 0)?.toSorted(byCodePoint) ?? [];

@@ -8,6 +8,7 @@ import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { foldersOf, type NamedSources } from './failure-diagnostics.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { type Diagnostic, diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { adviseOnExcess, canHold, describeExcess } from '../../base/platform/capacity.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
@@ -57,7 +58,7 @@ export function checkLimits(
     const root = startsWithSection(text)
       ? undefined
       : parseAnsibleYaml(source, undefined, maxRepeatedValues);
-    if (root?.ok === false && /too-many-aliases|too-deep/.test(root.error.code))
+    if (root?.ok === false && /too-many-aliases|too-deep|\/too-large/.test(root.error.code))
       return [root.error];
     if (hasRanges) pushAll(patterns, listPatterns(source, root?.ok ? root.value : undefined));
   }
@@ -86,7 +87,11 @@ function findExcessRange(patterns: readonly Pattern[]): readonly Diagnostic[] {
   for (const pattern of new Map(patterns.map((each) => [each.key, each])).values()) {
     const count = Math.max(measureRange(patternOf(pattern)) || 1, 1);
     total += count;
-    if (count <= maxHostsOfRange && total <= maxHostsOfRanges) continue;
+    if (count <= maxHostsOfRange && total <= maxHostsOfRanges) {
+      if (canHold('hosts', total)) continue;
+      const excess = `with \`${pattern.key ?? ''}\`, the inventory has ${describeExcess('hosts')}`;
+      return [diagnostic('syntax/too-large', pattern, excess, { help: adviseOnExcess() })];
+    }
     const message =
       count > maxHostsOfRange
         ? `\`${pattern.key ?? ''}\` expands to more than ${maxHostsOfRange} hosts`

@@ -35,3 +35,8 @@ export function itemAt<T>(items: readonly T[], index: number): T {
   if (item === undefined) throw new Error('a list lacks an item that it must have');
   return item;
 }
+
+/** A copy without spare capacity. An array that has grown by `push` has room for at least 17 items, which counts if millions are kept. */
+export function trimmed<T>(items: readonly T[]): T[] {
+  return items.slice();
+}

@@ -4,6 +4,7 @@
  * completion can use it without loading the code. Options are typed by the definitions of flags and
  * operands, so `run` does not need to parse them.
  */
+import type { Workload } from '../../base/platform/capacity.js';
 import type { CommandResult } from '../terminal/output.js';
 import type { Context } from './context.js';
 
@@ -135,6 +136,8 @@ export interface CommandUsage<F extends Flags = Flags, O extends Operands = Oper
   readonly prints: Prints;
   /** False if the command does not use an inventory, except as an operand. */
   readonly isAboutInventory?: false;
+  /** Set if the command needs more memory than the inventory itself, and so has lower limits. */
+  readonly workload?: Workload;
   /** True for commands that finish quickly and do not show progress. */
   readonly isQuick?: true;
   /** True for commands that can take minutes, and so show progress even without a terminal. */

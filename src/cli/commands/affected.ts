@@ -13,6 +13,7 @@ import { hasPlaybooks } from '../../analysis/discover/play-dependencies.js';
 
 export const affectedCommand = defineCommand({
   name: 'affected',
+  workload: 'analysis',
   summary: 'list the inventories that a change can affect, with one path on each line',
   operands: {
     REVISIONS: {

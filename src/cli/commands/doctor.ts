@@ -43,6 +43,7 @@ import {
 
 export const doctorCommand = defineCommand({
   name: 'doctor',
+  workload: 'analysis',
   summary: 'check that Ansible can use the inventory, and show how to fix any problems',
   operands: { FILE: filesOperand },
   flags: {

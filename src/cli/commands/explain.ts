@@ -23,6 +23,7 @@ import { isSetInProject } from '../explain/explain-in-plays.js';
 
 export const explainCommand = defineCommand({
   name: 'explain',
+  workload: 'analysis',
   summary:
     'show where a value comes from, why hosts are in a group, or what a diagnostic code means',
   operands: {

@@ -6,6 +6,7 @@ import { filesOperand, targetFlags, targetsOf } from '../several/targets.js';
 
 export const formatCommand = defineCommand({
   name: 'format',
+  workload: 'copies',
   summary: 'format the inventory, its included files and its service files',
   operands: { FILE: filesOperand },
   flags: {

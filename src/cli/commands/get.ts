@@ -29,6 +29,7 @@ import { type FoundValue, type ValueRequest, getValue } from '../../query/show/g
 
 export const getCommand = defineCommand({
   name: 'get',
+  workload: 'analysis',
   summary: 'print a host variable for use in scripts: strings unquoted, anything else as JSON',
   operands: {
     HOST: { description: 'a host', offers: 'hosts', names: 'a host' },

@@ -45,6 +45,7 @@ import { withoutRepeatedChildren } from '../../ansible/output/repeated-groups.js
 
 export const graphCommand = defineCommand({
   name: 'graph',
+  workload: 'analysis',
   summary: 'draw a tree of groups and hosts, or a diagram of hosts, tags, services and upstreams',
   operands: {
     GROUP: {

@@ -45,6 +45,7 @@ import { listUnknownGroups } from '../ansible/unknown-values.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
+  workload: 'analysis',
   summary: 'list hosts by pattern, tag, service or variables, in one of several formats',
   operands: {
     PATTERN: {

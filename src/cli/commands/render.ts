@@ -16,6 +16,7 @@ import { listUnknownGroups } from '../ansible/unknown-values.js';
 
 export const renderCommand = defineCommand({
   name: 'render',
+  workload: 'analysis',
   summary:
     'list the files that the plays write on a host, or print one, with holes for what only a run knows',
   operands: {

@@ -50,6 +50,7 @@ import { detectOrdinary, mergeNamedSources, ordinaryFlags } from '../inventory/o
 
 export const reportCommand = defineCommand({
   name: 'report',
+  workload: 'copies',
   summary: 'write the whole inventory as one HTML page that works offline',
   operands: { FILE: filesOperand },
   flags: {

@@ -9,6 +9,7 @@ import { runTasks } from '../tasks/run-tasks.js';
 
 export const tasksCommand = defineCommand({
   name: 'tasks',
+  workload: 'analysis',
   summary: 'list the tasks that will run on a host, with their arguments, and why others will not',
   operands: { HOST: { description: 'a host', offers: 'hosts', names: 'a host' } },
   flags: {

@@ -65,10 +65,14 @@ export function assembleInventory(
 }
 
 function combineWithAmendedTags(
-  { path, complete }: Workspace,
+  { path, complete, documents }: Workspace,
   files: readonly FileDefinitions[],
 ): Outcome<Inventory> {
-  const combined = combineDefinitions(path, files);
+  const combined = combineDefinitions(
+    path,
+    files,
+    documents.map(({ source }) => source),
+  );
   if (!files.some(({ tags }) => tags.some((tag) => tag.amendment))) return combined;
   const { value, diagnostics } = amendTags(combined.value, files, complete);
   return { value, diagnostics: [...combined.diagnostics, ...diagnostics] };

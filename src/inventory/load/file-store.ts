@@ -7,7 +7,8 @@ import { dirname, resolve } from 'node:path';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Components, FileDefinitions } from '../model/inventory.js';
 import type { FileKind } from '../schema/locate.js';
-import type { Document, Node } from '../../formats/yaml/node.js';
+import { failedDocument, type Document, type Node } from '../../formats/yaml/node.js';
+import { refuseTooLarge, startTally } from '../../formats/yaml/read/too-large.js';
 import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
 import { memo } from '../../base/data/memo.js';
@@ -49,10 +50,13 @@ export function createFileStore(system: System, parse: ParseText = parseDocument
   const realPaths = new Map<string, string>();
   const documents = new Map<string, Outcome<Document | undefined>>();
   const matches = new Map<string, readonly string[]>();
+  const tally = startTally();
   const realPath = (path: string): string => memo(realPaths, path, () => system.realPath(path));
   const readDocument = (path: string): Outcome<Document | undefined> => {
     const { value: source, diagnostics } = readSource(system, path, realPath(path));
     if (source === undefined) return { value: undefined, diagnostics };
+    const tooLarge = refuseTooLarge(source, tally);
+    if (tooLarge !== undefined) return failedDocument(source, [tooLarge]);
     const parsed = parse(source);
     if (parsed.value.root !== undefined) noteLinkedPaths(system, parsed.value.root);
     const mayQuoteSecret = parsed.diagnostics.length > 0 && source.text.includes('sensitive');

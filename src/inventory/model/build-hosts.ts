@@ -6,7 +6,9 @@ import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostic
 import { writeName } from '../../formats/yaml/advice.js';
 import { iniHostHelp } from '../schema/ini-host.js';
 import { isIPv6 } from '../../base/text/address.js';
-import { expandRange, hasRange, countRange, maxHostsOfRanges } from './host-range.js';
+import { findExcessHosts } from './excess-hosts.js';
+import { expandRange, hasRange } from './host-range.js';
+import type { Source } from '../../base/source/source.js';
 import type { Host, HostDefinition, Name } from './inventory.js';
 import { findField, type TextNode, type Transport } from './transport.js';
 import { counted } from '../../base/text/counted.js';
@@ -20,9 +22,12 @@ const nameOfAnyScript = unicodePattern(
   String.raw`^[\p{L}\p{Nd}][\p{L}\p{M}\p{Nd}_-]*(?:\.[\p{L}\p{Nd}][\p{L}\p{M}\p{Nd}_-]*)*$`,
 );
 
-/** Expands definitions to hosts. Skips hosts without a name, and reports and skips duplicates. */
-export function expandHosts(definitions: readonly HostDefinition[]): Outcome<Host[]> {
-  const excess = findExcessRange(definitions);
+/** Expands definitions to hosts. Skips hosts without a name, and reports and skips duplicates. `sources` are the files of the inventory. */
+export function expandHosts(
+  definitions: readonly HostDefinition[],
+  sources: readonly Source[],
+): Outcome<Host[]> {
+  const excess = findExcessHosts(definitions, sources);
   const diagnostics: Diagnostic[] = excess === undefined ? [] : [excess];
   const first = new Map<string, Name>();
   const hosts: Host[] = [];
@@ -42,24 +47,6 @@ export function expandHosts(definitions: readonly HostDefinition[]): Outcome<Hos
     else for (const host of hostsOf(definition, diagnostics)) if (!add(host, name)) break;
   }
   return { value: hosts, diagnostics };
-}
-
-/** Reports the range that exceeds the limit for all ranges, before any of them is expanded. */
-function findExcessRange(definitions: readonly HostDefinition[]): Diagnostic | undefined {
-  let count = 0;
-  for (const { name } of definitions) {
-    if (hasRange(name.name)) count += countRange(name.name);
-    if (count > maxHostsOfRanges)
-      return diagnostic(
-        'check/host-range',
-        name,
-        `with \`${name.name}\`, the ranges expand to more than ${maxHostsOfRanges} hosts`,
-        {
-          help: 'use smaller ranges, or several inventories',
-        },
-      );
-  }
-  return undefined;
 }
 
 /** The common case: a single host with a valid name and no range in its address. */

@@ -7,14 +7,19 @@ import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostic
 import { buildAnsible } from './build-ansible.js';
 import type { FileDefinitions, Inventory, Name, Tag } from './inventory.js';
 import { joinNameLists, noNames } from './read.js';
+import type { Source } from '../../base/source/source.js';
 import { expandHosts } from './build-hosts.js';
 
-/** Combines files in reading order. The `ansible` options come from the entry file. */
+/** Combines files in reading order. The `ansible` options come from the entry file. `sources` are their texts, which count against the limits. */
 export function combineDefinitions(
   path: string,
   files: readonly FileDefinitions[],
+  sources: readonly Source[] = [],
 ): Outcome<Inventory> {
-  const hosts = expandHosts(files.flatMap((file) => file.hosts));
+  const hosts = expandHosts(
+    files.flatMap((file) => file.hosts),
+    sources,
+  );
   const diagnostics: Diagnostic[] = [...hosts.diagnostics];
   const value: Inventory = {
     path,

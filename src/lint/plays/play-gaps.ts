@@ -1,5 +1,7 @@
 /** What the playbooks and roles of a project need, and what could not be read. */
 import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.js';
+import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
+import { noteCut } from '../../analysis/playbooks/locate-files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { distinctGaps, type Gap } from '../../analysis/playbooks/project-files.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
@@ -12,6 +14,8 @@ export const listGaps = oncePerObject((project: Project): readonly Gap[] => {
     ...project.gaps,
     ...project.plays.flatMap((play) => contentsOf(project, play).gaps),
     ...[...below, ...above].flatMap(({ gap }) => gap ?? []),
+    ...project.plays.flatMap((play) => contentsOf(project, play).untried),
+    ...listNamedFiles(project).flatMap(({ isCut, text, span }) => isCut === true ? noteCut(project.files, text, span) : []),
     ...listUnreadTasks(project),
   ]);
 });

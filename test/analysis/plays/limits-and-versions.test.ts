@@ -16,6 +16,40 @@ function run(files: Readonly<Record<string, string>>, line: string) {
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at + 1);
 
 describe('at the limits,', () => {
+  const fitting = (count: number, folder: string, text: string): Record<string, string> =>
+    Object.fromEntries(upTo(count).map((at) => [`${folder}/os${at}.yml`, text]));
+  const name = '"more/{{ ansible_os_family }}.yml"';
+  for (const [play, text, line] of [
+    [`vars_files: [${name}]`, 'x: 1', 'lint'],
+    [`vars_files: [${name}]`, 'x: 1', 'get h x --playbook site.yml'],
+    [`tasks: [{include_vars: ${name}}]`, 'x: 1', 'get h x --playbook site.yml'],
+    [`tasks: [{include_tasks: ${name}}]`, '[]', 'lint'],
+  ] as const)
+    it(`\`${line}\` says that too many files fit ${play}`, async () => {
+      const files = { ...fitting(1001, 'more', text), 'site.yml': `- {hosts: all, ${play}}\n` };
+      const { stdout, stderr } = await run(files, line);
+      expect(stdout + stderr).to.include('more than 1000 files fit');
+    });
+
+  for (const [line, keyword, message] of [
+    ['lint', 'size', 'in more than 8 ways'],
+    ['tasks h --playbook site.yml', 'tags', 'the role `base` is named too often to follow'],
+  ] as const)
+    it(`\`${line}\` says that a dependency is reached in too many ways`, async () => {
+      const say = async (count: number) => {
+        const roles = upTo(count).map((at) => `{role: app, ${keyword}: t${at}}`);
+        const files = {
+          'site.yml': `- {hosts: all, roles: [${roles.join(', ')}]}\n`,
+          'roles/app/meta/main.yml': 'dependencies: [base]\n',
+          'roles/base/tasks/main.yml': '- ping:\n',
+        };
+        const { stdout, stderr } = await run(files, line);
+        return stdout + stderr;
+      };
+      expect(await say(8)).to.not.include(message);
+      expect(await say(9)).to.include(message);
+    });
+
   it('a play reads a variable through 19 others, but not visibly through 20', async () => {
     const chain = upTo(20).map((at) => `v${at}: "{{ ${at === 1 ? 'x' : `v${at - 1}`} }}"`);
     const explain = async (name: string) => {

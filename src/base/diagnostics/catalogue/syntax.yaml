@@ -204,6 +204,16 @@ syntax/too-many-aliases:
   fix: >-
     Use fewer aliases of aliases, or put the data into a variable that a play expands.
 
+syntax/too-large:
+  severity: error
+  cause: >-
+    The inventory has more values or hosts than the command can hold in the heap of Node.js.
+  situation: >-
+    `lint` reads an inventory with a million hosts, and the heap has 2 GB.
+  fix: >-
+    Split the inventory into several. If the machine has enough memory, you can instead start the program with
+    `node --max-old-space-size=8192`, because the limits grow with the heap.
+
 syntax/merge-not-map:
   severity: error
   cause: >-

@@ -26,7 +26,8 @@ export interface Builder {
   readonly source: Source;
   /** The source text, with forbidden characters replaced. Offsets are unchanged. */
   readonly text: string;
-  readonly events: readonly Event[];
+  /** Those that have been read are dropped, so that the events and the tree of a large file are never both whole. */
+  readonly events: (Event | undefined)[];
   readonly diagnostics: Diagnostic[];
   readonly anchors: Map<string, Anchor>;
   /** Placeholders for values with a reported error: no rule reports them again. */
@@ -45,6 +46,8 @@ export interface Builder {
   handles: TagHandles;
   /** Index of the next event. */
   eventIndex: number;
+  /** The number of events that have been dropped. */
+  released: number;
   /** Offset after the token that was read last. */
   end: number;
   depth: number;
@@ -84,7 +87,7 @@ export type BuildOptions = Partial<Pick<Builder, 'unfolded' | 'isLenient'>> & {
 export function newBuilder(
   source: Source,
   text: string,
-  events: readonly Event[],
+  events: Event[],
   { unfolded = false, isLenient = false, minBudget = 100_000 }: BuildOptions,
 ): Builder {
   return {
@@ -102,6 +105,7 @@ export function newBuilder(
     budget: Math.max(minBudget, 50 * events.length),
     handles: new Map(),
     eventIndex: 0,
+    released: 0,
     end: 0,
     depth: 0,
     inFlow: false,
@@ -120,6 +124,13 @@ export function newBuilder(
     usesMarkers: false,
     hasReportedDepth: false,
   };
+}
+
+/** Drops the events that have been read, a few thousand at a time. */
+export function releaseEvents(builder: Builder): void {
+  if (builder.eventIndex - builder.released < 4096) return;
+  builder.events.fill(undefined, builder.released, builder.eventIndex);
+  builder.released = builder.eventIndex;
 }
 
 /** A half-open range of offsets. */

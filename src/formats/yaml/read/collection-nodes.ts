@@ -10,6 +10,7 @@ import {
   abbreviate,
   skipBlanks,
   placeholderNode,
+  releaseEvents,
   tagSpan,
   type Builder,
 } from './builder.js';
@@ -28,6 +29,7 @@ import { buildScalar } from './scalar-nodes.js';
 import { asPythonValue } from './python-tags.js';
 import { fullTag, tagMeaning, tagMismatch, unknownTag } from './tags.js';
 import { unsafeValue } from './unsafe-values.js';
+import { trimmed } from '../../../base/data/arrays.js';
 import { spanOf } from '../../../base/source/source.js';
 
 /** Larger maps use a hash table to detect duplicate keys. */
@@ -35,6 +37,7 @@ const maxScannedKeys = 12;
 
 /** Builds the next node, including its children. */
 export function buildNode(builder: Builder): Node {
+  releaseEvents(builder);
   const event = builder.events[builder.eventIndex++];
   switch (event?.type) {
     case EVENT_ID.SCALAR:
@@ -92,7 +95,7 @@ function buildList(builder: Builder, event: SequenceEvent): Node {
     start: event.start,
     end: builder.end,
     kind: 'list',
-    items,
+    items: trimmed(items),
     marker: undefined,
   };
 }
@@ -139,7 +142,8 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
   builder.height = height;
   if (braces) builder.end = closingBracket(builder);
   if (template) return templateText(builder, event.start, builder.end);
-  const allEntries = merges.length === 0 ? entries : mergedEntries(builder, merges, entries);
+  const allEntries =
+    merges.length === 0 ? trimmed(entries) : mergedEntries(builder, merges, entries);
   return {
     source,
     start: Math.max(start, 0),

@@ -39,7 +39,7 @@ const maxParserDepth = 250;
 export const tooDeep = 'nesting exceeds the limit';
 
 /** Parses YAML into events, or returns the parse error. */
-export function readEvents(text: string): readonly Event[] | ParseError {
+export function readEvents(text: string): Event[] | ParseError {
   try {
     return parseEvents(text, { maxDepth: maxParserDepth });
   } catch (error) {

@@ -7,10 +7,13 @@
  * lone surrogates. The Python dialect accepts anything that Python's `json` module writes.
  */
 import { createScanner, type JSONScanner } from 'jsonc-parser';
+import { trimmed } from '../../../base/data/arrays.js';
 import { memo } from '../../../base/data/memo.js';
 import type { Span, Source } from '../../../base/source/source.js';
 import type { Entry, MapNode, Node } from '../node.js';
 import { parseInteger } from './numbers.js';
+import { refuseTooLarge } from './too-large.js';
+import { adviseOnExcess } from '../../../base/platform/capacity.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
 
 /** A JSON syntax error. */
@@ -70,6 +73,9 @@ export function readPythonJson(source: Source, span: Span): JsonRead {
 }
 
 function read(source: Source, dialect: Dialect, sharedSpan?: Span): JsonRead {
+  const tooLarge = sharedSpan === undefined ? refuseTooLarge(source) : undefined;
+  if (tooLarge !== undefined)
+    return fail({ message: `${tooLarge.message}; ${adviseOnExcess()}`, span: tooLarge.span });
   const scanner = createScanner(source.text);
   if (sharedSpan !== undefined && source.text.startsWith('\uFEFF')) scanner.setPosition(1);
   const reader: JsonReader = { source, dialect, scanner, sharedSpan, leaves: new Map() };
@@ -154,7 +160,7 @@ function readList(reader: JsonReader, depth: number): Node {
   const items: Node[] = [];
   for (let first = nextToken(reader); first !== ']'; first = nextMember(reader, ']'))
     items.push(readValue(reader, first, depth + 1));
-  return { kind: 'list', items, ...spanFrom(reader, start) };
+  return { kind: 'list', items: trimmed(items), ...spanFrom(reader, start) };
 }
 
 function readMap(reader: JsonReader, depth: number): Node {

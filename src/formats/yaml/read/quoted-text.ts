@@ -52,10 +52,10 @@ export function findOldLineBreak({
 }: {
   readonly source: Source;
   readonly text: string;
-  readonly events: readonly Event[];
+  readonly events: readonly (Event | undefined)[];
   readonly isLenient: boolean;
 }): Diagnostic | undefined {
-  const scalars = events.filter((event) => event.type === EVENT_ID.SCALAR);
+  const scalars = events.filter((event) => event?.type === EVENT_ID.SCALAR);
   let index = 0;
   for (const match of (isLenient ? source.text : text).matchAll(/[\x85\u2028\u2029]/g)) {
     while ((scalars[index]?.valueEnd ?? Infinity) <= match.index) index++;

@@ -8,6 +8,7 @@ import { isParseError, readEvents, tooDeep, type Event } from './events.js';
 import { explainRefusal } from '../errors/explain.js';
 import { unfoldFlow } from './flow-layout.js';
 import { failedDocument, type Document } from '../node.js';
+import { refuseTooLarge } from './too-large.js';
 import { buildDocument } from './tree.js';
 import { findYamlRefusal } from '../errors/yaml-refusal.js';
 import { errorContextOf } from '../errors/error-context.js';
@@ -19,6 +20,8 @@ export function readText(
   isLenient = false,
   minBudget?: number,
 ): Outcome<Document> {
+  const tooLarge = refuseTooLarge(source);
+  if (tooLarge !== undefined) return failedDocument(source, [tooLarge]);
   const options = { isLenient, minBudget };
   const events = readEvents(text);
   if (!isParseError(events)) return buildDocument(source, text, events, options);

@@ -9,11 +9,11 @@ import { failedDocument, type Document, type Node } from '../node.js';
 import { findOldLineBreak } from './quoted-text.js';
 import { tagHandles } from './tags.js';
 
-/** Builds the tree from the events of `text`, whose offsets match `source`. */
+/** Builds the tree from the events of `text`, whose offsets match `source`. It uses the events up. */
 export function buildDocument(
   source: Source,
   text: string,
-  events: readonly Event[],
+  events: Event[],
   options: BuildOptions = {},
 ): Outcome<Document> {
   const first = events[0];
