@@ -18,15 +18,15 @@ export const shapes = {
   'hosts with variables': (values) =>
     head +
     lines(
-      values / 22.9,
+      values / 26.7,
       (at) =>
         `  - {name: host${at}.example.org, tags: [web], vars: {rack: r${at % 100}, slot: ${at % 9000}, disk: {size: ${at}, kind: solid-state}}}`,
     ),
-  'bare hosts': (values) => head + lines(values / 3.3, (at) => `  - name: h${at}`),
-  tags: (values) => `hosts: [{name: first}]\ntags:\n${lines(values / 6.45, (at) => `  t${at}: {vars: {x: 1}}`)}`,
-  variables: (values) => `${head}vars:\n${lines(values / 2.3, (at) => `  v${at}: a${at}`)}`,
+  'bare hosts': (values) => head + lines(values / 6.4, (at) => `  - name: h${at}`),
+  tags: (values) => `hosts: [{name: first}]\ntags:\n${lines(values / 26.55, (at) => `  t${at}: {vars: {x: 1}}`)}`,
+  variables: (values) => `${head}vars:\n${lines(values / 22.45, (at) => `  v${at}: a${at}`)}`,
   'a long list': (values) => `${head}vars:\n  list:\n${lines(values / 2.2, (at) => `  - [${at % 10}]`)}`,
-  'a long text': (values) => `${head}vars:\n  text: |\n${lines(Math.min(values, 4_000_000), () => `    ${'a'.repeat(58)}`)}`,
+  'a long text': (values) => `${head}vars:\n  text: |\n${lines(Math.min(values / 1.32, 4_200_000), () => `    ${'a'.repeat(58)}`)}`,
 } satisfies Record<string, (values: number) => string>;
 
 /** Runs the program in `folder` with a heap of that many MiB, and discards its standard output. */

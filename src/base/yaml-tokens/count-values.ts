@@ -6,7 +6,7 @@ import { isLeaf, isProperty, type Token } from './token.js';
 import { streamTokens } from './tokens.js';
 
 /** The text itself needs memory too. */
-const charactersPerValue = 64;
+const charactersPerValue = 48;
 
 /** Keys, scalars, lists and maps each count as one value, also an omitted one. Stops counting beyond `limit`. */
 export function countValues(text: string, limit: number): number {

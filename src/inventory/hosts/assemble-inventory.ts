@@ -71,7 +71,7 @@ function combineWithAmendedTags(
   const combined = combineDefinitions(
     path,
     files,
-    documents.map(({ source }) => source),
+    documents,
   );
   if (!files.some(({ tags }) => tags.some((tag) => tag.amendment))) return combined;
   const { value, diagnostics } = amendTags(combined.value, files, complete);

@@ -8,7 +8,7 @@ import { iniHostHelp } from '../schema/ini-host.js';
 import { isIPv6 } from '../../base/text/address.js';
 import { findExcessHosts } from './excess-hosts.js';
 import { expandRange, hasRange } from './host-range.js';
-import type { Source } from '../../base/source/source.js';
+import type { Document } from '../../formats/yaml/node.js';
 import type { Host, HostDefinition, Name } from './inventory.js';
 import { findField, type TextNode, type Transport } from './transport.js';
 import { counted } from '../../base/text/counted.js';
@@ -22,12 +22,12 @@ const nameOfAnyScript = unicodePattern(
   String.raw`^[\p{L}\p{Nd}][\p{L}\p{M}\p{Nd}_-]*(?:\.[\p{L}\p{Nd}][\p{L}\p{M}\p{Nd}_-]*)*$`,
 );
 
-/** Expands definitions to hosts. Skips hosts without a name, and reports and skips duplicates. `sources` are the files of the inventory. */
+/** Expands definitions to hosts. Skips hosts without a name, and reports and skips duplicates. `documents` are the files of the inventory. */
 export function expandHosts(
   definitions: readonly HostDefinition[],
-  sources: readonly Source[],
+  documents: readonly Document[],
 ): Outcome<Host[]> {
-  const excess = findExcessHosts(definitions, sources);
+  const excess = findExcessHosts(definitions, documents);
   const diagnostics: Diagnostic[] = excess === undefined ? [] : [excess];
   const first = new Map<string, Name>();
   const hosts: Host[] = [];

@@ -7,18 +7,18 @@ import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostic
 import { buildAnsible } from './build-ansible.js';
 import type { FileDefinitions, Inventory, Name, Tag } from './inventory.js';
 import { joinNameLists, noNames } from './read.js';
-import type { Source } from '../../base/source/source.js';
+import type { Document } from '../../formats/yaml/node.js';
 import { expandHosts } from './build-hosts.js';
 
-/** Combines files in reading order. The `ansible` options come from the entry file. `sources` are their texts, which count against the limits. */
+/** Combines files in reading order. The `ansible` options come from the entry file. `documents` count against the limits. */
 export function combineDefinitions(
   path: string,
   files: readonly FileDefinitions[],
-  sources: readonly Source[] = [],
+  documents: readonly Document[] = [],
 ): Outcome<Inventory> {
   const hosts = expandHosts(
     files.flatMap((file) => file.hosts),
-    sources,
+    documents,
   );
   const diagnostics: Diagnostic[] = [...hosts.diagnostics];
   const value: Inventory = {

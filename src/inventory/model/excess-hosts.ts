@@ -1,20 +1,31 @@
-/** Counts the hosts of an inventory against the limits, before any range is expanded. */
+/** Counts the hosts and other names of an inventory against the limits, before any range is expanded. */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { adviseOnExcess, canHold, describeExcess } from '../../base/platform/capacity.js';
-import type { Source } from '../../base/source/source.js';
+import type { Document } from '../../formats/yaml/node.js';
+import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { hasRoom, startTally } from '../../formats/yaml/read/too-large.js';
 import { countRange, hasRange, maxHostsOfRanges } from './host-range.js';
 import type { HostDefinition, Name } from './inventory.js';
 
-/** A host of a range needs as much memory as this many values of a file. */
-const valuesPerHost = 2;
+/** Each needs as much memory as this many values of a file, in addition to the values that define it. */
+const weights = { hostOfRange: 2, hostEntry: 3, tagOrVariable: 20 };
 
-/** Reports the first entry that exceeds a limit. `sources` are the files of the inventory. */
+/** What the hosts, tags and top-level variables of a file need, as a number of values. */
+export function weighNames({ root }: Document): number {
+  const keys = ['tags', 'vars', 'defaults'].map((key) => entriesOf(nodeAt(root, key)).length);
+  return keys.reduce(
+    (sum, count) => sum + count * weights.tagOrVariable,
+    itemsOf(nodeAt(root, 'hosts')).length * weights.hostEntry,
+  );
+}
+
+/** Reports the first entry that exceeds a limit. `documents` are the files of the inventory. */
 export function findExcessHosts(
   definitions: readonly HostDefinition[],
-  sources: readonly Source[],
+  documents: readonly Document[],
 ): Diagnostic | undefined {
-  const tally = startTally(sources);
+  const tally = startTally(documents.map(({ source }) => source));
+  const names = documents.reduce((sum, document) => sum + weighNames(document), 0);
   let [inRanges, single] = [0, 0];
   for (const { name } of definitions) {
     const isRange = hasRange(name.name);
@@ -28,7 +39,7 @@ export function findExcessHosts(
         { help: 'use smaller ranges, or several inventories' },
       );
     if (!canHold('hosts', inRanges + single)) return tooLarge(name, 'hosts');
-    if (isRange && !hasRoom(tally, inRanges * valuesPerHost)) return tooLarge(name, 'values');
+    if (isRange && !hasRoom(tally, names + inRanges * weights.hostOfRange)) return tooLarge(name, 'values');
   }
   return undefined;
 }

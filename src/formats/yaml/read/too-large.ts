@@ -51,10 +51,20 @@ export function refuseTooLarge(source: Source, tally = startTally()): Diagnostic
     if (!isCounted) tally.uncounted.push(source);
     return undefined;
   }
-  const subject = fitsAlone ? 'this file and those read before it have' : 'the file has';
+  return tooLarge(source, fitsAlone ? 'with this file, the inventory' : 'the file');
+}
+
+/** Adds what a parsed file will need beyond its tree, as a number of values, or reports that it does not fit. */
+export function refuseMore(source: Source, tally: Tally, values: number): Diagnostic | undefined {
+  if (!hasRoom(tally, values)) return tooLarge(source, 'with this file, the inventory');
+  tally.values += values;
+  return undefined;
+}
+
+function tooLarge(source: Source, subject: string): Diagnostic {
   // The first line could be the whole file, so the message does not quote it.
   const span = startOf({ ...source, text: '' });
-  return diagnostic('syntax/too-large', span, `${subject} ${describeExcess('values')}`, {
+  return diagnostic('syntax/too-large', span, `${subject} has ${describeExcess('values')}`, {
     help: adviseOnExcess(),
   });
 }
