@@ -85,6 +85,17 @@ describe('hosts', () => {
     expect(await run('-o', '-')).to.deep.equal({ exitCode: 0, stdout: 'web1\n' });
   });
 
+  for (const [format, row] of [
+    ['table', '{{.Name}}  {"b": ["{{.ID}}"]}'],
+    ['csv', '{{.Name}},"{""b"": [""{{.ID}}""]}"'],
+  ] as const)
+    it(`prints the text of an unsafe value in a cell of the format ${format}`, async () => {
+      const text = 'hosts: [{name: web1, vars: {a: !unsafe "{{.Name}}", m: {b: [!unsafe "{{.ID}}"]}}}]\n';
+      const args = ['hosts', '--format', format, '--columns', 'vars.a,vars.m'];
+      const { stdout } = await runCommandLine(memorySystem({ '/inventory.yaml': text }), args);
+      expect(stdout.split('\n')[1]).to.equal(row);
+    });
+
   it('accepts an inventory without hosts if there are no filters', async () => {
     const { exitCode, stdout, stderr } = await runCommandLine(
       memorySystem({ '/inventory.yaml': 'hosts: []\n' }),

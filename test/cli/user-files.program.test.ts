@@ -19,7 +19,7 @@ import {
 import { join } from 'node:path';
 import { run } from '../../scripts/tools/ansible-core.mjs';
 import { nodeMachine, type Machine } from '../../src/base/platform/machine.js';
-import { replaceFile } from '../../src/base/platform/replace-file.js';
+import { writeFiles, type FileWrite } from '../../src/base/platform/write-files.js';
 import { nodeSystem, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
@@ -150,6 +150,9 @@ for (const [title, file, args, before, after] of writers) {
   });
 }
 
+const replaceFile = (system: System, file: FileWrite): ReturnType<typeof writeFiles> =>
+  writeFiles(system, [{ ...file, replaces: true }]);
+
 describe('replacing a file', () => {
   const attributes = async (code: string, path: string): Promise<string> => {
     const {
@@ -223,9 +226,9 @@ describe('replacing a file', () => {
     const files = { '/file': 'old' };
     const request = { path: '/file', text: 'new', scratch: '/file.new' };
     const whole = memorySystem(files);
-    expect(
-      await replaceFile(unprivileged(whole, { overwrite: () => full }), request),
-    ).to.deep.equal(full);
+    expect(await replaceFile(unprivileged(whole, { overwrite: () => full }), request)).to.include(
+      full,
+    );
     expect(Object.fromEntries(whole.files)).to.deep.equal(files);
     const torn = memorySystem(files);
     const failure = await replaceFile(

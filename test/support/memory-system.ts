@@ -122,7 +122,18 @@ function memoryMachine(
       modes.set(target.path, modes.get(source.path) ?? 0o644);
       return undefined;
     },
+    addName: (from, to) => {
+      const failure = refuse(lookUp(to), lookUp(posix.dirname(to)));
+      if (failure !== undefined) return failure;
+      files.set(lookUp(to).path, lookUp(from).entry ?? '');
+      modes.set(lookUp(to).path, modes.get(lookUp(from).path) ?? 0o644);
+      return undefined;
+    },
+    removeEmptyFolder: (path) => {
+      if (list(files, lookUp(path))?.length === 0) files.delete(lookUp(path).path);
+    },
     remove: (path) => {
+      modes.delete(lookUp(path).path);
       files.delete(lookUp(path).path);
       return undefined;
     },

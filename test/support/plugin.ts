@@ -27,7 +27,7 @@ export interface ReadInventory {
 }
 
 const collections = temporaryFolder('collections');
-const installed = installCollection(nodeSystem, collectionFolder(collections));
+const installed = await installCollection(nodeSystem, collectionFolder(collections));
 if (!installed.ok) throw new Error(installed.error);
 
 /** The environment in which Ansible finds the collection. */

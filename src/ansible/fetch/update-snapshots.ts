@@ -110,7 +110,7 @@ export async function updateSnapshots(
       ? attempts.flatMap((each) => checkGuards(context, each, before, after))
       : [];
   const shouldWrite = after.valid && !hasErrors(refusals) && !isDryRun && drafts.size > 0;
-  const unwritten = shouldWrite ? writeSnapshots(system, changed) : undefined;
+  const unwritten = shouldWrite ? await writeSnapshots(system, changed) : undefined;
   return {
     value: {
       sources: summarize(after),

@@ -1,12 +1,12 @@
-/** Replaces snapshots atomically. All are written in full before the first one is replaced. */
-import { basename, dirname, join } from 'node:path';
+/** Writes snapshots, all or none. Those of live sources are private. */
+import { dirname } from 'node:path';
 import { isUsableFolder, nodeDisk } from '../cache/disk.js';
 import { fail, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { findLiveFolder } from '../../inventory/host-sources/live-snapshots.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
-import type { System, WriteFailure } from '../../base/platform/system.js';
-import { stageFile, type StagedFile } from '../../base/platform/write-whole.js';
+import type { System } from '../../base/platform/system.js';
+import { writeFiles } from '../../base/platform/write-files.js';
 import { nowhere, type Source } from '../../base/source/source.js';
 
 export interface NewSnapshot {
@@ -30,43 +30,32 @@ function makePrivateFolder(path: string): boolean {
 }
 
 /** Returns why a file could not be written; undefined on success. */
-export function writeSnapshots(
+export async function writeSnapshots(
   system: System,
   snapshots: readonly NewSnapshot[],
-): Diagnostic | undefined {
-  const copies: { readonly file: Source; readonly staged: StagedFile }[] = [];
-  const giveUp = (file: Source, { detail }: WriteFailure): Diagnostic => {
-    for (const { staged } of copies) staged.discard();
-    return diagnostic('source/not-written', nowhere, `cannot write \`${file.name}\`: ${detail}`);
-  };
-  for (const snapshot of snapshots) {
-    const staged = stageSnapshot(system, snapshot);
-    if (!staged.ok) return giveUp(snapshot.file, staged.error);
-    copies.push({ file: snapshot.file, staged: staged.value });
-  }
-  for (const { file, staged } of copies) {
-    const failure = staged.commit();
-    if (failure !== undefined) return giveUp(file, failure);
-    system.machine().syncFolder(dirname(staged.scratch));
-  }
-  return undefined;
-}
-
-function stageSnapshot(
-  system: System,
-  { hostSource, file }: NewSnapshot,
-): Result<StagedFile, WriteFailure> {
-  const machine = system.machine();
-  const path = system.realPath(file.path);
-  const scratch = join(dirname(path), `.${basename(path)}.${machine.randomId()}.tmp`);
-  const copy = { path, content: file.text, scratch };
-  if (hostSource.maxAgeMilliseconds !== undefined)
-    return makePrivateFolder(dirname(path))
-      ? stageFile(machine, { ...copy, mode: 0o600 })
-      : fail({ failure: 'forbidden', detail: 'its folder cannot be created, or is not private' });
-  // An empty file shows which permissions the user's umask allows.
-  const probeFailure = system.makeFolder(dirname(path)) ?? system.createFile(scratch, '', 0o666);
-  const mode = machine.modeOf(path) ?? machine.modeOf(scratch) ?? 0o600;
-  const failure = probeFailure ?? machine.remove(scratch);
-  return failure === undefined ? stageFile(machine, { ...copy, mode }) : fail(failure);
+): Promise<Diagnostic | undefined> {
+  const files = snapshots.map(({ hostSource, file }) => ({
+    name: file.name,
+    path: file.path,
+    text: file.text,
+    isPrivate: hostSource.maxAgeMilliseconds !== undefined,
+    mode: 0o666,
+    replaces: true,
+    makesFolders: true,
+  }));
+  const exposed = files.find(
+    ({ path, isPrivate }) => isPrivate && !makePrivateFolder(dirname(system.realPath(path))),
+  );
+  const failed =
+    exposed === undefined
+      ? await writeFiles(system, files)
+      : { file: exposed, detail: 'its folder cannot be created, or is not private' };
+  return (
+    failed &&
+    diagnostic(
+      'source/not-written',
+      nowhere,
+      `cannot write \`${failed.file.name}\`: ${failed.detail}`,
+    )
+  );
 }

@@ -6,6 +6,8 @@
  */
 import { dirname, join } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
+import { listAbandoned, nameCopy } from '../../base/platform/file-copies.js';
+import { withSignalsHeld } from '../../base/platform/signals.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
 import { version } from '../../base/platform/version.js';
 import { collectionFiles } from './files.generated.js';
@@ -34,14 +36,18 @@ export function findNewerVersion(system: System, folder: string): string | undef
 }
 
 /** Makes `folder` the collection, and returns whether that changed anything. */
-export function installCollection(system: System, folder: string): Result<boolean> {
+export async function installCollection(system: System, folder: string): Promise<Result<boolean>> {
+  for (const { path } of listAbandoned(system, [folder])) system.removeFolder(path);
   if (isCurrent(system, folder)) return ok(false);
   const obstacle = findObstacle(system, folder);
   if (obstacle !== undefined) return fail(`${obstacle}; move it away, or choose another folder`);
-  const scratch = join(dirname(folder), `.installing-${system.machine().randomId()}`);
-  const failure = writeFiles(system, join(scratch, 'new')) ?? swapIn(system, scratch, folder);
-  system.removeFolder(scratch);
-  return failure === undefined ? ok(true) : fail(failure.detail);
+  const scratch = nameCopy(system, folder);
+  return await withSignalsHeld(system.machine(), () => {
+    const failure = fill(system, join(scratch, 'new')) ?? swapIn(system, scratch, folder);
+    system.removeFolder(scratch);
+    // A second run may have installed the same files in the meantime.
+    return failure === undefined || isCurrent(system, folder) ? ok(true) : fail(failure.detail);
+  });
 }
 
 /** Describes what is at `folder` if it may be the user's own work. */
@@ -57,7 +63,7 @@ function findObstacle(system: System, folder: string): string | undefined {
     : 'it contains files, but not a collection';
 }
 
-function writeFiles(system: System, folder: string): WriteFailure | undefined {
+function fill(system: System, folder: string): WriteFailure | undefined {
   for (const [name, text] of collectionFiles) {
     const path = join(folder, name);
     const failure = system.makeFolder(dirname(path)) ?? system.createFile(path, text, 0o644);

@@ -12,11 +12,13 @@ import {
   fchmodSync,
   fstatSync,
   fsyncSync,
+  linkSync,
   mkdirSync,
   openSync,
   readFileSync,
   readlinkSync,
   renameSync,
+  rmdirSync,
   statSync,
   symlinkSync,
   unlinkSync,
@@ -59,6 +61,10 @@ export interface Machine {
   createDurably(path: string, content: FileContent, mode: number): WriteFailure | undefined;
   /** Atomically replaces `to` with `from`. */
   rename(from: string, to: string): WriteFailure | undefined;
+  /** Makes the file `from` appear at `to`, where nothing may exist. `from` may keep its name too. */
+  addName(from: string, to: string): WriteFailure | undefined;
+  /** Removes a folder only if it is empty. */
+  removeEmptyFolder(path: string): void;
   /** Removes a file. A missing file is not an error. */
   remove(path: string): WriteFailure | undefined;
   /** Flushes the entries of a folder to disk, if the file system supports that. */
@@ -128,6 +134,12 @@ export function nodeMachine(): Machine {
       attempt(() => {
         renameSync(from, to);
       }),
+    addName,
+    removeEmptyFolder: (path) => {
+      attempt(() => {
+        rmdirSync(path);
+      });
+    },
     remove,
     syncFolder,
     linkTarget,
@@ -210,6 +222,20 @@ function protect(file: number, mode: number): WriteFailure | undefined {
       ? undefined
       : { failure: 'io-error', detail: 'the file system cannot restrict access to it' })
   );
+}
+
+function addName(from: string, to: string): WriteFailure | undefined {
+  const failure = attempt(() => {
+    refuseUndecodable(to);
+    linkSync(from, to);
+  });
+  if (failure === undefined || failure.failure === 'exists') return failure;
+  // FAT and the shared folders of virtual machines have no hard links. An empty file claims the name there.
+  return attempt(() => {
+    refuseUndecodable(to);
+    closeSync(openSync(to, 'wx'));
+    renameSync(from, to);
+  });
 }
 
 function remove(path: string): WriteFailure | undefined {

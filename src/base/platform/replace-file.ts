@@ -1,65 +1,38 @@
 /**
- * Replaces the content of a user's file as an editor would, keeping its owner, group, permissions,
+ * The step of `write-files.ts` that replaces a file as an editor would, keeping its owner, group, permissions,
  * hard links, access control lists and extended attributes. A complete copy is written to disk
  * first. If the copy can get the same owner and the file has no other hard links, the copy is
  * renamed over it. Otherwise, the file is overwritten in place, and the copy is kept until that is
  * done. Either way, a crash or a full disk loses no data, and a signal leaves no copy behind.
  */
-import { basename, dirname, join } from 'node:path';
 import { fail, ok, type Result } from '../data/result.js';
 import type { System, WriteFailure } from './system.js';
-import { removeLeftovers, stageFile } from './write-whole.js';
+import { stageFile } from './write-whole.js';
 
-export interface Replacement {
+interface Replacement {
   /** The file to replace, with links already resolved. */
   readonly path: string;
   readonly text: string;
-  /** The path of the temporary copy, in the same folder; by default a hidden name. */
-  readonly scratch?: string;
+  /** The path of the temporary copy, in the same folder. */
+  readonly scratch: string;
   /** The permission bits that the file may keep; by default all. */
   readonly allowedMode?: number;
   /** True to make the file accessible only to its owner. */
   readonly isPrivate?: boolean;
 }
 
-/** A complete copy on disk. `commit` replaces the file with it, and `discard` removes it. */
-export interface PreparedReplacement {
+/** A complete copy on disk. `commit` puts it in place, and `discard` removes it. */
+export interface StagedCopy {
   readonly commit: () => WriteFailure | undefined;
   readonly discard: () => void;
-}
-
-export async function replaceFile(
-  system: System,
-  replacement: Replacement,
-): Promise<WriteFailure | undefined> {
-  return await withSignalsHeld(system, async () => {
-    const prepared = await prepareReplacement(system, replacement);
-    return prepared.ok ? prepared.value.commit() : prepared.error;
-  });
-}
-
-/** Runs `work` to its end, even if a signal arrives. */
-export async function withSignalsHeld<T>(
-  system: System,
-  work: (hasSignal: () => boolean) => T | Promise<T>,
-): Promise<T> {
-  const hold = system.machine().holdSignals?.();
-  try {
-    return await work(() => hold?.hasSignal() === true);
-  } finally {
-    await hold?.release();
-  }
 }
 
 export async function prepareReplacement(
   system: System,
   replacement: Replacement,
-): Promise<Result<PreparedReplacement, WriteFailure>> {
+): Promise<Result<StagedCopy, WriteFailure>> {
   const machine = system.machine();
-  const { path, text, isPrivate = false, allowedMode = 0o7777 } = replacement;
-  const scratch =
-    replacement.scratch ??
-    join(dirname(path), `.${basename(path).slice(0, maxNameLength)}.${machine.randomId()}.new`);
+  const { path, text, scratch, isPrivate = false, allowedMode = 0o7777 } = replacement;
   const metadata = machine.metadataOf(path);
   if (metadata === undefined) return fail({ failure: 'missing', detail: 'no such file' });
   if (isReadOnly(system, path)) return fail({ failure: 'forbidden', detail: 'it is read-only' });
@@ -73,20 +46,12 @@ export async function prepareReplacement(
   const canRename =
     metadata.links === 1 && machine.setOwnership(scratch, { ...metadata, mode }) === undefined;
   if (canRename && !isRestricted) await copyAttributes(system, path, scratch);
-  const commit = (): WriteFailure | undefined => {
-    const commitFailure = canRename
+  const commit = (): WriteFailure | undefined =>
+    canRename
       ? staged.value.commit()
       : replaceByOverwrite(system, { path, text, scratch, isRestricted }, mode);
-    // The copies of files with longer names cannot be told apart.
-    if (commitFailure === undefined && basename(path).length < maxNameLength)
-      removeLeftovers(system, dirname(path), (name) => name === `.${basename(path)}`);
-    return commitFailure;
-  };
   return ok({ discard: staged.value.discard, commit });
 }
-
-/** How much of a file's name is repeated in the name of its copy, which has to fit in 255 bytes. */
-const maxNameLength = 64;
 
 /** Whether a file has no write permission bits, even though a superuser could still write to it. */
 export function isReadOnly(system: System, path: string): boolean {
@@ -117,7 +82,6 @@ function replaceByOverwrite(
       ...failure,
       detail: `${failure.detail}; the file is incomplete, but the full content is in \`${scratch}\``,
     };
-  machine.remove(scratch);
   return failure;
 }
 

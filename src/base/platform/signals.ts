@@ -9,6 +9,19 @@ export interface SignalHold {
   release(): Promise<void>;
 }
 
+/** Runs `work` to its end, even if a signal arrives. */
+export async function withSignalsHeld<T>(
+  machine: { holdSignals?(): SignalHold },
+  work: (hasSignal: () => boolean) => T | Promise<T>,
+): Promise<T> {
+  const hold = machine.holdSignals?.();
+  try {
+    return await work(() => hold?.hasSignal() === true);
+  } finally {
+    await hold?.release();
+  }
+}
+
 export function holdSignals(): SignalHold {
   let waiting: NodeJS.Signals | undefined;
   const note = (signal: NodeJS.Signals): void => {

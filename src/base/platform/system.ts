@@ -134,8 +134,8 @@ export interface System {
   /** The path with all links resolved; the path itself if it does not exist. */
   realPath(path: string): string;
   /**
-   * Creates a file with these permissions; never changes an existing one. Returns undefined on
-   * success.
+   * Creates a temporary file with these permissions; never changes an existing one. Returns undefined on
+   * success. Users' files are written with `write-files.ts`.
    */
   createFile(path: string, text: string, mode: number): WriteFailure | undefined;
   /** Creates a folder and its parents, unless it exists. Returns undefined on success. */

@@ -1,7 +1,7 @@
 /**
- * Writes a file so that readers and crashes see either its old content or all of the new. A complete copy is created
- * exclusively, flushed to disk, and renamed over the file. A failure leaves no copy behind. A link at the path is replaced,
- * and the old file's owner is lost: `replace-file.ts` keeps them.
+ * Writes one of the program's own files (lock, history, cache) so that readers and crashes see either its old content or
+ * all of the new. A complete copy is created exclusively, flushed to disk, and renamed over the file. A failure leaves no
+ * copy behind. Commands write users' files with `write-files.ts`.
  */
 import { join } from 'node:path';
 import { fail, ok, type Result } from '../data/result.js';

@@ -53,11 +53,11 @@ interface InstallOptions {
 }
 
 /** Installs the collection, and reports if Ansible with these settings would not use it. */
-export function runInstall(
+export async function runInstall(
   system: System,
   config: AnsibleConfig,
   { directory, keepsNewer = false }: InstallOptions,
-): TextResult {
+): Promise<TextResult> {
   const ofPip = directory === undefined ? reportCopyOfPip(system, config) : undefined;
   if (ofPip !== undefined) return ofPip;
   const searched = listCollectionsPaths(system, config);
@@ -70,7 +70,7 @@ export function runInstall(
       stdout: `kept ${collectionName} ${newer} in ${show(path)}\n`,
       stderr: `inventory-script: warning: the collection is newer than this program, ${version}; update the program, or replace the collection with \`inventory-script collection install\`\n`,
     };
-  const installed = installCollection(system, collectionFolder(path));
+  const installed = await installCollection(system, collectionFolder(path));
   if (!installed.ok)
     return failureMessage(
       `\`${show(collectionFolder(path))}\` cannot be written: ${installed.error}`,

@@ -4,6 +4,7 @@ import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { checkKeptFolders } from '../../ansible/vars-files/kept-folders.js';
 import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isWithoutFiles } from '../../base/platform/file-copies.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
@@ -17,7 +18,7 @@ export function checkFolder(system: System, output: string, { path }: OpenInvent
   const help = 'name a new or empty folder';
   const obstacle = findObstacle(system, folder);
   if (obstacle !== undefined) return [notWritten(system, folder, obstacle, help)];
-  if (exists(system, folder) && system.listFolder(folder)?.length !== 0)
+  if (exists(system, folder) && !isWithoutFiles(system, folder))
     return [notWritten(system, folder, 'it has files already', help)];
   return varsKinds.some((name) => isWithin(join(dirname(path), name), folder))
     ? [notWritten(system, folder, readAsVariables, 'name another folder')]
@@ -70,7 +71,7 @@ function exists(system: System, path: string): boolean {
 }
 
 /** The folders that must be created, the innermost first. */
-export function listNewFolders(system: System, folder: string): readonly string[] {
+function listNewFolders(system: System, folder: string): readonly string[] {
   return listUpTo(folder, (path) => exists(system, path));
 }
 

@@ -6,10 +6,10 @@
 import { dirname, join, resolve } from 'node:path';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
-import { withSignalsHeld } from '../../base/platform/replace-file.js';
+import { undoKilledWrite } from '../../base/platform/file-copies.js';
+import { writeFiles } from '../../base/platform/write-files.js';
 import type { System } from '../../base/platform/system.js';
 import { readAnsibleConfig, startWithConfig } from '../../formats/ansible-config/read-config.js';
 import { everything } from '../../inventory/resolve/select.js';
@@ -17,11 +17,11 @@ import { ejectInventory, type Ejected } from '../../tools/eject/eject.js';
 import { checkProtection } from '../../tools/eject/protection.js';
 import type { EjectedFile } from '../../tools/eject/write/write-files.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { createDerived, originOf, type FileOrigin } from '../files/derived-file.js';
+import { originOf, permissionsFrom, type FileOrigin } from '../files/derived-file.js';
 import { withInventoryPath, withResolvedInventory } from '../inventory/with-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import { checkFile, checkFolder, listNewFolders, listUpTo, notWritten } from './check-output.js';
+import { checkFile, checkFolder, listUpTo, notWritten } from './check-output.js';
 import { describeResult, type Written } from './summary.js';
 
 export interface EjectOptions extends CommandRequest {
@@ -40,6 +40,8 @@ export async function runEject(machine: System, options: EjectOptions): Promise<
     const request = { ...options, file: path };
     return withResolvedInventory(system, request, everything, async (resolution) => {
       const { inventory, valid, diagnostics } = resolution;
+      if (!options.keepsFiles)
+        undoKilledWrite(system, resolve(system.cwd, options.output, 'hosts.yml'));
       const checkOutput = options.keepsFiles ? checkFile : checkFolder;
       const errors = valid
         ? checkOutput(system, options.output, inventory)
@@ -87,34 +89,27 @@ async function ejectAndWrite(
     sources: hasPlainSecret ? [...sources, ...outsideFiles] : sources,
   }));
   let errors = await checkProtection(system, transfers);
-  if (errors.length === 0)
-    errors = await withSignalsHeld(system, () => writeAll(system, folder, ejected, origin));
+  if (errors.length === 0) errors = await writeAll(system, folder, ejected, origin);
   return errors.length > 0
     ? { value: undefined, diagnostics: errors }
     : { value: { ...ejected, inventory, output }, diagnostics };
 }
 
 /** `hosts.yml` comes last, so it never exists without its variables. */
-function writeAll(
+async function writeAll(
   system: System,
   folder: string,
   { plan }: Ejected,
   origin: FileOrigin,
-): Diagnostic[] {
-  const topNewFolder = listNewFolders(system, folder).at(-1);
-  // Only a folder that was empty can have variables folders that are ours to remove.
-  const varsFolders = plan.kept === undefined ? varsKinds.map((name) => join(folder, name)) : [];
-  const created = topNewFolder === undefined ? varsFolders : [topNewFolder];
-  for (const file of plan.files) {
-    const path = join(folder, file.name);
-    const failure =
-      system.makeFolder(dirname(path)) ??
-      createDerived(system, { path, text: file.text, mode: 0o644 }, originOfFile(file, origin));
-    if (failure === undefined) continue;
-    for (const newFolder of created) system.removeFolder(newFolder);
-    return [notWritten(system, path, failure.detail)];
-  }
-  return [];
+): Promise<Diagnostic[]> {
+  const files = plan.files.map((file) => ({
+    path: join(folder, file.name),
+    text: file.text,
+    makesFolders: true,
+    ...permissionsFrom(system, 0o644, originOfFile(file, origin)),
+  }));
+  const failed = await writeFiles(system, files);
+  return failed === undefined ? [] : [notWritten(system, failed.file.path, failed.detail)];
 }
 
 /** A copy may be read by those who can read the original, and enter the folders on the way to it. */

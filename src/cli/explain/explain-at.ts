@@ -154,7 +154,7 @@ function line({ host, keys, leaf, lostTo }: Use): string {
   const name = host.host.name;
   if (keys.length === 0) return `${name}  ${host.tags.map((tag) => tag.name).join(', ')}`.trimEnd();
   if (leaf === undefined) return `${name}  ${pathText(keys)}`;
-  if (lostTo === undefined) return `${name}  ${pathText(keys)} = ${valueText(leaf)}`;
+  if (lostTo === undefined) return `${name}  ${pathText(keys)} = ${valueText(leaf, true)}`;
   const winner = lostTo.length === 0 ? '' : `  ${originText(lostTo)}`;
   const status = leaf.losers.some(({ reason }) => reason === 'conflict') ? 'CONFLICT' : 'lost';
   return `${name}  ${pathText(keys)}  ${leaf.outcome === 'nothing' ? 'is not set' : status}${winner}`;

@@ -1,10 +1,10 @@
 /**
- * Creates a file derived from other files, so that it is readable only by users who can read all of
+ * Chooses the permissions of a file derived from other files, so that it is readable only by users who can read all of
  * its sources. As with any new file, access is also limited by the folder and the user's umask.
  */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { System, WriteFailure } from '../../base/platform/system.js';
+import type { System } from '../../base/platform/system.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 
@@ -17,7 +17,7 @@ export interface FileOrigin {
   readonly isDecrypted?: boolean;
 }
 
-interface Permissions {
+export interface Permissions {
   readonly mode: number;
   /** The only group that may read it; undefined if any group may. */
   readonly group: number | undefined;
@@ -63,23 +63,6 @@ export function withQuotedFiles(
 const groupBits = 0o070;
 const othersBits = 0o007;
 
-/** Creates a new file with at most these permissions; never changes an existing file. */
-export function createDerived(
-  system: System,
-  { path, text, mode }: { readonly path: string; readonly text: string; readonly mode: number },
-  origin: FileOrigin,
-): WriteFailure | undefined {
-  const permissions = permissionsFrom(system, mode, origin);
-  const { group } = permissions;
-  if (group === undefined) return system.createFile(path, text, permissions.mode);
-  const machine = system.machine();
-  const failure = system.createFile(path, '', permissions.mode);
-  if (failure !== undefined) return failure;
-  const writeFailure = restrictToGroup(system, path, group) ?? machine.overwrite(path, text);
-  if (writeFailure !== undefined) machine.remove(path);
-  return writeFailure;
-}
-
 /** The permission bits that an existing file may keep if its content is replaced by derived text. */
 export function allowedModeFor(system: System, path: string, origin: FileOrigin): number {
   const { mode, group } = permissionsFrom(system, 0o7777, origin);
@@ -87,17 +70,8 @@ export function allowedModeFor(system: System, path: string, origin: FileOrigin)
   return hasOtherGroup ? mode & ~groupBits : mode;
 }
 
-/** Assigns the file to `group`. If that fails, removes the file's group permissions. */
-function restrictToGroup(system: System, path: string, group: number): WriteFailure | undefined {
-  const machine = system.machine();
-  const metadata = machine.metadataOf(path);
-  if (metadata === undefined || metadata.group === group) return undefined;
-  return machine.setOwnership(path, { ...metadata, group }) === undefined
-    ? undefined
-    : machine.setMode(path, metadata.mode & ~groupBits);
-}
-
-function permissionsFrom(system: System, mode: number, origin: FileOrigin): Permissions {
+/** The permissions of a new file, which are at most `mode`. */
+export function permissionsFrom(system: System, mode: number, origin: FileOrigin): Permissions {
   const { files, folders = [], isDecrypted = false } = origin;
   const access = [
     ...files.map(accessTo(system, 0o4)),

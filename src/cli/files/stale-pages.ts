@@ -39,7 +39,7 @@ export function removePages(system: System, pages: readonly string[]): readonly 
       return [notWritten(system, page, failure.detail, 'the page is out of date; remove it')];
     for (const folder of pathAndParents(dirname(path))) {
       if (system.listFolder(folder)?.length !== 0) break;
-      system.removeFolder(folder);
+      system.machine().removeEmptyFolder(folder);
     }
     return [];
   });

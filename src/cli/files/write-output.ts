@@ -10,9 +10,10 @@ import { displayName } from '../../base/source/display-name.js';
 import { nowhere } from '../../base/source/source.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import { isReadOnly, replaceFile } from '../../base/platform/replace-file.js';
+import { isReadOnly } from '../../base/platform/replace-file.js';
+import { writeFiles } from '../../base/platform/write-files.js';
 import { shellWord } from '../../base/text/shell-word.js';
-import { createDerived, type FileOrigin, allowedModeFor } from './derived-file.js';
+import { permissionsFrom, type FileOrigin, allowedModeFor } from './derived-file.js';
 
 export interface OutputRequest {
   readonly output: string | undefined;
@@ -53,14 +54,10 @@ export async function writeText(
   const path = resolve(system.cwd, output);
   if (system.kindOf(path) === 'folder')
     return notWritten(system, output, 'it is a folder', 'choose a file in it');
-  const failure =
-    force && system.kindOf(path) === 'file'
-      ? await replaceFile(system, {
-          path: system.realPath(path),
-          text,
-          allowedMode: allowedModeFor(system, path, origin),
-        })
-      : createDerived(system, { path, text, mode: 0o644 }, origin);
+  const replaces = force && system.kindOf(path) === 'file';
+  const permissions = permissionsFrom(system, 0o644, origin);
+  const allowedMode = allowedModeFor(system, path, origin);
+  const failure = await writeFiles(system, [{ path, text, replaces, allowedMode, ...permissions }]);
   return failure && notWritten(system, output, failure.detail, helpFor(system, path, failure));
 }
 

@@ -13,11 +13,12 @@ import {
   type ImportResult,
 } from '../../tools/import/import.js';
 import { chooseFolders, type SplitFolders } from '../../tools/import/write/split.js';
-import { withSignalsHeld } from '../../base/platform/replace-file.js';
+import { isWithoutFiles, undoKilledWrite } from '../../base/platform/file-copies.js';
+import { writeFiles, type FileWrite } from '../../base/platform/write-files.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { nowhere } from '../../base/source/source.js';
-import { createDerived } from '../files/derived-file.js';
+import { permissionsFrom } from '../files/derived-file.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import { markdownReport } from './markdown-report.js';
@@ -29,6 +30,7 @@ import { shellWord } from '../../base/text/shell-word.js';
 /** The exit code is 0 if the inventory matches the sources and all files are written, otherwise 1. */
 export async function runImport(system: System, options: ImportOptions): Promise<CommandResult> {
   const target = resolve(system.cwd, options.output ?? '');
+  if (options.output !== undefined && !options.check) undoKilledWrite(system, target);
   const folders = options.split ? findFreeFolders(system, target) : undefined;
   const obstacles = findObstacles(system, options, target, folders);
   if (obstacles.length > 0) return print(system, options, failedImport(obstacles));
@@ -37,23 +39,24 @@ export async function runImport(system: System, options: ImportOptions): Promise
     folders,
     check: options.check ? target : undefined,
   });
-  const faults =
-    options.output === undefined
-      ? []
-      : await withSignalsHeld(system, () => writeFiles(system, target, result));
+  const faults = options.output === undefined ? [] : await writeInventory(system, target, result);
   if (faults.length > 0)
     result = { ...result, inventory: undefined, diagnostics: [...result.diagnostics, ...faults] };
   return print(system, options, {
     ...result,
-    diagnostics: [...result.diagnostics, ...writeReport(system, options, result)],
+    diagnostics: [...result.diagnostics, ...(await writeReport(system, options, result))],
   });
 }
 
 function findFreeFolders(system: System, target: string): SplitFolders {
   return chooseFolders((name) => {
     const path = join(dirname(target), name);
-    return path === target || system.kindOf(path) !== undefined;
+    return path === target || isTaken(system, path);
   });
+}
+
+function isTaken(system: System, folder: string): boolean {
+  return system.kindOf(folder) !== undefined && !isWithoutFiles(system, folder);
 }
 
 function findObstacles(
@@ -68,46 +71,52 @@ function findObstacles(
   return [
     ...(output === undefined || check ? [] : ifExisting(target, rename)),
     ...(report === undefined ? [] : ifExisting(resolve(system.cwd, report), rename)),
-    ...(folders ? [folders.tags, folders.hosts] : []).flatMap((name) =>
-      ifExisting(
-        join(dirname(target), name),
-        'write to a new folder, for example with `-o fleet/inventory.yaml`',
+    ...(folders ? [folders.tags, folders.hosts] : [])
+      .filter((name) => isTaken(system, join(dirname(target), name)))
+      .flatMap((name) =>
+        ifExisting(
+          join(dirname(target), name),
+          'write to a new folder, for example with `-o fleet/inventory.yaml`',
+        ),
       ),
-    ),
   ];
 }
 
 /** Writes the main file last, so that it never exists without the files that it includes. */
-function writeFiles(
+async function writeInventory(
   system: System,
   target: string,
   { inventory, origin }: ImportResult,
-): Diagnostic[] {
+): Promise<Diagnostic[]> {
   if (inventory === undefined) return [];
+  const permissions = permissionsFrom(system, 0o644, origin);
   const included = [...inventory.included].map(([name, text]) => ({
     path: join(dirname(target), name),
     text,
-    mode: 0o644,
+    ...permissions,
   }));
-  const newFolders = [...new Set(included.map(({ path }) => dirname(path)))].filter(
-    (path) => system.kindOf(path) === undefined,
-  );
-  for (const file of [...included, { path: target, text: inventory.text, mode: 0o755 }]) {
-    const failure = system.makeFolder(dirname(file.path)) ?? createDerived(system, file, origin);
-    if (failure === undefined) continue;
-    for (const folder of newFolders) system.removeFolder(folder);
-    return [notWritten(system, file.path, failure.detail)];
-  }
-  return [];
+  const main = { path: target, text: inventory.text, ...permissionsFrom(system, 0o755, origin) };
+  return await create(system, [...included, main]);
 }
 
 /** Writes no report if the import wrote nothing, so that the same command can be run again. */
-function writeReport(system: System, options: ImportOptions, result: ImportResult): Diagnostic[] {
+async function writeReport(
+  system: System,
+  options: ImportOptions,
+  result: ImportResult,
+): Promise<Diagnostic[]> {
   if (options.report === undefined || (result.inventory === undefined && !options.check)) return [];
   const path = resolve(system.cwd, options.report);
-  const file = { path, text: markdownReport(options, result), mode: 0o644 };
-  const failure = system.makeFolder(dirname(path)) ?? createDerived(system, file, result.origin);
-  return failure === undefined ? [] : [notWritten(system, path, failure.detail)];
+  const text = markdownReport(options, result);
+  return await create(system, [{ path, text, ...permissionsFrom(system, 0o644, result.origin) }]);
+}
+
+async function create(system: System, files: readonly FileWrite[]): Promise<Diagnostic[]> {
+  const failed = await writeFiles(
+    system,
+    files.map((file) => ({ ...file, makesFolders: true })),
+  );
+  return failed === undefined ? [] : [notWritten(system, failed.file.path, failed.detail)];
 }
 
 function notWritten(system: System, path: string, detail: string, help?: string): Diagnostic {

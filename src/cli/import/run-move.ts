@@ -39,8 +39,7 @@ export async function runMove(
 function removeFile(system: System, { path, folder }: FolderFile): boolean {
   if (system.machine().remove(path) !== undefined) return false;
   for (const parent of pathAndParents(dirname(path)))
-    if (isWithin(folder.path, parent) && system.listFolder(parent)?.length === 0)
-      system.removeFolder(parent);
+    if (isWithin(folder.path, parent)) system.machine().removeEmptyFolder(parent);
   return true;
 }
 

@@ -5,7 +5,7 @@
 import { dirname, join } from 'node:path';
 import { byteOrderMark, decodeText } from '../../base/source/decode.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import { replaceFile } from '../../base/platform/replace-file.js';
+import { writeFiles } from '../../base/platform/write-files.js';
 import { addToYamlList } from '../../formats/yaml/format/yaml-list.js';
 import type { System } from '../../base/platform/system.js';
 
@@ -43,9 +43,10 @@ export async function excludeFromLint(
   );
   if (change === 'present') return undefined;
   if (change === 'invalid') return { settings, added, failure: '`exclude_paths` is not a list' };
-  const path = system.realPath(settings);
   const text = (decoded.value.hasMark ? byteOrderMark : '') + change.text;
-  const failure = await replaceFile(system, { path, text });
+  const failure = await writeFiles(system, [
+    { path: settings, text, replaces: true, before: read.bytes },
+  ]);
   return { settings, added, failure: failure?.detail };
 }
 

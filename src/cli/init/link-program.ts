@@ -4,7 +4,7 @@
  * nowhere. A link with a path of this machine is added to `.gitignore`.
  */
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { replaceFile } from '../../base/platform/replace-file.js';
+import { writeFiles } from '../../base/platform/write-files.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -53,10 +53,8 @@ async function ignoreLink(system: System, path: string): Promise<Report> {
   const old = decoded.value.text;
   if (old.split(/\r?\n/).includes(ignoreLine)) return { exitCode: 0, stdout: '', stderr: '' };
   const text = `${old}${/[^\n]$/.test(old) ? '\n' : ''}# This link has a path of one machine. \`inventory-script init --link\` creates it.\n${ignoreLine}\n`;
-  const failure =
-    'bytes' in read
-      ? await replaceFile(system, { path: system.realPath(path), text })
-      : system.createFile(path, text, 0o644);
+  const edit = 'bytes' in read && { replaces: true, before: read.bytes };
+  const failure = await writeFiles(system, [{ path, text, ...edit }]);
   if (failure !== undefined) return refuse(failure.detail);
   return { exitCode: 0, stdout: `added ${ignoreLine} to ${name}\n`, stderr: '' };
 }

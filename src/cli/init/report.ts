@@ -1,5 +1,6 @@
 /** What the steps of `init` have done. Their commands to try are printed last, below one heading. */
 import type { System } from '../../base/platform/system.js';
+import { writeFiles } from '../../base/platform/write-files.js';
 import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { TextResult } from '../terminal/output.js';
@@ -12,9 +13,14 @@ export interface Report extends TextResult {
 export const nothingDone: Report = { exitCode: 0, stdout: '', stderr: '' };
 
 /** Creates a file that does not exist yet, and reports it. */
-export function createStarter(system: System, path: string, text: string, mode: number): Report {
+export async function createStarter(
+  system: System,
+  path: string,
+  text: string,
+  mode: number,
+): Promise<Report> {
   const name = escapeControls(displayName(system, path));
-  const failure = system.createFile(path, text, mode);
+  const failure = await writeFiles(system, [{ path, text, mode }]);
   return failure === undefined
     ? { ...nothingDone, stdout: `wrote ${name}\n` }
     : failureMessage(`\`${name}\` cannot be written: ${failure.detail}`);

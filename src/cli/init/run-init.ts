@@ -52,7 +52,7 @@ export async function runInit(
 async function initWithoutEdits(system: System, folder: string): Promise<readonly Report[]> {
   const inventory = findInventoryIn(system, folder);
   const wantsPlugin = inventory === undefined || isForPlugin(system, inventory);
-  return await writeStarters(system, folder, writeConfig(system, folder, wantsPlugin));
+  return await writeStarters(system, folder, await writeConfig(system, folder, wantsPlugin));
 }
 
 /** A project that has an inventory gets no sample. */

@@ -10,7 +10,7 @@ import {
 } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { replaceFile } from '../../base/platform/replace-file.js';
+import { writeFiles } from '../../base/platform/write-files.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import { enablesPlugin } from '../../ansible/environments/plugin-use.js';
@@ -36,16 +36,16 @@ export async function setUpPlugin(
   base: string,
 ): Promise<TextResult> {
   const hidden = findHiddenConfig(system, folder);
-  if (hidden !== undefined) return installWithoutSettings(system, folder, hidden);
+  if (hidden !== undefined) return await installWithoutSettings(system, folder, hidden);
   const path = chooseConfig(system, folder);
   const name = escapeControls(displayName(system, path));
   const isNew = system.kindOf(path) === undefined;
   const warnings = isNew ? warnOfNewConfig(system, folder) : '';
   const written = isNew
-    ? createConfig(system, path, name, base)
+    ? await createConfig(system, path, name, base)
     : await extendConfig(system, path, name);
   const config = readAnsibleConfig(overlay(system, { cwd: folder }));
-  const installed = runInstall(system, config, { keepsNewer: true });
+  const installed = await runInstall(system, config, { keepsNewer: true });
   const problem = written.ok
     ? (explainIgnored(system, folder, path) ?? explainOverride(config))
     : `\`${name}\` cannot be written: ${written.error}; its section \`[inventory]\` needs the line \`${enablingLine}\``;
@@ -57,9 +57,13 @@ export async function setUpPlugin(
 }
 
 /** Fails unless the settings that stay in effect already enable the plugin. */
-function installWithoutSettings(system: System, folder: string, hidden: HiddenConfig): TextResult {
+async function installWithoutSettings(
+  system: System,
+  folder: string,
+  hidden: HiddenConfig,
+): Promise<TextResult> {
   const config = readAnsibleConfig(overlay(system, { cwd: folder }));
-  const installed = runInstall(system, config, { keepsNewer: true });
+  const installed = await runInstall(system, config, { keepsNewer: true });
   const isEnabled = enablesPlugin(config);
   const listed = config.get(settings.INVENTORY_ENABLED)?.value;
   const line = listed
@@ -79,8 +83,13 @@ function explainOverride(config: AnsibleConfig): string | undefined {
     : `${escapeControls(origin)} overrides \`enable_plugins\`; remove it, or put \`${pluginName}\` first in its list`;
 }
 
-function createConfig(system: System, path: string, name: string, base: string): Result<string> {
-  const failure = system.createFile(path, base + pluginSettings, 0o644);
+async function createConfig(
+  system: System,
+  path: string,
+  name: string,
+  base: string,
+): Promise<Result<string>> {
+  const failure = await writeFiles(system, [{ path, text: base + pluginSettings }]);
   return failure === undefined ? ok(`wrote ${name}\n`) : fail(failure.detail);
 }
 
@@ -105,6 +114,6 @@ async function extendConfig(system: System, path: string, name: string): Promise
     report += `enabled ${pluginName} in ${name}\n`;
   }
   if (report === '') return ok(`${name} already enables the plugin\n`);
-  const failure = await replaceFile(system, { path: system.realPath(path), text });
+  const failure = await writeFiles(system, [{ path, text, replaces: true, before: read.bytes }]);
   return failure === undefined ? ok(report) : fail(failure.detail);
 }

@@ -25,7 +25,11 @@ const scriptServes =
   'inventory-script: warning: the inventory plugin is not set up, so Ansible runs the inventory as a script; to try again, run `inventory-script init --plugin`\n';
 
 /** Call it before the inventory is written. */
-export function writeConfig(system: System, folder: string, wantsPlugin: boolean): Report {
+export async function writeConfig(
+  system: System,
+  folder: string,
+  wantsPlugin: boolean,
+): Promise<Report> {
   const hidden = findHiddenConfig(system, folder);
   if (hidden !== undefined) return { ...nothingDone, stderr: adviseOnHidden(system, hidden) };
   const path = join(folder, configName);
@@ -33,9 +37,11 @@ export function writeConfig(system: System, folder: string, wantsPlugin: boolean
   const warnings = warnOfNewConfig(system, folder);
   const base = chooseSettings(system, folder);
   const config = readAnsibleConfig(overlay(system, { cwd: folder }));
-  const installed = wantsPlugin ? runInstall(system, config, { keepsNewer: true }) : undefined;
+  const installed = wantsPlugin
+    ? await runInstall(system, config, { keepsNewer: true })
+    : undefined;
   const text = installed?.exitCode === 0 ? base + pluginSettings : base;
-  const written = createStarter(system, path, text, 0o644);
+  const written = await createStarter(system, path, text, 0o644);
   if (installed === undefined) return { ...written, stderr: warnings + written.stderr };
   const fallback = installed.exitCode === 0 ? '' : scriptServes;
   return {

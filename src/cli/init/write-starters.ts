@@ -32,11 +32,13 @@ export async function writeStarters(
   const path = existing ?? join(folder, inventoryNames[0]);
   const inventory =
     existing === undefined
-      ? createStarter(system, path, starterInventory, 0o755)
+      ? await createStarter(system, path, starterInventory, 0o755)
       : failureMessage(`\`${show(system, path)}\` already exists; it was not changed`);
   const ignorePath = join(folder, '.gitignore');
   const hasIgnore = system.kindOf(ignorePath) !== undefined;
-  const ignore = hasIgnore ? nothingDone : createStarter(system, ignorePath, starterIgnore, 0o644);
+  const ignore = hasIgnore
+    ? nothingDone
+    : await createStarter(system, ignorePath, starterIgnore, 0o644);
   const reports = [inventory, config, ignore, await hideFromAnsibleLint(system, path)];
   if (inventory.exitCode !== 0) return reports;
   const advice: Report = {

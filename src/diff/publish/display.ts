@@ -99,9 +99,7 @@ export function wordsOf(node: Node): string {
   if (node.kind === 'unknown' || node.kind === 'unset') return nodeToJson(node, words, '');
   if (secrecyOf(node) === 'vault-text') return `!vault ${redacted}`;
   if (isRedacted(node)) return redacted;
-  return node.kind === 'unsafe'
-    ? `!unsafe ${JSON.stringify(node.value)}`
-    : nodeToJson(node, words, '');
+  return nodeToJson(node, words, '');
 }
 
 /** Formats a field of a component. */

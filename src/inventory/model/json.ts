@@ -19,7 +19,7 @@ export interface JsonStyle {
    * for.
    */
   readonly redact: boolean;
-  /** True to describe unknown and encrypted values in unquoted prose. The result is then not valid JSON. */
+  /** True to describe unknown and encrypted values in unquoted prose, and unsafe ones with their tag. The result is then not valid JSON. */
   readonly inWords?: boolean;
   /** True to write a key that is no string, such as `10`, without quotes. The result is then not valid JSON. */
   readonly showsKeyTypes?: boolean;
@@ -50,7 +50,9 @@ export function nodeToJson(node: Node, style: JsonStyle, indent: string): string
     case 'vault':
       return wrapped('__ansible_vault', node.value, style, indent);
     case 'unsafe':
-      return wrapped('__ansible_unsafe', node.value, style, indent);
+      return style.inWords === true
+        ? `!unsafe ${quoted(node.value, style)}`
+        : wrapped('__ansible_unsafe', node.value, style, indent);
     case 'list':
       return jsonList(
         node.items.map((item) => memberToJson(item, style, indent + style.unit)),

@@ -1,13 +1,14 @@
 /**
  * A state in a local file. The new text is written completely to a temporary file, which then replaces the old one, so
  * that readers and crashes see either the old or the new text. The owner and links of the file are kept
- * (`base/platform/replace-file.ts`). Only the holder of the lock writes. A symbolic link is followed, not replaced.
+ * (`base/platform/write-files.ts`). Only the holder of the lock writes. A symbolic link is followed, not replaced.
  */
 import { basename, dirname, join, resolve } from 'node:path';
 import { fail, ok } from '../../base/data/result.js';
-import { isReadOnly, replaceFile } from '../../base/platform/replace-file.js';
+import { isReadOnly } from '../../base/platform/replace-file.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
-import { removeLeftovers, writeWhole } from '../../base/platform/write-whole.js';
+import { writeFiles } from '../../base/platform/write-files.js';
+import { removeLeftovers } from '../../base/platform/write-whole.js';
 import { decodeState, maxStateBytes } from './decode-state.js';
 import { fileHistory } from './file-history.js';
 import { fileLock, tidyLock } from './file-lock.js';
@@ -84,12 +85,8 @@ async function write(
   removeLeftovers(system, folder, (name) => name === basename(path));
   tidyLock(system, `${path}.lock`);
   const scratch = `${path}.${machine.randomId()}.new`;
-  const failure =
-    machine.metadataOf(path) === undefined
-      ? writeWhole(machine, { path, content: text, scratch, mode: isPrivate ? 0o600 : 0o644 })
-      : await replaceFile(system, { path, text, scratch, isPrivate });
+  const failure = await writeFiles(system, [{ path, text, scratch, isPrivate, replaces: true }]);
   if (failure !== undefined) return fail(cannotWrite(system, path, failure));
-  machine.syncFolder(folder);
   return ok('done');
 }
 

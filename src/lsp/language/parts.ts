@@ -130,6 +130,6 @@ export function partValueText(part: ValuePart, name: string): string {
   const json =
     value.kind === 'unset'
       ? '!unset'
-      : nodeToJson(value, { unit: '', redact: true, markTemplates: false }, '');
+      : nodeToJson(value, { unit: '', redact: true, inWords: true, markTemplates: false }, '');
   return `value: \`${shorten(json, maxValueLength).replaceAll('`', '\\u0060')}\``;
 }

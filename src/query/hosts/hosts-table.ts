@@ -3,6 +3,7 @@
  * are omitted.
  */
 import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
+import { withoutUnsafe } from '../../inventory/state/nodes.js';
 import { isRedacted, isSensitive, redacted } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { alignColumns } from '../../base/text/columns.js';
@@ -80,5 +81,6 @@ function variableText({ resolved }: HostFacts, keys: readonly string[]): string 
   const cell = node ?? opaqueParent;
   if (cell === undefined) return '';
   if (isRedacted(cell)) return redacted;
-  return cell.kind === 'string' ? cell.value : nodeToJson(cell, style, '');
+  const plain = withoutUnsafe(cell);
+  return plain.kind === 'string' ? plain.value : nodeToJson(plain, style, '');
 }

@@ -20,6 +20,7 @@ import { openKeyring } from '../../formats/vault/keyring.js';
 import { exposesSecrets } from '../../inventory/state/protection.js';
 import { readState } from '../../inventory/state/read-state.js';
 import type { State } from '../../inventory/state/state.js';
+import { writeFiles } from '../../base/platform/write-files.js';
 import { displayName } from '../../base/source/display-name.js';
 import { escapeJson } from '../../base/text/terminal.js';
 import { describeChange, toolName } from './apply-inventory.js';
@@ -59,7 +60,7 @@ export async function pullState(
   const text = escapeJson(envelopeText(read.state));
   const pulled = ok({ text, serial: read.state.serial, location: read.location });
   if (target.kind !== 'file') return pulled;
-  const failure = system.createFile(target.path, text, 0o600);
+  const failure = await writeFiles(system, [{ path: target.path, text, isPrivate: true }]);
   if (failure === undefined) return pulled;
   return fail(
     reportFault(declaration, {

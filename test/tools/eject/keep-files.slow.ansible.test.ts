@@ -311,10 +311,13 @@ hosts: [{name: a, tags: [web], vars: {port: 1}}, {name: b, tags: [eu]}]`;
       const cwd = projectWith(files);
       const real = server.systemIn(cwd);
       const system = overlay(real, {
-        createFile: (path, text, mode) =>
-          path === join(cwd, 'fleet/hosts.yml')
-            ? { failure: 'io-error', detail: 'the disk is full' }
-            : real.createFile(path, text, mode),
+        machine: () => ({
+          ...real.machine(),
+          addName: (from, to) =>
+            to === join(cwd, 'fleet/hosts.yml')
+              ? { failure: 'io-error', detail: 'the disk is full' }
+              : real.machine().addName(from, to),
+        }),
       });
       expect((await ejectTo(system, 'fleet/hosts.yml')).stderr).to.include('the disk is full');
       expect(readTree(cwd)).to.deep.equal(files);

@@ -314,10 +314,13 @@ hosts: [{name: a, tags: [web]}, {name: b, tags: [web], vars: {url: none}}]`,
       mkdirSync(join(cwd, 'plain'));
       const real = server.systemIn(cwd);
       const system = overlay(real, {
-        createFile: (path, text, mode) =>
-          path === join(cwd, 'plain/hosts.yml')
-            ? { failure: 'io-error', detail: 'the disk is full' }
-            : real.createFile(path, text, mode),
+        machine: () => ({
+          ...real.machine(),
+          addName: (from, to) =>
+            to === join(cwd, 'plain/hosts.yml')
+              ? { failure: 'io-error', detail: 'the disk is full' }
+              : real.machine().addName(from, to),
+        }),
       });
       const { exitCode, stderr } = await ejectIn(system, 'fleet');
       expect([exitCode, readdirSync(join(cwd, 'plain'))]).to.deep.equal([1, []]);

@@ -271,10 +271,13 @@ describe('the import command', () => {
       const before = listAll();
       const real = server.systemIn(folder);
       const system = overlay(real, {
-        createFile: (path, ...rest) =>
-          path === join(folder, failing)
-            ? { failure: 'io-error', detail: 'the disk is full' }
-            : real.createFile(path, ...rest),
+        machine: () => ({
+          ...real.machine(),
+          addName: (from, to) =>
+            to === join(folder, failing)
+              ? { failure: 'io-error', detail: 'the disk is full' }
+              : real.machine().addName(from, to),
+        }),
       });
       const { exitCode, stderr } = await importIn(
         system,
