@@ -30,15 +30,16 @@ export async function writeStarters(
 ): Promise<readonly Report[]> {
   const existing = findInventoryIn(system, folder);
   const path = existing ?? join(folder, inventoryNames[0]);
-  const inventory =
-    existing === undefined
-      ? await createStarter(system, path, starterInventory, 0o755)
-      : failureMessage(`\`${show(system, path)}\` already exists; it was not changed`);
   const ignorePath = join(folder, '.gitignore');
   const hasIgnore = system.kindOf(ignorePath) !== undefined;
   const ignore = hasIgnore
     ? nothingDone
     : await createStarter(system, ignorePath, starterIgnore, 0o644);
+  // The inventory comes last, because `init` fails once it exists.
+  const inventory =
+    existing === undefined
+      ? await createStarter(system, path, starterInventory, 0o755)
+      : failureMessage(`\`${show(system, path)}\` already exists; it was not changed`);
   const reports = [inventory, config, ignore, await hideFromAnsibleLint(system, path)];
   if (inventory.exitCode !== 0) return reports;
   const advice: Report = {
