@@ -9,42 +9,46 @@ import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import type { Spanned } from '../../base/source/source.js';
 import { spanWithin } from '../../base/source/span-within.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { partsOf, type Expression } from '../../formats/jinja/expressions.js';
-import type { Answer } from './answer.js';
+import type { Expression } from '../../formats/jinja/expressions.js';
+import type { Answer, RawRecord } from './answer.js';
 import { describeValue } from './describe-mismatch.js';
 import { parseBoolean } from './field-values.js';
 import { followKeys, parseKeyPath } from './key-path.js';
-import { memo } from '../../base/data/memo.js';
+import {
+  listComparisons,
+  listNullTests,
+  unwrap,
+  type Comparison,
+  type Constant,
+  type Match,
+} from './list-comparisons.js';
+import type { RecordReader } from './record-expressions.js';
+import { dependsOnSpelling, foldText } from './respell.js';
+import { describeUnreadNumber } from './thousands.js';
 
 type JinjaNode = Expression['node'];
-type Constant = boolean | bigint | number | string;
-
-/** `subject` is compared with `constant`, searched for it, or tested for truth. */
-type Comparison =
-  | {
-      readonly how: 'equals' | 'contains';
-      readonly subject: JinjaNode;
-      readonly constant: Constant;
-    }
-  | { readonly how: 'truth'; readonly subject: JinjaNode };
 
 interface Finding {
   readonly message: string;
   readonly help: string;
 }
 
+/** An expression, and the records that it is checked against. */
+interface Scope {
+  readonly answer: Answer;
+  readonly comparisons: readonly Comparison[];
+  readonly nameOf: (node: JinjaNode) => string;
+  readonly read: RecordReader['read'];
+}
+
 export function checkComparisons(
   text: Spanned<string>,
   root: JinjaNode,
-  { records, columns }: Answer,
+  answer: Answer,
+  read: RecordReader['read'],
 ): Diagnostic[] {
   const comparisons = listComparisons(root);
   const nameOf = ({ start, end }: JinjaNode): string => text.value.slice(start, end);
-  // In `a == true or a == 'TRUE'`, the author has thought of the other spelling.
-  const spellings = new Map<string, Set<string>>();
-  for (const each of comparisons)
-    if (each.how !== 'truth' && typeof each.constant === 'string' && each.constant !== '')
-      memo(spellings, nameOf(each.subject), () => new Set<string>()).add(each.constant);
   const testedForNull = new Set([
     ...listNullTests(root).map(nameOf),
     ...comparisons.flatMap(({ how, subject }) => (how === 'truth' ? nameOf(subject) : [])),
@@ -58,20 +62,9 @@ export function checkComparisons(
     // In `ip is not none and ip != ''`, the second part is needless, but the result is right.
     if (comparison.how === 'equals' && comparison.constant === '' && testedForNull.has(name))
       return [];
-    const [key, ...steps] = parseKeyPath(name) ?? [];
-    const values = (key === undefined || reported.has(subject) ? [] : records)
-      .flatMap((record) => followKeys(record.get(key ?? ''), steps) ?? [])
-      .filter((value) => value.kind !== 'null' && !holdsSensitive(value));
-    const spelled = spellings.get(name);
-    const isCell = columns !== undefined && key !== undefined && steps.length === 0;
-    const finding =
-      comparison.how === 'truth'
-        ? checkTruth(name, values)
-        : (checkCaseFilter(name, subject, comparison.constant) ??
-          (comparison.how === 'equals'
-            ? checkEqual(name, comparison.constant, values, { isCell, spelled })
-            : checkContained(name, comparison.constant, values)));
-    if (finding === undefined || reported.has(subject)) return [];
+    if (reported.has(subject)) return [];
+    const finding = checkComparison({ answer, comparisons, nameOf, read }, comparison);
+    if (finding === undefined) return [];
     reported.add(subject);
     const { message, help } = finding;
     return asLikelyMistake(
@@ -80,52 +73,58 @@ export function checkComparisons(
   });
 }
 
-/** What is tested with `is none`, or compared with `none` or a list that has it. */
-function listNullTests(node: JinjaNode): JinjaNode[] {
-  const isNull = (part: JinjaNode): boolean =>
-    part.type === 'list' || part.type === 'tuple'
-      ? part.items.some(isNull)
-      : part.type === 'constant' && part.value === null;
-  const parts = partsOf(node);
-  const isTest =
-    node.type === 'test' ? node.name === 'none' : node.type === 'compare' && parts.some(isNull);
-  return [...(isTest ? parts : []), ...parts.flatMap(listNullTests)];
+function checkComparison(scope: Scope, comparison: Comparison): Finding | undefined {
+  const { answer, comparisons, nameOf, read } = scope;
+  const { subject } = comparison;
+  const { path, isTrimmed } = unwrap(subject);
+  const name = nameOf(path);
+  const [key, ...steps] = parseKeyPath(name) ?? [];
+  const valuesOf = (record: RawRecord): Node[] => {
+    const value = key === undefined ? undefined : followKeys(record.get(key), steps);
+    if (value === undefined || value.kind === 'null' || holdsSensitive(value)) return [];
+    return [isTrimmed && isText(value) ? { ...value, value: value.value.trim() } : value];
+  };
+  const values = answer.records.flatMap(valuesOf);
+  const columns = key !== undefined && steps.length === 0 ? answer.columns : undefined;
+  if (comparison.how === 'truth') return checkTruth(name, values);
+  if (comparison.how === 'number') {
+    const cells = values.filter(isText).map(({ value }) => value);
+    return columns && describeUnreadNumber(name, cells, columns);
+  }
+  const { constant } = comparison;
+  // In `a == true or a == 'TRUE'`, the author has thought of the other spelling.
+  const texts = listTexts(comparisons);
+  const spelled = texts.filter((each) => nameOf(each.path) === name).map(({ text }) => text);
+  const impossible = checkCaseFilter(name, path, constant);
+  if (impossible !== undefined) return impossible;
+  if (comparison.how === 'contains') return checkContained(name, comparison, values, spelled);
+  const isMeant = (value: Node): boolean =>
+    'value' in value &&
+    foldText(String(value.value)) === foldText(String(constant)) &&
+    !(isText(value) && spelled.includes(value.value));
+  const isCell = columns !== undefined;
+  const mistyped =
+    path === subject ? checkType(name, constant, values, { isCell, isMeant }) : undefined;
+  if (mistyped !== undefined || typeof constant !== 'string') return mistyped;
+  const isNear = (value: Node): boolean => isText(value) && isMeant(value);
+  const spellings = texts.map(({ text }) => text);
+  const record = answer.records.find(
+    (each) =>
+      valuesOf(each).some(isNear) && dependsOnSpelling(read, each, [constant, ...spellings]),
+  );
+  const [near] = record === undefined ? [] : valuesOf(record);
+  return near && describeSpelling(name, constant, near);
 }
 
-function listComparisons(node: JinjaNode): Comparison[] {
-  return [...listOwnComparisons(node), ...partsOf(node).flatMap(listComparisons)];
-}
-
-function listOwnComparisons(node: JinjaNode): Comparison[] {
-  const truth = (subject: JinjaNode): Comparison => ({ how: 'truth', subject });
-  if (node.type === 'compare')
-    return node.rest.flatMap(({ operator, operand }, index) =>
-      compare(node.rest[index - 1]?.operand ?? node.first, operator, operand),
-    );
-  if (node.type === 'logic') return [node.left, node.right].map(truth);
-  if (node.type === 'conditional') return [truth(node.test)];
-  if (node.type === 'unary' && node.operator === 'not') return [truth(node.operand)];
-  if (node.type !== 'test') return [];
-  const { name, value: subject, args } = node;
-  if (name === 'true' || name === 'false')
-    return [{ how: 'equals', subject, constant: name === 'true' }];
-  const [argument] = args.positional;
-  if (name === 'truthy' || name === 'falsy')
-    return partsOf(node).length === 1 ? [truth(subject)] : [];
-  return argument === undefined ? [] : compare(subject, name, argument);
-}
-
-function compare(left: JinjaNode, operator: string, right: JinjaNode): Comparison[] {
-  const pair = (how: 'equals' | 'contains', subject: JinjaNode, other: JinjaNode): Comparison[] =>
-    other.type === 'constant' && other.value !== null
-      ? [{ how, subject, constant: other.value }]
-      : [];
-  if (/^(?:==|!=|eq|ne|equalto|sameas)$/.test(operator))
-    return [...pair('equals', left, right), ...pair('equals', right, left)];
-  if (operator === 'contains') return pair('contains', left, right);
-  if (operator !== 'in' && operator !== 'not in') return [];
-  if (right.type !== 'list' && right.type !== 'tuple') return pair('contains', right, left);
-  return right.items.flatMap((item) => pair('equals', left, item));
+/** The texts that an expression looks for, each with the path that it looks in. */
+function listTexts(
+  comparisons: readonly Comparison[],
+): { readonly path: JinjaNode; readonly text: string }[] {
+  return comparisons.flatMap((each) =>
+    'constant' in each && typeof each.constant === 'string'
+      ? { path: unwrap(each.subject).path, text: each.constant }
+      : [],
+  );
 }
 
 function asBoolean(name: string): string {
@@ -157,14 +156,11 @@ function checkCaseFilter(
     : { message: `\`${name}\` never gives \`${constant}\``, help: `write \`${possible}\`` };
 }
 
-function checkEqual(
+function checkType(
   name: string,
   constant: Constant,
   values: readonly Node[],
-  {
-    isCell,
-    spelled,
-  }: { readonly isCell: boolean; readonly spelled: ReadonlySet<string> | undefined },
+  { isCell, isMeant }: { readonly isCell: boolean; readonly isMeant: (value: Node) => boolean },
 ): Finding | undefined {
   const shown = `\`${typeof constant === 'string' ? `'${constant}'` : String(constant)}\``;
   const asText =
@@ -182,11 +178,8 @@ function checkEqual(
   const others = values.filter(
     (value) => isText(value) !== (typeof constant === 'string') || !('value' in value),
   );
-  const isMeant = (value: Node): boolean =>
-    fold(value)?.trim() === String(constant).toLowerCase().trim() &&
-    !(isText(value) && spelled?.has(value.value) === true);
   const other = others.find(isMeant) ?? (others.length === values.length ? others[0] : undefined);
-  if (other === undefined) return checkCase(name, constant, values, isMeant);
+  if (other === undefined) return undefined;
   const type = {
     map: 'a map',
     list: 'a list',
@@ -205,23 +198,24 @@ function checkEqual(
 
 function checkContained(
   name: string,
-  constant: Constant,
+  { constant, at }: Match,
   values: readonly Node[],
+  spelled: readonly string[],
 ): Finding | undefined {
   const wanted = String(constant).toLowerCase();
-  const lacking = values.flatMap((value): readonly Node[] => {
-    if (isText(value)) return value.value.includes(String(constant)) ? [] : [value];
+  const spellings = [String(constant), ...spelled].filter((text) => text.toLowerCase() === wanted);
+  const [near] = values.flatMap((value): readonly Node[] => {
+    if (isText(value)) return hasOnlyOtherCase(value.value, wanted, at, spellings) ? [value] : [];
     const items = value.kind === 'list' ? value.items : [];
     return items.some(
       (item) =>
         'value' in item &&
-        String(item.value) === String(constant) &&
+        spellings.includes(String(item.value)) &&
         isText(item) === (typeof constant === 'string'),
     )
       ? []
       : items.filter((item) => fold(item) === wanted);
   });
-  const near = lacking.find((value) => fold(value)?.includes(wanted));
   if (near === undefined) return undefined;
   const isCase = isText(near) && typeof constant === 'string';
   const filter = values.includes(near) ? 'lower' : `map('${isCase ? 'lower' : 'string'}')`;
@@ -231,24 +225,39 @@ function checkContained(
   };
 }
 
-function checkCase(
-  name: string,
-  constant: Constant,
-  values: readonly Node[],
-  isMeant: (value: Node) => boolean,
-): Finding | undefined {
-  const near = values.find((value) => isText(value) && value.value !== constant && isMeant(value));
-  if (near !== undefined && fold(near) !== String(constant).toLowerCase())
-    return {
-      message: `\`${name}\` can be ${describeValue(near)}, which differs from \`${constant}\` in the spaces around it`,
-      help: `compare \`(${name} | default('') | trim | lower)\` with \`'${String(constant).toLowerCase().trim()}'\``,
-    };
-  return (
-    near && {
-      message: `\`${name}\` can be ${describeValue(near)}, which differs from \`${constant}\` only in letter case`,
-      help: `compare \`(${name} | default('') | lower)\` with \`'${String(constant).toLowerCase()}'\``,
-    }
+/** Whether `text` has `wanted` in none of its `spellings`, but in another. `latest` is no spelling of `Test`. */
+function hasOnlyOtherCase(
+  text: string,
+  wanted: string,
+  at: Match['at'],
+  spellings: readonly string[],
+): boolean {
+  const part = { start: text.slice(0, wanted.length), end: text.slice(-wanted.length) };
+  const searched = at === undefined ? text : part[at];
+  if (spellings.some((spelling) => searched.includes(spelling))) return false;
+  if (!searched.toLowerCase().includes(wanted)) return false;
+  const wordStarts = searched.matchAll(/(?<!\p{L}).|\P{Ll}/gu);
+  return [...wordStarts].some(
+    ({ index }) => searched.slice(index, index + wanted.length).toLowerCase() === wanted,
   );
+}
+
+function describeSpelling(name: string, constant: string, near: Node): Finding {
+  const subject = `\`${name}\` can be ${describeValue(near)}, which differs from \`${constant}\``;
+  const lowered = constant.toLowerCase();
+  if (fold(near) === lowered)
+    return {
+      message: `${subject} only in letter case`,
+      help: `compare \`(${name} | default('') | lower)\` with \`'${lowered}'\``,
+    };
+  const [place, filters] =
+    fold(near)?.trim() === lowered.trim()
+      ? ['around it', 'trim']
+      : ['between its words', "split | join(' ')"];
+  return {
+    message: `${subject} in the spaces ${place}`,
+    help: `compare \`(${name} | default('') | ${filters} | lower)\` with \`'${foldText(constant)}'\``,
+  };
 }
 
 function isText(value: Node): value is Extract<Node, { kind: 'string' | 'unsafe' }> {

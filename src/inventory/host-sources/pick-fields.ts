@@ -103,6 +103,7 @@ function pickRecords(
     reader: fieldReader(field),
     splitCells: new Map(),
   }));
+  const selects = condition ? selector(hostSource, condition, answer) : () => ok(true);
   const diagnostics = [
     ...(condition ? checkPaths(hostSource, answer, { ...condition, isRequired: false }) : []),
     ...fields.flatMap(({ field, reader }) =>
@@ -114,10 +115,10 @@ function pickRecords(
           !passes(nullNode, field.type),
       }),
     ),
-    ...[condition, ...fields].flatMap((each) => each?.reader.check?.(answer) ?? []),
+    ...(condition?.reader.check?.(answer) ?? []),
+    ...fields.flatMap(({ reader }) => checkSelected(reader, answer, selects)),
   ];
   if (hasErrors(diagnostics)) return { value: [], diagnostics };
-  const selects = condition ? selector(hostSource, condition, answer) : () => ok(true);
   const pickers = fields.map((reading) => fieldPicker(hostSource, reading, answer));
   const records: HostRecord[] = [];
   for (const raw of answer.records) {
@@ -139,6 +140,20 @@ function pickRecords(
     value: records,
     diagnostics: [...diagnostics, ...warnOfNumericNames(declaredFields, records), ...splits],
   };
+}
+
+/** Checks the comparisons of a field against the selected records. Most have no finding in any, which spares `where` a pass. */
+function checkSelected(
+  reader: RecordReader,
+  answer: Answer,
+  selects: Picker<boolean>,
+): Diagnostic[] {
+  if (reader.check === undefined || reader.check(answer).length === 0) return [];
+  const records = answer.records.filter((record) => {
+    const selected = selects(record);
+    return selected.ok && selected.value;
+  });
+  return reader.check({ ...answer, records });
 }
 
 /** One finding if the field has split a cell at a space unasked. */

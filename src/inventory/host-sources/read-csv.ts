@@ -113,7 +113,15 @@ function withoutRepeatedHeaders(
     const isInPlace =
       present.length === columns.size &&
       present.every(([name, index]) => named[index ?? -1] === name);
-    if (present.length > 0 && isInPlace) continue;
+    if (present.length > 0 && isInPlace) {
+      // One name alone may be that of a machine, such as `server`.
+      if (names.length === 1 || countNames(row, names, fold) > 1) continue;
+      return fail({
+        span: { source, start: row.start, end: row.start },
+        message: `line ${row.line} may be a second header or a record, because it repeats the name of its column`,
+        help: 'if it is a header, remove it; otherwise rename the column',
+      });
+    }
     if (present.length > 0 && isMostlyNames(row, names, fold))
       return fail({
         span: { source, start: row.start, end: row.start },
@@ -127,13 +135,21 @@ function withoutRepeatedHeaders(
 
 /** Whether at least two cells, and more than half of them, are names of columns. */
 function isMostlyNames(
-  { cells }: Row,
+  row: Row,
   names: readonly string[],
   fold: (cell: string) => string,
 ): boolean {
-  const texts = new Set(cells.map(fold).filter(Boolean));
-  const count = names.filter((name) => texts.has(fold(name))).length;
-  return count >= 2 && count * 2 > texts.size;
+  const count = countNames(row, names, fold);
+  return count >= 2 && count * 2 > new Set(row.cells.map(fold).filter(Boolean)).size;
+}
+
+function countNames(
+  { cells }: Row,
+  names: readonly string[],
+  fold: (cell: string) => string,
+): number {
+  const texts = new Set(cells.map(fold));
+  return names.filter((name) => texts.has(fold(name))).length;
 }
 
 /** The columns with exactly this name, or else those whose names differ only in case and separators. */

@@ -65,11 +65,8 @@ export function compileRecordExpression(text: Spanned<string>): RecordReader {
   const rewritten = expressionAt({ value, span: spanOf(text.span) });
   const expression = 'value' in rewritten ? rewritten.value : written;
   const keys = paths.map(([key]) => key);
-  return {
-    paths,
-    check: (answer) => checkComparisons(text, written.node, answer),
-    read: (record) => evaluateOn(expression, record, keys),
-  };
+  const read: RecordReader['read'] = (record) => evaluateOn(expression, record, keys);
+  return { paths, read, check: (answer) => checkComparisons(text, written.node, answer, read) };
 }
 
 function parse(text: Spanned<string>): Expression {

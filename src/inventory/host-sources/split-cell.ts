@@ -29,9 +29,12 @@ export function hasSpacedWords(text: string): boolean {
   return /[^\s,;][^\S\n]+[^\s,;]/.test(text);
 }
 
-/** Whether a cell has spaced words that may belong together. Numbers and addresses such as `80 443` do not. */
+/** Whether a cell has spaced words that may belong together. Numbers, addresses and names with a domain do not. */
 export function mayBePhrase(text: string): boolean {
-  return hasSpacedWords(text) && /\p{L}/u.test(text);
+  const isWord = (part: string): boolean => /\p{L}/u.test(part) && !/\w[.:@]+\w/.test(part);
+  return splitCell(text, [...usualMarks, '\n']).some(
+    (item) => hasSpacedWords(item) && splitCell(item).some(isWord),
+  );
 }
 
 /** Which of comma and semicolon occur in the cells. */

@@ -6,7 +6,13 @@ import type { Columns, RawRecord, RecordError } from './answer.js';
 import type { RecordReader } from './record-expressions.js';
 import { splitCell, type Separators } from './split-cell.js';
 
+interface Advice {
+  readonly message: string;
+  readonly help: string;
+}
+
 const grouped = /^[-+]?[1-9]\d{0,2}\.\d{3}$/;
+const withComma = /^[-+]?[\d.]*\d,\d+$/;
 
 /** Returns a check of a cell and the value that the field has made of it. */
 export function compileThousandsCheck(
@@ -32,11 +38,37 @@ export function compileThousandsCheck(
     const number = findGroupedNumber(text, value, field.separators);
     if (number === undefined || (value.kind === 'list' ? isItemDecimal() : isPlainDecimal()))
       return undefined;
+    const { message, help } = describeGrouped(field.name, number);
     return {
-      message: `: \`${field.name}\`: the point in \`${number}\` may separate thousands, because the table seems to use decimal commas`,
-      help: `write \`${number.replace('.', '')}\`, or \`${number}0\` for the fraction`,
+      message: `: ${message}`,
+      help,
       related: [{ span: field, message: 'the field is declared here' }],
     };
+  };
+}
+
+/** Describes a cell of the column `name` that Jinja's `int` and `float` would misread. */
+export function describeUnreadNumber(
+  name: string,
+  cells: readonly string[],
+  { delimiter }: Columns,
+): Advice | undefined {
+  const comma = cells.find((text) => withComma.test(text));
+  if (comma !== undefined)
+    return {
+      message: `\`${name}\` can be \`${comma}\`, which \`int\` and \`float\` cannot read because of its comma`,
+      help: `for decimal commas, convert \`(${name} | replace('.', '') | replace(',', '.'))\``,
+    };
+  const number = cells.find((text) => grouped.test(text));
+  return number === undefined || hasDecimalPoints(cells, delimiter)
+    ? undefined
+    : describeGrouped(name, number);
+}
+
+function describeGrouped(name: string, number: string): Advice {
+  return {
+    message: `\`${name}\`: the point in \`${number}\` may separate thousands, because the table seems to use decimal commas`,
+    help: `write \`${number.replace('.', '')}\`, or \`${number}0\` for the fraction`,
   };
 }
 
@@ -58,7 +90,7 @@ function findGroupedNumber(
  * cells where the comma is decimal, so such a table needs a number such as `1.5` as proof.
  */
 function hasDecimalPoints(numbers: readonly string[], delimiter: string): boolean {
-  if (numbers.some((text) => /^[-+]?[\d.]*\d,\d+$/.test(text))) return false;
+  if (numbers.some((text) => withComma.test(text))) return false;
   return (
     delimiter !== ';' || numbers.some((text) => /^[-+]?\d*\.\d+$/.test(text) && !grouped.test(text))
   );

@@ -63,13 +63,20 @@ describe('a doubtful row', () => {
       }
     });
 
-  it('is not one with numbers or addresses between its spaces', async () => {
-    const { run } = projectOf(
-      'name,to\nweb1,80 192.0.2.1\n',
-      'fields: {name: hostname, to: list<string>}',
-    );
-    expect((await run('--list')).exitCode).to.equal(0);
-  });
+  for (const [cell, exitCode] of [
+    ['80 192.0.2.1', 0],
+    ['2001:db8::1 2001:db8::2', 0],
+    ['ns1.example.org ns2.example.org', 0],
+    ['web; 80 443', 0],
+    ['Ubuntu 22.04', 1],
+    ['web; St. Louis', 1],
+  ] as const)
+    it(`is ${exitCode === 0 ? 'not ' : ''}one with the list ${cell}`, async () => {
+      const fields = 'fields: {name: hostname, to: list<string>}';
+      const { run } = projectOf(`name,to\nweb1,${cell}\n`, fields);
+      expect(await run('--list')).to.include({ exitCode });
+      expect((await run('validate')).stderr).to.include('[source/split-at-spaces]');
+    });
 
   it('leaves the snapshot once it is corrected, even if the records stay the same', async () => {
     const [[, table, options]] = doubts;
@@ -81,6 +88,58 @@ describe('a doubtful row', () => {
   });
 });
 
+describe('a comparison', () => {
+  const table = `name;site;status;note;ram;disk
+web1;oslo;up;latest;1.024;1.024
+web2;Rome;Retired;in\u00a0repair;512;1,5
+web3;NO;up;spare;256;600
+`;
+  const where = (condition: string) =>
+    projectOf(table, `where: "${condition}", fields: {name: hostname}`);
+
+  for (const [condition, cause] of [
+    ["(status | default('')) != 'retired'", 'letter case'],
+    ["status | trim not in ['retired']", 'letter case'],
+    ["(status or '') != 'retired'", 'letter case'],
+    ["not status.startswith('ret')", 'letter case'],
+    ["not status.endswith(('gone', 'retired'))", 'letter case'],
+    ["status is not match('gone|retired')", 'letter case'],
+    ["name == 'web1' or site == 'rome' and status == 'retired'", 'letter case'],
+    ["note != 'in repair'", 'between its words'],
+    ['ram | int > 300', 'may separate thousands'],
+    ['disk | default(0) | float > 1', 'because of its comma'],
+  ] as const)
+    it(`stops plays: ${condition}`, async () => {
+      const { exitCode, stderr } = await where(condition).run('--list');
+      expect(exitCode).to.equal(1);
+      expect(stderr).to.include(cause).and.include('[source/comparison]');
+    });
+
+  for (const [condition, ...expected] of [
+    ["site == 'oslo' and status != 'retired'", 'web1'],
+    ["'Test' not in note", 'web1', 'web2', 'web3'],
+    ["'retired' not in status and 'Retired' not in status", 'web1', 'web3'],
+    ["status is not match('retired', ignorecase=true)", 'web1', 'web3'],
+    ["(site or '') == 'NO'", 'web3'],
+    ["(site | default('')) != ''", 'web1', 'web2', 'web3'],
+    ["(note | default('') | split | join(' ') | lower) != 'in repair'", 'web1', 'web3'],
+    ["(disk | replace('.', '') | replace(',', '.')) | float > 700", 'web1'],
+  ] as const)
+    it(`lets plays run: ${condition}`, async () => {
+      const { run, hosts } = where(condition);
+      expect(await run('--list')).to.include({ exitCode: 0, stderr: '' });
+      expect(await hosts()).to.deep.equal(expected);
+    });
+
+  it('in a field counts only for the selected records', async () => {
+    const fields = `fields: {name: hostname, old: {type: boolean, from: "status == 'retired'"}}`;
+    const list = (site: string) =>
+      projectOf(table, `where: "site == '${site}'", ${fields}`).run('--list');
+    expect(await list('oslo')).to.include({ exitCode: 0, stderr: '' });
+    expect((await list('Rome')).stderr).to.include('[source/comparison]');
+  });
+});
+
 describe('a repeated header', () => {
   const fields = 'fields: {name: hostname}';
   for (const header of ['name,rack', 'Name, Rack', '\ufeff"name","rack"', 'name,rack,notes'])
@@ -88,6 +147,11 @@ describe('a repeated header', () => {
       const { hosts } = projectOf(`name,rack\nweb1,a\n${header}\nweb2,name\n`, fields);
       expect(await hosts()).to.deep.equal(['web1', 'web2']);
     });
+
+  it('is not assumed for a machine with the name of its column', async () => {
+    const { run } = projectOf('name,rack\nweb1,a\nname,b\n', fields);
+    expect((await run('--list')).stderr).to.include('line 3 may be a second header or a record');
+  });
 
   it('is refused if its columns are in another order', async () => {
     const { run } = projectOf('name,rack\nweb1,a\nrack,name\nb,web2\n', fields);

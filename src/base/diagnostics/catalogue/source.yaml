@@ -274,7 +274,8 @@ source/comparison:
   severity: warning
   cause: >-
     A comparison in `where` or `from` does not match records that it probably should match. Their value differs only in letter
-    case, in the spaces around it or in type, or it is a string such as `FALSE`, which counts as true because it is not empty.
+    case, in its spaces or in type. Or it is a string such as `FALSE`, which counts as true because it is not empty, or a number
+    such as `1,5`, which `int` and `float` turn into 0.
   example:
     inventory.yaml: |
       host_sources:
