@@ -22,7 +22,7 @@ import {
   type Constant,
   type Match,
 } from './list-comparisons.js';
-import type { RecordReader } from './record-expressions.js';
+import type { RecordReader } from './record-reader.js';
 import { dependsOnSpelling, foldText } from './respell.js';
 import { describeUnreadNumber } from './thousands.js';
 

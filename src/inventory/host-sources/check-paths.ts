@@ -5,7 +5,7 @@ import type { Span } from '../../base/source/source.js';
 import { didYouMean, knownNames, nearest } from '../../base/text/suggest.js';
 import type { Answer, Columns, RawRecord } from './answer.js';
 import { followKeys, writeKeyPath, type KeyPath } from './key-path.js';
-import type { RecordReader } from './record-expressions.js';
+import type { RecordReader } from './record-reader.js';
 import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 import { areTwins, differInLetters } from '../../base/text/twins.js';
 

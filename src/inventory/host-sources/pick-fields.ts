@@ -27,11 +27,8 @@ import { describeDamagedField, warnOfNumericNames } from './damaged-addresses.js
 import { describeMismatch, describeValue } from './describe-mismatch.js';
 import { findForbidden, nullNode, withoutMarks, convertValue } from './field-values.js';
 import { followKeys, parseKeyPath, type KeyPath } from './key-path.js';
-import {
-  compileRecordExpression,
-  type ReadFault,
-  type RecordReader,
-} from './record-expressions.js';
+import { compileRecordExpression } from './record-expressions.js';
+import type { ReadFault, RecordReader } from './record-reader.js';
 import { reportSensitive, type Reading } from './report-sensitive.js';
 import { compileThousandsCheck } from './thousands.js';
 import { warnOfSpacedCell } from './spaced-cells.js';

@@ -20,23 +20,11 @@ import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere, spanOf, type Spanned } from '../../base/source/source.js';
 import { spanWithin } from '../../base/source/span-within.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { Answer, RawRecord } from './answer.js';
+import type { RawRecord } from './answer.js';
 import { nullNode } from './field-values.js';
 import { wholeRecord, type KeyPath } from './key-path.js';
+import type { ReadFault, RecordReader } from './record-reader.js';
 import { checkComparisons } from './check-comparisons.js';
-
-/** Why an expression has no value for a record. */
-export type ReadFault =
-  | { readonly kind: 'sensitive' }
-  | { readonly kind: 'failed'; readonly message: string };
-
-export interface RecordReader {
-  /** The paths that it can read. */
-  readonly paths: readonly KeyPath[];
-  /** Reports the comparisons that miss the records that they seem to mean. */
-  readonly check?: (answer: Answer) => Diagnostic[];
-  readonly read: (record: RawRecord) => Result<Node, ReadFault>;
-}
 
 type JinjaNode = Expression['node'];
 

@@ -9,7 +9,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { describeRecord, type HostSource } from '../model/host-source.js';
 import type { Answer, RawRecord } from './answer.js';
 import { followKeys } from './key-path.js';
-import type { RecordReader } from './record-expressions.js';
+import type { RecordReader } from './record-reader.js';
 
 /** A field or `where`, while it reads the records of an answer. */
 export interface Reading {

@@ -2,7 +2,7 @@
 import type { Node } from '../../formats/yaml/node.js';
 import { mapParts } from '../../formats/yaml/walk.js';
 import type { RawRecord } from './answer.js';
-import type { RecordReader } from './record-expressions.js';
+import type { RecordReader } from './record-reader.js';
 
 /** Texts that a reader takes for the same give the same result. */
 export function foldText(text: string): string {

@@ -3,7 +3,7 @@ import { once } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { SourceField } from '../model/host-source.js';
 import type { Columns, RawRecord, RecordError } from './answer.js';
-import type { RecordReader } from './record-expressions.js';
+import type { RecordReader } from './record-reader.js';
 import { splitCell, type Separators } from './split-cell.js';
 
 interface Advice {
