@@ -27,11 +27,8 @@ import { describeDamagedField, warnOfNumericNames } from './damaged-addresses.js
 import { describeMismatch, describeValue } from './describe-mismatch.js';
 import { findForbidden, nullNode, withoutMarks, convertValue } from './field-values.js';
 import { followKeys, parseKeyPath, type KeyPath } from './key-path.js';
-import {
-  compileRecordExpression,
-  type ReadFault,
-  type RecordReader,
-} from './record-expressions.js';
+import { compileRecordExpression } from './record-expressions.js';
+import type { ReadFault, RecordReader } from './record-reader.js';
 import { reportSensitive, type Reading } from './report-sensitive.js';
 import { compileThousandsCheck } from './thousands.js';
 import { warnOfSpacedCell } from './spaced-cells.js';
@@ -103,6 +100,7 @@ function pickRecords(
     reader: fieldReader(field),
     splitCells: new Map(),
   }));
+  const selects = condition ? selector(hostSource, condition, answer) : () => ok(true);
   const diagnostics = [
     ...(condition ? checkPaths(hostSource, answer, { ...condition, isRequired: false }) : []),
     ...fields.flatMap(({ field, reader }) =>
@@ -114,10 +112,10 @@ function pickRecords(
           !passes(nullNode, field.type),
       }),
     ),
-    ...[condition, ...fields].flatMap((each) => each?.reader.check?.(answer) ?? []),
+    ...(condition?.reader.check?.(answer) ?? []),
+    ...fields.flatMap(({ reader }) => checkSelected(reader, answer, selects)),
   ];
   if (hasErrors(diagnostics)) return { value: [], diagnostics };
-  const selects = condition ? selector(hostSource, condition, answer) : () => ok(true);
   const pickers = fields.map((reading) => fieldPicker(hostSource, reading, answer));
   const records: HostRecord[] = [];
   for (const raw of answer.records) {
@@ -139,6 +137,20 @@ function pickRecords(
     value: records,
     diagnostics: [...diagnostics, ...warnOfNumericNames(declaredFields, records), ...splits],
   };
+}
+
+/** Checks the comparisons of a field against the selected records. Most have no finding in any, which spares `where` a pass. */
+function checkSelected(
+  reader: RecordReader,
+  answer: Answer,
+  selects: Picker<boolean>,
+): Diagnostic[] {
+  if (reader.check === undefined || reader.check(answer).length === 0) return [];
+  const records = answer.records.filter((record) => {
+    const selected = selects(record);
+    return selected.ok && selected.value;
+  });
+  return reader.check({ ...answer, records });
 }
 
 /** One finding if the field has split a cell at a space unasked. */
