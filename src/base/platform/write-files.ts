@@ -42,10 +42,14 @@ interface Staged<File> extends StagedCopy {
   readonly path: string;
 }
 
-/** The files appear in the given order. Returns undefined on success. */
+/**
+ * The files appear in the given order. `confirm` runs once all copies are on disk; if it returns false, nothing is written.
+ * Returns undefined unless a file cannot be written.
+ */
 export async function writeFiles<File extends FileWrite>(
   system: System,
   files: readonly File[],
+  confirm: () => boolean = () => true,
 ): Promise<FailedWrite<File> | undefined> {
   return await withSignalsHeld(system.machine(), async (hasSignal) => {
     const staged: Staged<File>[] = [];
@@ -60,10 +64,11 @@ export async function writeFiles<File extends FileWrite>(
       break;
     }
     staged.reverse();
-    failed ??= await commitAll(system, staged);
+    const isConfirmed = failed === undefined && confirm();
+    if (isConfirmed) failed = await commitAll(system, staged);
     for (const copy of staged) if (copy.file !== failed?.file || !failed.isTorn) copy.discard();
     const machine = system.machine();
-    if (failed !== undefined) {
+    if (failed !== undefined || !isConfirmed) {
       for (const folder of newFolders.toReversed()) machine.removeEmptyFolder(folder);
       return failed;
     }

@@ -20,13 +20,13 @@ import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { CommandRequest, Context } from '../arguments/context.js';
-import { findStalePages, removePages } from '../files/stale-pages.js';
+import { findStalePages, replacePages } from '../files/stale-pages.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { isOfEncryptedFile, lacksPassword } from '../../analysis/questions/missing-values.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { version } from '../../base/platform/version.js';
-import { notWritten, writeText } from '../files/write-output.js';
+import { notWritten, planOutput, writeText } from '../files/write-output.js';
 import { openResults } from '../inventory/evaluate-templates.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { disabledFlag, flags, selected, selection } from '../flags.js';
@@ -223,18 +223,8 @@ async function writePages(
     .map(({ output }) => checkOutputPath(system, output, force))
     .filter((availability) => typeof availability !== 'string');
   if (obstacles.length > 0) return obstacles;
-  // Removal comes first: if the file system ignores case, a stale page and a new one can be the same file.
-  const removalErrors = removePages(system, stalePages);
-  if (removalErrors.length > 0) return removalErrors;
-  for (const { output, text, origin } of pages) {
-    const folderError = system.makeFolder(dirname(resolve(system.cwd, output)));
-    const fault =
-      folderError === undefined
-        ? await writeText(system, output, text, { force: true, origin })
-        : notWritten(system, output, folderError.detail);
-    if (fault !== undefined) return [fault];
-  }
-  return [];
+  const files = pages.map(({ output, text, origin }) => planOutput(system, output, text, origin));
+  return await replacePages(system, files, stalePages);
 }
 
 /** Adds the values of `group_vars` and `host_vars`, and the warnings about them. */

@@ -1,13 +1,16 @@
 /** What `eject` prints at the end: its result, what is different now, and the steps that remain. */
 import { dirname, join, resolve } from 'node:path';
+import { enablesPlugin } from '../../ansible/environments/plugin-use.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
+import { pluginName } from '../../base/text/collection-names.js';
 import { counted } from '../../base/text/counted.js';
 import { someNames } from '../../base/text/some-names.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { Ejected } from '../../tools/eject/eject.js';
 import { findConfiguredFolder } from '../../tools/eject/project-reads.js';
@@ -45,11 +48,7 @@ function resultFile({ plan, output }: Written): string {
 
 function listNextSteps(system: System, written: Written): readonly string[] {
   const { inventory, output, plan, readsOriginals } = written;
-  const enabled = inventory.files
-    .config()
-    .get(settings.INVENTORY_ENABLED)
-    ?.value.map(shortPluginName);
-  const enabling = enabled?.includes('yaml') === false ? ['add `yaml` to `enable_plugins`'] : [];
+  const enabling = listPluginSteps(inventory.files.config());
   const typedName = displayName(system, inventory.path);
   const sharedFolder = findSharedFolder(system, written);
   if (sharedFolder !== undefined) {
@@ -73,6 +72,17 @@ function listNextSteps(system: System, written: Written): readonly string[] {
           `remove all variables files in ${someNames(folders)}, unless other inventories need them; beside the playbooks, they win over your edits in ${output}`,
         ]),
     `remove ${typedName} once nothing uses it`,
+  ];
+}
+
+/** Without the collection, Ansible warns about our plugin in every run. */
+function listPluginSteps(config: AnsibleConfig): readonly string[] {
+  const enabled = config.get(settings.INVENTORY_ENABLED)?.value.map(shortPluginName);
+  return [
+    ...(enabled?.includes('yaml') === false ? ['add `yaml` to `enable_plugins`'] : []),
+    ...(enablesPlugin(config)
+      ? [`remove \`${pluginName}\` from \`enable_plugins\`, unless another typed inventory needs it`]
+      : []),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** Finds and removes the pages that an earlier `report --index` wrote and the new index no longer lists. */
+/** Replaces the pages of `report --index`, and removes those that an earlier run wrote and the new index no longer lists. */
 import { dirname, join, resolve } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isReport } from '../../base/text/report-mark.js';
@@ -7,7 +7,8 @@ import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { notWritten } from './write-output.js';
+import { writeFiles } from '../../base/platform/write-files.js';
+import { describeFailure, notWritten, type OutputFile } from './write-output.js';
 
 /**
  * Returns the pages that the existing index in `folder` lists, except for `currentPages`. A page only counts if it is
@@ -30,8 +31,24 @@ export function findStalePages(
     .map((page) => join(folder, page));
 }
 
+/** Writes all pages or none. A full disk leaves the stale pages too, because the old index still links to them. */
+export async function replacePages(
+  system: System,
+  pages: readonly OutputFile[],
+  stalePages: readonly string[],
+): Promise<readonly Diagnostic[]> {
+  const files = pages.map((page) => ({ ...page, replaces: true, makesFolders: true }));
+  let removalErrors: readonly Diagnostic[] = [];
+  // Removal comes before the renaming: if the file system ignores case, a stale page and a new one can be the same file.
+  const failed = await writeFiles(system, files, () => {
+    removalErrors = removePages(system, stalePages);
+    return removalErrors.length === 0;
+  });
+  return failed === undefined ? removalErrors : [describeFailure(system, failed)];
+}
+
 /** Removes pages and the folders that become empty. Returns an error for each page that remains. */
-export function removePages(system: System, pages: readonly string[]): readonly Diagnostic[] {
+function removePages(system: System, pages: readonly string[]): readonly Diagnostic[] {
   return pages.flatMap((page) => {
     const path = resolve(system.cwd, page);
     const failure = system.machine().remove(path);

@@ -11,7 +11,7 @@ import { nowhere } from '../../base/source/source.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import { isReadOnly } from '../../base/platform/replace-file.js';
-import { writeFiles } from '../../base/platform/write-files.js';
+import { writeFiles, type FailedWrite, type FileWrite } from '../../base/platform/write-files.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { permissionsFrom, type FileOrigin, allowedModeFor } from './derived-file.js';
 
@@ -55,10 +55,24 @@ export async function writeText(
   if (system.kindOf(path) === 'folder')
     return notWritten(system, output, 'it is a folder', 'choose a file in it');
   const replaces = force && system.kindOf(path) === 'file';
-  const permissions = permissionsFrom(system, 0o644, origin);
+  const failed = await writeFiles(system, [{ ...planOutput(system, output, text, origin), replaces }]);
+  return failed && describeFailure(system, failed);
+}
+
+export interface OutputFile extends FileWrite {
+  /** The path as the user has named it. */
+  readonly output: string;
+}
+
+export function planOutput(system: System, output: string, text: string, origin: FileOrigin): OutputFile {
+  const path = resolve(system.cwd, output);
   const allowedMode = allowedModeFor(system, path, origin);
-  const failure = await writeFiles(system, [{ path, text, replaces, allowedMode, ...permissions }]);
-  return failure && notWritten(system, output, failure.detail, helpFor(system, path, failure));
+  return { output, path, text, allowedMode, ...permissionsFrom(system, 0o644, origin) };
+}
+
+export function describeFailure(system: System, failed: FailedWrite<OutputFile>): Diagnostic {
+  const { output, path } = failed.file;
+  return notWritten(system, output, failed.detail, helpFor(system, path, failed));
 }
 
 function helpFor(system: System, path: string, { failure }: WriteFailure): string | undefined {

@@ -1,5 +1,5 @@
 /**
- * Runs an import, writes its files and prints its result. Either all files of the inventory are written or none, and existing
+ * Runs an import, writes its files and prints its result. Either all files are written or none, and existing
  * files are never replaced.
  * Loads late: only `import` needs it.
  */
@@ -30,21 +30,24 @@ import { shellWord } from '../../base/text/shell-word.js';
 /** The exit code is 0 if the inventory matches the sources and all files are written, otherwise 1. */
 export async function runImport(system: System, options: ImportOptions): Promise<CommandResult> {
   const target = resolve(system.cwd, options.output ?? '');
+  if (options.report !== undefined) undoKilledWrite(system, resolve(system.cwd, options.report));
   if (options.output !== undefined && !options.check) undoKilledWrite(system, target);
   const folders = options.split ? findFreeFolders(system, target) : undefined;
   const obstacles = findObstacles(system, options, target, folders);
   if (obstacles.length > 0) return print(system, options, failedImport(obstacles));
-  let result = await importInventory(system, {
+  const result = await importInventory(system, {
     ...options,
     folders,
     check: options.check ? target : undefined,
   });
-  const faults = options.output === undefined ? [] : await writeInventory(system, target, result);
-  if (faults.length > 0)
-    result = { ...result, inventory: undefined, diagnostics: [...result.diagnostics, ...faults] };
+  const inventoryFiles = options.output === undefined ? [] : listInventoryFiles(system, target, result);
+  const files = [...inventoryFiles, ...listReport(system, options, result)];
+  const failed = await writeFiles(system, files.map((file) => ({ ...file, makesFolders: true })));
+  if (failed === undefined) return print(system, options, result);
   return print(system, options, {
     ...result,
-    diagnostics: [...result.diagnostics, ...(await writeReport(system, options, result))],
+    inventory: inventoryFiles.length === 0 ? result.inventory : undefined,
+    diagnostics: [...result.diagnostics, notWritten(system, failed.file.path, failed.detail)],
   });
 }
 
@@ -82,12 +85,8 @@ function findObstacles(
   ];
 }
 
-/** Writes the main file last, so that it never exists without the files that it includes. */
-async function writeInventory(
-  system: System,
-  target: string,
-  { inventory, origin }: ImportResult,
-): Promise<Diagnostic[]> {
+/** The main file comes last, so that it never exists without the files that it includes. */
+function listInventoryFiles(system: System, target: string, { inventory, origin }: ImportResult): FileWrite[] {
   if (inventory === undefined) return [];
   const permissions = permissionsFrom(system, 0o644, origin);
   const included = [...inventory.included].map(([name, text]) => ({
@@ -96,27 +95,15 @@ async function writeInventory(
     ...permissions,
   }));
   const main = { path: target, text: inventory.text, ...permissionsFrom(system, 0o755, origin) };
-  return await create(system, [...included, main]);
+  return [...included, main];
 }
 
-/** Writes no report if the import wrote nothing, so that the same command can be run again. */
-async function writeReport(
-  system: System,
-  options: ImportOptions,
-  result: ImportResult,
-): Promise<Diagnostic[]> {
+/** There is no report if the import writes nothing, so that the same command can be run again. */
+function listReport(system: System, options: ImportOptions, result: ImportResult): FileWrite[] {
   if (options.report === undefined || (result.inventory === undefined && !options.check)) return [];
   const path = resolve(system.cwd, options.report);
   const text = markdownReport(options, result);
-  return await create(system, [{ path, text, ...permissionsFrom(system, 0o644, result.origin) }]);
-}
-
-async function create(system: System, files: readonly FileWrite[]): Promise<Diagnostic[]> {
-  const failed = await writeFiles(
-    system,
-    files.map((file) => ({ ...file, makesFolders: true })),
-  );
-  return failed === undefined ? [] : [notWritten(system, failed.file.path, failed.detail)];
+  return [{ path, text, ...permissionsFrom(system, 0o644, result.origin) }];
 }
 
 function notWritten(system: System, path: string, detail: string, help?: string): Diagnostic {

@@ -353,6 +353,13 @@ hosts: [{name: a, tags: [base, lean]}, {name: b, tags: [base]}]`,
       );
       expect(written).to.include({ 'group_vars/web_eu.yml': 'a: 1\n' });
       expect(stdout).to.include('add `yaml` to `enable_plugins`');
+      expect(stdout).not.to.include('from `enable_plugins`');
+    });
+
+    it('advises removing our plugin from the settings that `init` writes', async () => {
+      const settings = '[inventory]\nenable_plugins = inventory_script.core.inventory, script, yaml\n';
+      const { stdout } = await eject(fleet('hosts: [{name: a}]', { 'ansible.cfg': settings }));
+      expect(stdout).to.include('remove `inventory_script.core.inventory` from `enable_plugins`');
     });
   });
 });
