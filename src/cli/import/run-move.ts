@@ -4,6 +4,7 @@
  */
 import { dirname } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { withSignalsHeld } from '../../base/platform/signals.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -26,12 +27,16 @@ export async function runMove(
 ): Promise<CommandResult> {
   const moved = await moveVariables(system, path, request);
   if (!moved.ok) return failure(system, moved.error, colour);
-  const fault = await writeFixed(system, moved.value.changed);
+  return await withSignalsHeld(system.machine(), () => writeMoved(system, moved.value, colour));
+}
+
+async function writeMoved(system: System, moved: Moved, colour: boolean | undefined): Promise<CommandResult> {
+  const fault = await writeFixed(system, moved.changed);
   if (fault !== undefined)
     return failure(system, [{ ...fault, code: 'import/not-written' }], colour);
   // An empty file means the same as none, so a failure here loses nothing.
-  const removed = moved.value.emptied.filter((file) => removeFile(system, file));
-  const lines = summarize(moved.value, new Set(removed.map((file) => system.realPath(file.path))));
+  const removed = moved.emptied.filter((file) => removeFile(system, file));
+  const lines = summarize(moved, new Set(removed.map((file) => system.realPath(file.path))));
   return { exitCode: 0, stdout: `${lines.map(escapeControls).join('\n')}\n`, stderr: '' };
 }
 

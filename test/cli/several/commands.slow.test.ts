@@ -307,6 +307,23 @@ describe('report --index', () => {
     expect((await run(system, 'report a --index out')).exitCode).to.equal(0);
   });
 
+  it('keeps all old pages if the disk is full at one of them', async () => {
+    const system = memorySystem({ ...files, '/c/inventory.yaml': inventory('c1') });
+    const disk = system.files as Map<string, MemoryEntry>;
+    await run(system, 'report --index out');
+    disk.delete('/c/inventory.yaml');
+    disk.set('/a/inventory.yaml', inventory('a2'));
+    const before = new Map(disk);
+    const real = system.machine();
+    const createDurably: typeof real.createDurably = (path, ...rest) =>
+      path.startsWith('/out/inventories/b/')
+        ? { failure: 'io-error', detail: 'the disk is full' }
+        : real.createDurably(path, ...rest);
+    const full = overlay(system, { machine: () => ({ ...real, createDurably }) });
+    expect((await run(full, 'report --index out')).stderr).to.include('the disk is full');
+    expect(disk).to.deep.equal(before);
+  });
+
   describe('after an inventory is removed', () => {
     const page = '/out/inventories/c/inventory.yaml.html';
     async function reportTwice(change?: (disk: Map<string, MemoryEntry>) => void) {

@@ -264,7 +264,7 @@ describe('the import command', () => {
     expect(stderr).to.include('[import/ansible-failed]').and.to.include('nothing written');
   });
 
-  for (const failing of ['hosts.d/all.yaml', 'new.yaml'])
+  for (const failing of ['hosts.d/all.yaml', 'new.yaml', 'import.md'])
     it(`leaves every file as it was if the disk is full at ${failing}`, async () => {
       const folder = sources();
       const listAll = (): unknown => [readdirSync(folder).sort(), readTree(folder)];
@@ -281,7 +281,7 @@ describe('the import command', () => {
       });
       const { exitCode, stderr } = await importIn(
         system,
-        ...'-i hosts -o new.yaml --split'.split(' '),
+        ...'-i hosts -o new.yaml --split --report import.md'.split(' '),
       );
       expect(stderr).to.include('the disk is full');
       expect([exitCode, listAll()]).to.deep.equal([1, before]);

@@ -72,7 +72,9 @@ export function rewriteFiles(plan: RewritePlan): Result<readonly Rewritten[], Di
     const text = withAdditions(source, root, additions);
     if (file !== undefined) files.set(source.path, { ...file, text, received });
   }
-  return ok([...files.values()].filter(({ source, text }) => source.text !== text));
+  const changed = [...files.values()].filter(({ source, text }) => source.text !== text);
+  // The files that gain values are written first, so that a killed run leaves a value twice rather than nowhere.
+  return ok(changed.sort((a, b) => Math.sign(b.received.length) - Math.sign(a.received.length)));
 }
 
 /** Removes the `defaults` that are left empty, and changes the orders that are written. */
