@@ -92,8 +92,8 @@ async function stage<File extends FileWrite>(
   const isNew = file.replaces !== true || system.kindOf(file.path) === undefined;
   const path = isNew ? file.path : system.realPath(file.path);
   if (file.makesFolders === true && system.kindOf(dirname(path)) !== 'folder') {
-    const parents = [...pathAndParents(dirname(path))];
-    newFolders.push(...parents.filter((parent) => system.kindOf(parent) === undefined).reverse());
+    for (const parent of [...pathAndParents(dirname(path))].reverse())
+      if (system.kindOf(parent) === undefined) newFolders.push(parent);
     const failure = system.makeFolder(dirname(path));
     if (failure !== undefined) return fail(failure);
   }

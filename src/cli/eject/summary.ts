@@ -81,7 +81,9 @@ function listPluginSteps(config: AnsibleConfig): readonly string[] {
   return [
     ...(enabled?.includes('yaml') === false ? ['add `yaml` to `enable_plugins`'] : []),
     ...(enablesPlugin(config)
-      ? [`remove \`${pluginName}\` from \`enable_plugins\`, unless another typed inventory needs it`]
+      ? [
+          `remove \`${pluginName}\` from \`enable_plugins\`, unless another typed inventory needs it`,
+        ]
       : []),
   ];
 }

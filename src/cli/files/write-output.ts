@@ -55,7 +55,9 @@ export async function writeText(
   if (system.kindOf(path) === 'folder')
     return notWritten(system, output, 'it is a folder', 'choose a file in it');
   const replaces = force && system.kindOf(path) === 'file';
-  const failed = await writeFiles(system, [{ ...planOutput(system, output, text, origin), replaces }]);
+  const failed = await writeFiles(system, [
+    { ...planOutput(system, output, text, origin), replaces },
+  ]);
   return failed && describeFailure(system, failed);
 }
 
@@ -64,7 +66,12 @@ export interface OutputFile extends FileWrite {
   readonly output: string;
 }
 
-export function planOutput(system: System, output: string, text: string, origin: FileOrigin): OutputFile {
+export function planOutput(
+  system: System,
+  output: string,
+  text: string,
+  origin: FileOrigin,
+): OutputFile {
   const path = resolve(system.cwd, output);
   const allowedMode = allowedModeFor(system, path, origin);
   return { output, path, text, allowedMode, ...permissionsFrom(system, 0o644, origin) };

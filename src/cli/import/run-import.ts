@@ -40,9 +40,13 @@ export async function runImport(system: System, options: ImportOptions): Promise
     folders,
     check: options.check ? target : undefined,
   });
-  const inventoryFiles = options.output === undefined ? [] : listInventoryFiles(system, target, result);
+  const inventoryFiles =
+    options.output === undefined ? [] : listInventoryFiles(system, target, result);
   const files = [...inventoryFiles, ...listReport(system, options, result)];
-  const failed = await writeFiles(system, files.map((file) => ({ ...file, makesFolders: true })));
+  const failed = await writeFiles(
+    system,
+    files.map((file) => ({ ...file, makesFolders: true })),
+  );
   if (failed === undefined) return print(system, options, result);
   return print(system, options, {
     ...result,
@@ -86,7 +90,11 @@ function findObstacles(
 }
 
 /** The main file comes last, so that it never exists without the files that it includes. */
-function listInventoryFiles(system: System, target: string, { inventory, origin }: ImportResult): FileWrite[] {
+function listInventoryFiles(
+  system: System,
+  target: string,
+  { inventory, origin }: ImportResult,
+): FileWrite[] {
   if (inventory === undefined) return [];
   const permissions = permissionsFrom(system, 0o644, origin);
   const included = [...inventory.included].map(([name, text]) => ({

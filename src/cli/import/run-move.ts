@@ -30,7 +30,11 @@ export async function runMove(
   return await withSignalsHeld(system.machine(), () => writeMoved(system, moved.value, colour));
 }
 
-async function writeMoved(system: System, moved: Moved, colour: boolean | undefined): Promise<CommandResult> {
+async function writeMoved(
+  system: System,
+  moved: Moved,
+  colour: boolean | undefined,
+): Promise<CommandResult> {
   const fault = await writeFixed(system, moved.changed);
   if (fault !== undefined)
     return failure(system, [{ ...fault, code: 'import/not-written' }], colour);

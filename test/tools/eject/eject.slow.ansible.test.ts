@@ -357,7 +357,8 @@ hosts: [{name: a, tags: [base, lean]}, {name: b, tags: [base]}]`,
     });
 
     it('advises removing our plugin from the settings that `init` writes', async () => {
-      const settings = '[inventory]\nenable_plugins = inventory_script.core.inventory, script, yaml\n';
+      const settings =
+        '[inventory]\nenable_plugins = inventory_script.core.inventory, script, yaml\n';
       const { stdout } = await eject(fleet('hosts: [{name: a}]', { 'ansible.cfg': settings }));
       expect(stdout).to.include('remove `inventory_script.core.inventory` from `enable_plugins`');
     });
