@@ -12,6 +12,8 @@ import {
 } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { testRepository } from '../../support/repository.js';
+import { runPlay } from '../../support/service-roles.js';
+import { installCollection, write } from '../../support/services.js';
 import { isForSops, loadingPlay, loadingRules, ruleHosts, sopsLast } from '../../support/sops.js';
 
 const { programs, collections } = await findSopsTools();
@@ -90,5 +92,56 @@ describe('the real community.sops.load_vars', () => {
       expect(await ask(ansible, cwd, 'tasks web1')).to.include(
         `${wins ? '⟦of_play⟧' : 'plain'} ⟦of_file⟧ ⟦box.of_file⟧`,
       );
+    });
+});
+
+describe('the files of a service', () => {
+  for (const ansible of versions)
+    it(`need a mode if they read what SOPS has decrypted, with ${ansible.label}`, async () => {
+      const rows = [
+        ['token', true],
+        ['pin', true],
+        ['hostvars.b.remote', true],
+        ["lookup('community.sops.sops', 'vars/loaded.sops.yml')", true],
+        // Older cores make a fact of it.
+        ...(isAtLeast(ansible, 2, 21) ? [['loaded', true] as const] : []),
+        ['overridden', false],
+        ['hostvars.b.plain', false],
+        ["lookup('file', 'hosts.ini')", false],
+      ] as const;
+      const cwd = createProject({
+        'ansible.cfg': sopsLast,
+        'group_vars/all.yml': 'plain: open\n',
+        'group_vars/all.sops.yml': 'token: s3cret\npin: 4711\noverridden: s3cret\n',
+        'host_vars/a.yml': 'overridden: open\n',
+        'host_vars/b.sops.json': '{"remote": "s3cret"}',
+        'vars/loaded.sops.yml': 'loaded: s3cret\n',
+        'site.yml': `- hosts: a
+  gather_facts: false
+  pre_tasks: [{community.sops.load_vars: {file: loaded.sops.yml, sops_binary: ${env.ANSIBLE_SOPS_BINARY}}}]
+  roles: [inventory_script.core.services]`,
+      });
+      const configs = rows.map(([expression], index) => [
+        `f${index}`,
+        { path: `/f${index}`, template: { inline: `{{ ${expression} }}` } },
+      ]);
+      const inventory = JSON.stringify({
+        plugin: 'inventory-script',
+        tags: { box: { services: { app: {} } } },
+        services: { app: { order: 1, configs: Object.fromEntries(configs) as object } },
+        hosts: [{ name: 'a', tags: ['box'], transport: { type: 'local' } }, { name: 'b' }],
+      });
+      write(join(cwd, 'inventory.yaml'), `#!/usr/bin/env inventory-script\n${inventory}`, 0o755);
+      const { code, output } = await runPlay(
+        ansible,
+        cwd,
+        ['site.yml', '--diff', '-e', `services_root=${temporaryFolder('root')}`],
+        { ...env, ANSIBLE_COLLECTIONS_PATH: [installCollection(), collections].join(delimiter) },
+      );
+      const refused = rows.filter((_, index) =>
+        output.includes(`/f${index} is made from a secret`),
+      );
+      expect(refused, output).to.deep.equal(rows.filter(([, isRefused]) => isRefused));
+      expect([code, output.includes('s3cret')]).to.deep.equal([2, false]);
     });
 });

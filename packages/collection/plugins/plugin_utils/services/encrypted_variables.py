@@ -1,4 +1,4 @@
-"""Tells whether a variable comes from a file that Ansible Vault has encrypted as a whole.
+"""Tells whether a variable comes from a file that Ansible Vault or SOPS has encrypted.
 
 Ansible decrypts such a file when it loads it, and does not mark its values.
 """
@@ -7,8 +7,11 @@ from __future__ import annotations
 
 import functools
 import os
+import re
+import sys
 from collections.abc import Iterator, Mapping
 from importlib import import_module
+from pathlib import Path
 from typing import Any
 
 from ansible.release import __version__ as core_version
@@ -16,6 +19,9 @@ from ansible.release import __version__ as core_version
 from ..secret_source import VAULT_HEADER
 
 HAS_DATA_TAGS = tuple(map(int, core_version.split(".")[:2])) >= (2, 19)
+
+SOPS_VARS_PLUGIN = "ansible_collections.community.sops.plugins.vars.sops"
+SOPS_CHECKSUM = re.compile(rb'mac"?: "?ENC\[AES256_GCM,')
 
 
 def is_from_encrypted_file(loader: Any, name: str, value: object) -> bool:
@@ -28,8 +34,20 @@ def is_from_encrypted_file(loader: Any, name: str, value: object) -> bool:
         and name in loaded
         and is_encrypted(path)
         and has_part_of(value, loaded[name])
-        for path, loaded in loader._FILE_CACHE.items()
+        for path, loaded in list_loaded_files(loader)
     )
+
+
+def list_loaded_files(loader: Any) -> Iterator[tuple[str, object]]:
+    """The vars plugin of SOPS keeps the plain text of its files, which the loader does not."""
+    yield from loader._FILE_CACHE.items()
+    for path, text in getattr(sys.modules.get(SOPS_VARS_PLUGIN), "DECRYPTED", {}).items():
+        yield path, parse(loader, text)
+
+
+@functools.cache
+def parse(loader: Any, text: str) -> object:
+    return loader.load(text, show_content=False)
 
 
 def has_part_of(value: object, written: object) -> bool:
@@ -57,5 +75,5 @@ def list_origins(value: object) -> Iterator[str]:
 def is_encrypted(path: str) -> bool:
     if not os.path.isfile(path):
         return False
-    with open(path, "rb") as file:
-        return file.read(len(VAULT_HEADER)) == VAULT_HEADER
+    data = Path(path).read_bytes()
+    return data.startswith(VAULT_HEADER) or SOPS_CHECKSUM.search(data) is not None

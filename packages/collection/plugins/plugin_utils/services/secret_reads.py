@@ -1,4 +1,4 @@
-"""Notices whether a template reads a secret: through our lookup, or from Ansible Vault."""
+"""Notices whether a template reads a secret: through our lookup, or from Ansible Vault or SOPS."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible.parsing import vault
 from ansible.plugins.loader import lookup_loader
+from ansible.plugins.lookup import LookupBase
 from ansible.template import Templar
 from ansible.vars.hostvars import HostVarsVars
 from ansible.vars.manager import VariableManager
@@ -19,6 +20,7 @@ from ..secret_source import keys_read
 from .encrypted_variables import HAS_DATA_TAGS, is_from_encrypted_file
 
 LONE_VARIABLE = re.compile(r"\{\{\s*(\w+)\s*\}\}")
+SOPS_LOOKUP = "ansible_collections.community.sops.plugins.lookup.sops"
 
 
 class Reads:
@@ -54,6 +56,12 @@ class Reads:
     @contextmanager
     def note_decryption(self, *_arguments: object) -> Iterator[None]:
         self.has_decrypted = True
+        yield
+
+    @contextmanager
+    def note_search(self, lookup: object, *_rest: object) -> Iterator[None]:
+        """The lookup of SOPS searches for each file that it decrypts."""
+        self.has_decrypted |= type(lookup).__module__ == SOPS_LOOKUP
         yield
 
     @contextmanager
@@ -109,6 +117,7 @@ def watch_secrets(loader: Any, variables: Mapping[str, Any]) -> Iterator[Callabl
     reads = Reads(loader, variables)
     methods: list[tuple[Any, str, Callable[..., Any]]] = [
         (vault.VaultLib, "decrypt_and_get_vault_id", reads.note_decryption),
+        (LookupBase, "find_file_in_search_path", reads.note_search),
         (VariableManager, "get_vars", reads.note_loading),
         (Context, "resolve_or_missing", reads.note_name),
         (Templar, "template", reads.note_text),
