@@ -14,7 +14,7 @@ import { explainLeaves } from '../src/ansible/layers/fold.js';
 import { explainText } from '../src/query/explain/explain-text.js';
 import { layersOf } from '../src/ansible/layers/host-layers.js';
 import { showJson } from '../src/query/show/show.js';
-import { showText } from '../src/query/show/show-text.js';
+import { emitText } from '../src/query/show/show-text.js';
 import { nodeSystem, type System } from '../src/base/platform/system.js';
 import { projectRoot, temporaryFolder } from './support/ansible.js';
 import { runCommandLine } from './support/command-line.js';
@@ -346,7 +346,7 @@ describe('broken documents', () => {
             ),
           ).to.have.property('_meta');
           expect(JSON.parse(showJson(resolved))).to.have.property('hosts');
-          showText(resolved, undefined);
+          Array.from(emitText(resolved, undefined));
         },
       ),
       { numRuns: 300 },

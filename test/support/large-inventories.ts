@@ -1,33 +1,88 @@
 /** Inventories of a given size, and the built program with a given heap. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { countValues } from '../../src/base/yaml-tokens/count-values.js';
 import { projectRoot } from './ansible.js';
 
-const lines = (count: number, lineOf: (index: number) => string): string =>
-  Array.from({ length: Math.floor(count) }, (_, index) => `${lineOf(index)}\n`).join('');
+export type Files = Readonly<Record<string, string>>;
+
+export function lines(count: number, lineOf: (index: number) => string): string {
+  return Array.from({ length: Math.floor(count) }, (_, index) => `${lineOf(index)}\n`).join('');
+}
+
+/** The numbers in all lines have one width, so that each line counts the same. */
+const id = (index: number): string => String(index).padStart(7, '0');
 
 const head = 'tags: {web: {vars: {http_port: 80}}}\nhosts:\n  - name: first\n';
 
-/** As many hosts in ranges, rounded down to thousands. */
+/** That many hosts in ranges, rounded down to hundreds. */
 export function ranges(hosts: number): string {
-  return head + lines(hosts / 1000, (at) => `  - {name: "s${at}-[000:999].example.org", tags: [web]}`);
+  return head + lines(hosts / 100, (at) => `  - {name: "s${id(at)}-[00:99].example.org", tags: [web]}`);
 }
 
-/** Inventories that count as at most that many values, and only a few percent fewer. */
+/** A kind of inventory that grows by repeating one line. */
+export interface Shape {
+  readonly write: (count: number) => Files;
+  /** The values that each line counts as, by the rules of `docs/limits.md`. */
+  readonly values: number;
+  /** The hosts that each line adds. */
+  readonly hosts: number;
+  /** The most lines that the other limits allow. */
+  readonly maxLines: number;
+}
+
+/** `more` is what a line adds beyond the values that are written in it. */
+function shape(start: string, lineOf: (at: number) => string, more = 0, hosts = 0): Shape {
+  const write = (count: number): string => start + lines(count, lineOf);
+  const written = (countValues(write(960), Infinity) - countValues(write(480), Infinity)) / 480;
+  return {
+    write: (count) => ({ 'inventory.yaml': write(count) }),
+    values: written + more,
+    hosts,
+    maxLines: Math.min((255 * 2 ** 20) / (Buffer.byteLength(lineOf(0)) + 1), 5e6 / hosts),
+  };
+}
+
+const source = (type: string): string =>
+  `host_sources:\n  s: {type: ${type}, file: hosts.${type}, fields: {name: string, rack: string, slot: string}}\n` +
+  `${head}  - {each: s, name: "\${s.name}", tags: [web], vars: {rack: "\${s.rack}", slot: "\${s.slot}"}}\n`;
+
 export const shapes = {
-  'hosts with variables': (values) =>
-    head +
-    lines(
-      values / 26.7,
-      (at) =>
-        `  - {name: host${at}.example.org, tags: [web], vars: {rack: r${at % 100}, slot: ${at % 9000}, disk: {size: ${at}, kind: solid-state}}}`,
-    ),
-  'bare hosts': (values) => head + lines(values / 6.4, (at) => `  - name: h${at}`),
-  tags: (values) => `hosts: [{name: first}]\ntags:\n${lines(values / 26.55, (at) => `  t${at}: {vars: {x: 1}}`)}`,
-  variables: (values) => `${head}vars:\n${lines(values / 22.45, (at) => `  v${at}: a${at}`)}`,
-  'a long list': (values) => `${head}vars:\n  list:\n${lines(values / 2.2, (at) => `  - [${at % 10}]`)}`,
-  'a long text': (values) => `${head}vars:\n  text: |\n${lines(Math.min(values / 1.32, 4_200_000), () => `    ${'a'.repeat(58)}`)}`,
-} satisfies Record<string, (values: number) => string>;
+  'hosts with variables': shape(
+    head,
+    (at) =>
+      `  - {name: h${id(at)}.example.org, tags: [web], vars: {rack: r${at % 10}, slot: ${at % 9}, disk: {size: s${id(at)}, kind: solid-state}}}`,
+    3,
+    1,
+  ),
+  'bare hosts': shape(head, (at) => `  - name: h${id(at)}`, 3, 1),
+  ranges: shape(head, (at) => `  - {name: "s${id(at)}-[00:99].example.org", tags: [web]}`, 203, 100),
+  tags: shape('hosts: [{name: first}]\ntags:\n', (at) => `  t${id(at)}: {vars: {x: 1}}`, 20),
+  variables: shape(`${head}vars:\n`, (at) => `  v${id(at)}: a${id(at)}`, 20),
+  'a list of words': shape(`${head}vars:\n  list:\n`, (at) => `  - w${at % 10}`),
+  'a list of lists': shape(`${head}vars:\n  list:\n`, (at) => `  - [${at % 10}]`),
+  'a long text': shape(`${head}vars:\n  text: |\n`, () => `    ${'a'.repeat(58)}`),
+  'a long text beyond Latin-1': shape(`${head}vars:\n  text: |\n    €\n`, () => `    ${'a'.repeat(58)}`),
+  aliases: shape(`${head}vars:\n  a: &a [${'1,'.repeat(39)}1]\n  list:\n`, () => '  - *a', 42.7),
+  'a table': {
+    write: (count) => ({
+      'inventory.yaml': source('csv'),
+      'hosts.csv': `name,rack,slot\n${lines(count, (at) => `h${id(at)}.example.org,r${at % 10},s${id(at)}`)}`,
+    }),
+    values: 10.94,
+    hosts: 1,
+    maxLines: Infinity,
+  },
+  'JSON records': {
+    write: (count) => ({
+      'inventory.yaml': source('json'),
+      'hosts.json': lines(count, (at) => `{"name": "h${id(at)}.example.org", "rack": "r${at % 10}", "slot": "s${id(at)}"}`),
+    }),
+    values: 17.9,
+    hosts: 1,
+    maxLines: Infinity,
+  },
+} satisfies Record<string, Shape>;
 
 /** Runs the program in `folder` with a heap of that many MiB, and discards its standard output. */
 export function runWithHeap(
@@ -41,7 +96,7 @@ export function runWithHeap(
     [`--max-old-space-size=${mebibytes}`, program, ...line.split(' ')],
     {
       cwd: folder,
-      env: { PATH: process.env['PATH'], HOME: folder, INVENTORY_SCRIPT_CACHE: '0' },
+      env: { PATH: process.env['PATH'], HOME: folder, LC_ALL: 'C.UTF-8', INVENTORY_SCRIPT_CACHE: '0' },
       stdio: ['ignore', 'ignore', 'pipe'],
       encoding: 'utf8',
       maxBuffer: 2 ** 30,

@@ -8,13 +8,15 @@ import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { foldersOf, type NamedSources } from './failure-diagnostics.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { type Diagnostic, diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { adviseOnExcess, canHold, describeExcess } from '../../base/platform/capacity.js';
+import { adviseOnExcess, canHold, describeExcess, weighText } from '../../base/platform/capacity.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { hasShebang } from '../../base/text/shebang.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
+import { refuseMore, refuseTooLarge, startTally } from '../../formats/yaml/read/too-large.js';
+import { countOf } from '../../base/text/count-of.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import {
   measureRange,
@@ -47,22 +49,36 @@ export function checkLimits(
     settings.varsExtensions,
   );
   const patterns: Pattern[] = [];
+  const tally = startTally();
   for (const path of [...inventories, ...allVarsFiles(folders)]) {
     const read = readBytes(system, path);
     if (!read.ok && read.error.failure === 'too-large') return readSource(system, path).diagnostics;
     const text = read.ok ? decodeLeniently(read.value) : '';
-    const hasRanges =
-      inventories.has(path) && /\[\w*:\w+(?::\d+)?\]/.test(text) && !hasShebang(text);
-    if (!hasRanges && !(/&[\w-]/.test(text) && /\*[\w-]/.test(text))) continue;
     const source = { ...fileStart(system, path).source, text };
+    const tooLarge = startsWithSection(text)
+      ? refuseMore(source, tally, weighIni(text))
+      : refuseTooLarge(source, tally);
+    if (tooLarge !== undefined) return [tooLarge];
+    const hasManyHosts = inventories.has(path) && mayHaveManyHosts(text) && !hasShebang(text);
+    if (!hasManyHosts && !(/&[\w-]/.test(text) && /\*[\w-]/.test(text))) continue;
     const root = startsWithSection(text)
       ? undefined
       : parseAnsibleYaml(source, undefined, maxRepeatedValues);
-    if (root?.ok === false && /too-many-aliases|too-deep|\/too-large/.test(root.error.code))
+    if (root?.ok === false && /too-many-aliases|too-deep/.test(root.error.code))
       return [root.error];
-    if (hasRanges) pushAll(patterns, listPatterns(source, root?.ok ? root.value : undefined));
+    if (hasManyHosts) pushAll(patterns, listPatterns(source, root?.ok ? root.value : undefined));
   }
   return findExcessRange(patterns);
+}
+
+/** True for a text with a range, or with more lines than there may be hosts. */
+function mayHaveManyHosts(text: string): boolean {
+  return /\[\w*:\w+(?::\d+)?\]/.test(text) || !canHold('hosts', countOf(text, '\n'));
+}
+
+/** A host has a name and a map, and a variable has a name and a value. */
+function weighIni(text: string): number {
+  return weighText(text) + 2 * (countOf(text, '\n') + countOf(text, '='));
 }
 
 /** YAML ends after such a line, so the file can only be INI. */

@@ -22,14 +22,16 @@ const capacities: Readonly<Record<Workload, Capacity>> = {
   copies: { values: 3_000_000, hosts: 300_000 },
 };
 
-/** V8's limit includes the space for new objects, which holds nothing for long. */
-const youngMebibytes = 48;
-
-const heapMebibytes = once(
-  () =>
-    process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit / 2 ** 20 -
-    youngMebibytes,
-);
+/** The space for objects that last. V8 reports only its sum with the space for new objects, which depends on the machine. */
+const heapMebibytes = once((): number => {
+  const stated = process.execArgv
+    .map((option) => Number(/^--max[-_]old[-_]space[-_]size=(\d+)$/.exec(option)?.[1]))
+    .findLast((size) => size > 0);
+  if (stated !== undefined) return stated;
+  const sum = process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit / 2 ** 20;
+  const maxYoung = Number.parseInt(process.versions.node, 10) < 23 ? 48 : 192;
+  return sum - Math.min(maxYoung, sum / 10);
+});
 
 /** Like the heap, this belongs to the process. */
 let workload: Workload = 'inventory';
@@ -53,6 +55,14 @@ const alwaysHeld: Capacity = { values: 100_000, hosts: 10_000 };
 /** Whether the running command can hold that many. */
 export function canHold(what: keyof Capacity, count: number): boolean {
   return count <= alwaysHeld[what] || count <= capacity()[what];
+}
+
+export const charactersPerValue = 48;
+
+/** What a text and its copies need, as a number of values. One character beyond Latin-1 makes V8 store all with two bytes. */
+export function weighText(text: string): number {
+  const bytes = /[\u0100-\uffff]/.test(text) ? 2 : 1;
+  return Math.floor((bytes * text.length) / charactersPerValue);
 }
 
 /** The end of a refusal, after "has". */

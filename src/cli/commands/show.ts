@@ -2,12 +2,13 @@
  * `show`: prints the resolved hosts as JSON, YAML or text. Warnings are left to `validate`, except
  * those about upstreams that have not been applied.
  */
-import { showJson, showYaml } from '../../query/show/show.js';
-import { showText } from '../../query/show/show-text.js';
+import { emitJson, emitYaml } from '../../query/show/show.js';
+import { emitText } from '../../query/show/show-text.js';
 import type { System } from '../../base/platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { notAppliedText } from '../terminal/beside-values.js';
 import { describeMoreValues } from '../terminal/more-values.js';
+import { screenWidth } from '../terminal/screen.js';
 import { failure } from '../terminal/report-failure.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -22,7 +23,7 @@ import {
 } from '../flags.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { counted } from '../../base/text/counted.js';
-import { escapeControls } from '../../base/text/terminal.js';
+import { escapeControls, escapeJson } from '../../base/text/terminal.js';
 import { describeDisabled, isDisabled } from '../../inventory/model/disabled-hosts.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { Selection } from '../../inventory/resolve/select.js';
@@ -73,13 +74,17 @@ async function runShow(system: System, request: ShowRequest): Promise<CommandRes
       notAppliedText(system, diagnostics, request.colour) +
       describeLeftOut(resolved) +
       (loaded && !resolved.merged ? describeMoreValues(system, loaded, resolved) : '');
-    if (request.format === 'text')
-      return {
-        exitCode: 0,
-        stdout: showText(resolved, loaded?.workspace.upstreams?.states),
-        stderr,
-      };
-    const show = request.format === 'yaml' ? showYaml : showJson;
-    return { exitCode: 0, stdout: show(resolved), stderr };
+    if (request.format === 'text') {
+      const pieces = emitText(resolved, loaded?.workspace.upstreams?.states);
+      // Only a string is wrapped to the width of a terminal.
+      const isWrapped = screenWidth(system, 'stdout') !== undefined;
+      return { exitCode: 0, stdout: isWrapped ? [...pieces].join('') : pieces, stderr };
+    }
+    const stdout = request.format === 'yaml' ? emitYaml(resolved) : escaped(emitJson(resolved));
+    return { exitCode: 0, stdout, stderr };
   });
+}
+
+function* escaped(pieces: Iterable<string>): Generator<string> {
+  for (const piece of pieces) yield escapeJson(piece);
 }

@@ -14,6 +14,7 @@ import {
 } from '../../base/diagnostics/diagnostic.js';
 import type { Workspace } from '../load/load.js';
 import { combineDefinitions } from '../model/combine-definitions.js';
+import { tallyDocuments } from '../model/excess-hosts.js';
 import type { HostRecord, HostSource, LoadedSource, HostSources } from '../model/host-source.js';
 import type { HostDefinition, Inventory, Name, FileDefinitions } from '../model/inventory.js';
 import { counted } from '../../base/text/counted.js';
@@ -65,14 +66,15 @@ export function addSourceHosts(
     ...checkEntries(workspace, declared.value),
   ];
   const broken = new Set<string>();
+  const tally = tallyDocuments(workspace.documents);
   const sources = new Map<string, LoadedRecords & { hostSource: HostSource }>();
   for (const [name, hostSource] of declared.value) {
-    const loaded = hostSource && loadRecords(context, hostSource);
+    const loaded = hostSource && loadRecords(context, hostSource, tally);
     if (hostSource && loaded) sources.set(name, { ...loaded.value, hostSource });
     if (loaded?.value.records === undefined || hasErrors(loaded.diagnostics)) broken.add(name);
     pushAll(diagnostics, loaded?.diagnostics ?? []);
   }
-  const written = combineDefinitions(path, files).value;
+  const written = combineDefinitions(path, files, workspace.documents).value;
   const expansion: Expansion = {
     workspace,
     written,

@@ -20,6 +20,8 @@ import { displayName } from '../../base/source/display-name.js';
 import { spanOf } from '../../base/source/source.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { commandFor } from '../../base/text/own-command.js';
+import { startTally, type Tally } from '../../formats/yaml/read/too-large.js';
+import { refuseManyRows } from './weigh-records.js';
 import type { RawRecord } from './answer.js';
 import { nullNode } from './field-values.js';
 import { describeAge, findLiveFolder } from './live-snapshots.js';
@@ -46,9 +48,11 @@ export interface LoadedRecords {
   readonly nullFields?: readonly Diagnostic[];
 }
 
+/** `tally` has what else is in memory, and gains the records. */
 export function loadRecords(
   context: RecordContext,
   hostSource: HostSource,
+  tally: Tally,
 ): Outcome<LoadedRecords> {
   const { directFile, fields, name } = hostSource;
   if (fields.length === 0) {
@@ -59,8 +63,8 @@ export function loadRecords(
       }),
     );
   }
-  if (directFile === undefined) return loadSnapshot(context, hostSource);
-  const answer = readFileAnswer(context.system, hostSource, directFile);
+  if (directFile === undefined) return loadSnapshot(context, hostSource, tally);
+  const answer = readFileAnswer(context.system, hostSource, directFile, tally);
   if (!answer.ok) return unread(answer.error);
   const picked = withConflict(hostSource, answer.value, pickFields(hostSource, answer.value));
   return asLoaded(hostSource, picked, answer.value.records);
@@ -79,8 +83,8 @@ function asLoaded(
   return { value: { records, nullFields: findNullFields(hostSource, value, raws) }, diagnostics };
 }
 
-function loadSnapshot(context: RecordContext, hostSource: HostSource): Outcome<LoadedRecords> {
-  const opened = openSnapshot(context, hostSource);
+function loadSnapshot(context: RecordContext, hostSource: HostSource, tally: Tally): Outcome<LoadedRecords> {
+  const opened = openSnapshot(context, hostSource, tally);
   if (!opened.ok) return unread(opened.error);
   if (opened.value === undefined)
     return unread(reportAbsent(context, hostSource, 'has no snapshot yet'));
@@ -132,6 +136,7 @@ export function locateSnapshot(
 export function openSnapshot(
   context: RecordContext,
   hostSource: HostSource,
+  tally = startTally(),
 ): Result<Snapshot | undefined, Diagnostic> {
   const { name } = hostSource;
   const located = locateSnapshot(context, hostSource);
@@ -141,6 +146,8 @@ export function openSnapshot(
   const file = draft ? { value: draft, diagnostics: [] } : readSource(context.system, path, path);
   const [fault] = file.diagnostics;
   if (fault?.code === 'load/not-found') return ok(undefined);
+  const tooLarge = file.value && refuseManyRows(hostSource, file.value, tally);
+  if (tooLarge !== undefined) return fail(tooLarge);
   const snapshot =
     file.value === undefined
       ? fail({ span: hostSource, message: `is unusable: ${fault?.message ?? ''}`, help: undefined })

@@ -16,6 +16,8 @@ import { pathFrom } from '../../base/source/path-from.js';
 import { type Source, type Spanned } from '../../base/source/source.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
 import { findConflictMarker } from '../../base/text/conflict-marker.js';
+import { refuseMore, refuseTooLarge, startTally, type Tally } from '../../formats/yaml/read/too-large.js';
+import { refuseManyRows, weighRecords } from './weigh-records.js';
 import { reportUnreadable, type Answer, type TextFault } from './answer.js';
 import { chooseRecords } from './list-records.js';
 import { listReadKeys } from './pick-fields.js';
@@ -50,17 +52,29 @@ export function readSourceFile(
   );
 }
 
-export function parseAnswer(hostSource: HostSource, text: SourceText): Result<Answer, Diagnostic> {
+/** `tally` has what else is in memory, and gains the records. */
+export function parseAnswer(
+  hostSource: HostSource,
+  text: SourceText,
+  tally = startTally(),
+): Result<Answer, Diagnostic> {
+  const isTable = hostSource.type === 'csv';
+  const tooLarge = isTable ? refuseManyRows(hostSource, text, tally) : refuseTooLarge(text, tally);
+  if (tooLarge !== undefined) return fail(tooLarge);
   const answer =
-    hostSource.type === 'csv'
+    isTable
       ? readCsv(text, listReadKeys(hostSource))
       : readJsonRecords(text, textAt(hostSource.options, 'records'));
   if (!answer.ok) return fail(reportUnreadable(hostSource, findConflict(text) ?? answer.error));
   // JSON with a conflict is never valid, but a table is. A line of `=` alone may just underline its title.
   const mayHaveConflict =
-    hostSource.type === 'csv' && ['<<<<<<< ', '>>>>>>> '].some((sign) => text.text.includes(sign));
+    isTable && ['<<<<<<< ', '>>>>>>> '].some((sign) => text.text.includes(sign));
   const conflict = mayHaveConflict ? findConflict(text) : undefined;
-  return ok({ ...chooseRecords(hostSource, answer.value), conflict });
+  const chosen = chooseRecords(hostSource, answer.value);
+  const tooMany = isTable
+    ? undefined
+    : refuseMore(text, tally, weighRecords(hostSource, chosen.records.length));
+  return tooMany === undefined ? ok({ ...chosen, conflict }) : fail(tooMany);
 }
 
 function findConflict(file: Source): TextFault | undefined {
@@ -97,7 +111,8 @@ export function readFileAnswer(
   system: System,
   hostSource: HostSource,
   file: Spanned<string>,
+  tally: Tally,
 ): Result<Answer, Diagnostic> {
   const text = readSourceFile(system, hostSource, file);
-  return text.ok ? parseAnswer(hostSource, text.value) : text;
+  return text.ok ? parseAnswer(hostSource, text.value, tally) : text;
 }

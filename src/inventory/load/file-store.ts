@@ -8,7 +8,7 @@ import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Components, FileDefinitions } from '../model/inventory.js';
 import type { FileKind } from '../schema/locate.js';
 import { failedDocument, type Document, type Node } from '../../formats/yaml/node.js';
-import { weighNames } from '../model/excess-hosts.js';
+import { weighDefinitions } from '../model/excess-hosts.js';
 import { refuseMore, refuseTooLarge, startTally } from '../../formats/yaml/read/too-large.js';
 import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
@@ -59,8 +59,8 @@ export function createFileStore(system: System, parse: ParseText = parseDocument
     const tooLarge = refuseTooLarge(source, tally);
     if (tooLarge !== undefined) return failedDocument(source, [tooLarge]);
     const parsed = parse(source);
-    const tooManyNames = refuseMore(source, tally, weighNames(parsed.value));
-    if (tooManyNames !== undefined) return failedDocument(source, [tooManyNames]);
+    const tooMany = refuseMore(source, tally, weighDefinitions(parsed.value));
+    if (tooMany !== undefined) return failedDocument(source, [tooMany]);
     if (parsed.value.root !== undefined) noteLinkedPaths(system, parsed.value.root);
     const mayQuoteSecret = parsed.diagnostics.length > 0 && source.text.includes('sensitive');
     const errors = mayQuoteSecret

@@ -1,22 +1,43 @@
 /** Counts the hosts and other names of an inventory against the limits, before any range is expanded. */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { adviseOnExcess, canHold, describeExcess } from '../../base/platform/capacity.js';
-import type { Document } from '../../formats/yaml/node.js';
+import type { Document, Node } from '../../formats/yaml/node.js';
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
-import { hasRoom, startTally } from '../../formats/yaml/read/too-large.js';
+import { hasRoom, startTally, type Tally } from '../../formats/yaml/read/too-large.js';
+import { weighNode } from '../../formats/yaml/weigh-node.js';
 import { countRange, hasRange, maxHostsOfRanges } from './host-range.js';
 import type { HostDefinition, Name } from './inventory.js';
 
 /** Each needs as much memory as this many values of a file, in addition to the values that define it. */
 const weights = { hostOfRange: 2, hostEntry: 3, tagOrVariable: 20 };
 
-/** What the hosts, tags and top-level variables of a file need, as a number of values. */
-export function weighNames({ root }: Document): number {
+/** What a file needs beyond its tree, as a number of values: for its hosts, tags, top-level variables and aliases. */
+export function weighDefinitions(document: Document): number {
+  const { root } = document;
   const keys = ['tags', 'vars', 'defaults'].map((key) => entriesOf(nodeAt(root, key)).length);
   return keys.reduce(
     (sum, count) => sum + count * weights.tagOrVariable,
-    itemsOf(nodeAt(root, 'hosts')).length * weights.hostEntry,
+    itemsOf(nodeAt(root, 'hosts')).length * weights.hostEntry + weighAliases(document),
   );
+}
+
+/** Hosts are printed one by one, so only the largest of them is ever written out in memory. */
+function weighAliases({ root, repeated = 0 }: Document): number {
+  if (repeated === 0) return 0;
+  const weighLargest = (list: Node): number =>
+    itemsOf(list).reduce((max, item) => Math.max(max, weighNode(item)), 0);
+  const writtenOut = entriesOf(root).reduce(
+    (sum, { key, value }) => sum + (key === 'hosts' ? weighLargest(value) : weighNode(value)),
+    0,
+  );
+  return Math.min(repeated, writtenOut);
+}
+
+/** Starts a tally with the files of an inventory. */
+export function tallyDocuments(documents: readonly Document[]): Tally {
+  const tally = startTally(documents.map(({ source }) => source));
+  for (const document of documents) tally.values += weighDefinitions(document);
+  return tally;
 }
 
 /** Reports the first entry that exceeds a limit. `documents` are the files of the inventory. */
@@ -24,8 +45,7 @@ export function findExcessHosts(
   definitions: readonly HostDefinition[],
   documents: readonly Document[],
 ): Diagnostic | undefined {
-  const tally = startTally(documents.map(({ source }) => source));
-  const names = documents.reduce((sum, document) => sum + weighNames(document), 0);
+  const tally = tallyDocuments(documents);
   let [inRanges, single] = [0, 0];
   for (const { name } of definitions) {
     const isRange = hasRange(name.name);
@@ -39,7 +59,7 @@ export function findExcessHosts(
         { help: 'use smaller ranges, or several inventories' },
       );
     if (!canHold('hosts', inRanges + single)) return tooLarge(name, 'hosts');
-    if (isRange && !hasRoom(tally, names + inRanges * weights.hostOfRange)) return tooLarge(name, 'values');
+    if (isRange && !hasRoom(tally, inRanges * weights.hostOfRange)) return tooLarge(name, 'values');
   }
   return undefined;
 }

@@ -10,6 +10,7 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { jsonObject, nodeToJson, type JsonStyle } from '../model/json.js';
 import { readConcealed } from '../../base/secrecy/secret-sources.js';
 import { readJson } from '../../formats/yaml/read/json.js';
+import { refuseTooLarge } from '../../formats/yaml/read/too-large.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { startOf, type Source } from '../../base/source/source.js';
@@ -87,6 +88,8 @@ export function readEnvelope(source: Source): Result<State, Diagnostic> {
 }
 
 function readDocument(source: Source): Result<State, Diagnostic> {
+  const tooLarge = refuseTooLarge(source);
+  if (tooLarge !== undefined) return fail(tooLarge);
   const read = readJson(source);
   if (!read.ok)
     return fail(

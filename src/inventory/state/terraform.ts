@@ -7,6 +7,7 @@ import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { readConcealed } from '../../base/secrecy/secret-sources.js';
 import { readJson } from '../../formats/yaml/read/json.js';
+import { refuseTooLarge } from '../../formats/yaml/read/too-large.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { commandFor } from '../../base/text/own-command.js';
@@ -35,6 +36,8 @@ export function readTerraformState(source: Source, inventory?: string): Result<S
 }
 
 function readDocument(source: Source, inventory: string | undefined): Result<State, Diagnostic> {
+  const tooLarge = refuseTooLarge(source);
+  if (tooLarge !== undefined) return fail(tooLarge);
   const read = readJson(source);
   if (!read.ok)
     return fail(

@@ -17,16 +17,16 @@ import { displayVariables } from './display-variables.js';
  * Prints the state of each upstream, followed by the hosts sorted by name. Each host shows its
  * tags, transport, variables (one line per leaf) and services in order.
  */
-export function showText(
-  { inventory, hosts }: ResolvedInventory,
+export function* emitText(
+  { inventory: { upstreams }, hosts }: ResolvedInventory,
   states: UpstreamStates | undefined,
-): string {
-  const blocks = [...hosts].sort((a, b) => byCodePoint(a.host.name, b.host.name)).map(hostBlock);
-  if (inventory.upstreams.length > 0)
-    blocks.unshift(
-      `upstreams:\n${inventory.upstreams.map(({ name }) => `${escapeControls(`  ${name}: ${freshnessText(states?.get(name))}`)}\n`).join('')}`,
-    );
-  return blocks.join('\n');
+): Generator<string> {
+  if (upstreams.length > 0) yield 'upstreams:\n';
+  for (const { name } of upstreams)
+    yield `${escapeControls(`  ${name}: ${freshnessText(states?.get(name))}`)}\n`;
+  const sorted = hosts.toSorted((a, b) => byCodePoint(a.host.name, b.host.name));
+  for (const [index, host] of sorted.entries())
+    yield (index + upstreams.length > 0 ? '\n' : '') + hostBlock(host);
 }
 
 /** Describes where a state is stored, when it was written and by which version. */

@@ -19,19 +19,33 @@ const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 
 /** The whole JSON text, indented by 2 spaces, with a final newline. */
 export function showJson(resolved: ResolvedInventory): string {
-  return `${dataToJson(showData(resolved), style, '')}\n`;
+  return [...emitJson(resolved)].join('');
 }
 
-export function showYaml(resolved: ResolvedInventory): string {
-  return dataToYaml(showData(resolved));
+/** The text of `showJson` host by host, so that a large inventory is never one string. */
+export function* emitJson(resolved: ResolvedInventory): Generator<string> {
+  yield '{\n  "hosts": [';
+  for (const [index, host] of sortedHosts(resolved).entries())
+    yield `${index === 0 ? '' : ','}\n    ${dataToJson(hostData(host), style, '    ')}`;
+  const sources = dataToJson(sourcesData(resolved), style, '  ');
+  yield `${resolved.hosts.length === 0 ? '' : '\n  '}],\n  "secret_sources": ${sources}\n}\n`;
 }
 
-function showData({ inventory, hosts }: ResolvedInventory): Data {
-  const sources = inventory.secretSources;
-  return {
-    hosts: hosts.toSorted((a, b) => byCodePoint(a.host.name, b.host.name)).map(hostData),
-    secret_sources: sources.size === 0 ? {} : secretSourceData(sources.values()),
-  };
+/** The same data as YAML, host by host. */
+export function* emitYaml(resolved: ResolvedInventory): Generator<string> {
+  const heading = 'hosts:\n';
+  yield resolved.hosts.length === 0 ? dataToYaml({ hosts: [] }) : heading;
+  for (const host of sortedHosts(resolved))
+    yield dataToYaml({ hosts: [hostData(host)] }).slice(heading.length);
+  yield dataToYaml({ secret_sources: sourcesData(resolved) });
+}
+
+function sortedHosts({ hosts }: ResolvedInventory): readonly ResolvedHost[] {
+  return hosts.toSorted((a, b) => byCodePoint(a.host.name, b.host.name));
+}
+
+function sourcesData({ inventory: { secretSources } }: ResolvedInventory): Data {
+  return secretSources.size === 0 ? {} : secretSourceData(secretSources.values());
 }
 
 function hostData(host: ResolvedHost): Data {

@@ -17,6 +17,7 @@ import type { System } from '../../base/platform/system.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { reportComparison } from './mismatches.js';
 import { listNotes, type EjectNote } from './notes.js';
+import { refuseManyValues } from './too-large.js';
 import { planFolder, planSingleFile, type EjectPlan } from './plan.js';
 import {
   findConfiguredFolder,
@@ -61,6 +62,8 @@ export async function ejectInventory(
   system: System,
   request: EjectRequest,
 ): Promise<Outcome<Ejected | undefined>> {
+  const tooLarge = refuseManyValues(request.inventory, request.resolved);
+  if (tooLarge !== undefined) return { value: undefined, diagnostics: [tooLarge] };
   const unknown = findUnknownValues(request.inventory);
   if (unknown.length > 0) return { value: undefined, diagnostics: unknown };
   const result = await withAnsible(

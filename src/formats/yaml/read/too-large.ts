@@ -55,8 +55,8 @@ export function refuseTooLarge(source: Source, tally = startTally()): Diagnostic
 }
 
 /** Adds what a parsed file will need beyond its tree, as a number of values, or reports that it does not fit. */
-export function refuseMore(source: Source, tally: Tally, values: number): Diagnostic | undefined {
-  if (!hasRoom(tally, values)) return tooLarge(source, 'with this file, the inventory');
+export function refuseMore(source: Source, tally: Tally, values: number, cause = 'with this file'): Diagnostic | undefined {
+  if (!hasRoom(tally, values)) return tooLarge(source, `${cause}, the inventory`);
   tally.values += values;
   return undefined;
 }
