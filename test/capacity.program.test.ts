@@ -1,42 +1,106 @@
 /** An inventory that would not fit into the heap is refused, with the limit and a way on. */
 import { expect } from 'chai';
 import { countValues } from '../src/base/yaml-tokens/count-values.js';
-import { ranges, runWithHeap, shapes } from './support/large-inventories.js';
+import {
+  lines,
+  ranges,
+  runWithHeap,
+  shapes,
+  withValues,
+  type Files,
+} from './support/large-inventories.js';
+import { writeFiles } from './support/repository.js';
 import { temporaryFolder } from './support/temporary-folder.js';
-import { writeFiles } from './support/';
 
 /** With 64 MiB, the limit is 437,500 values, and for the analysis 218,750 values and 10,000 hosts. */
 const heap = 64;
 
-const cases = [
-  ['--list', { 'inventory.yaml': shapes['a long list'](460_000) }, 'the file has more than'],
-  ['--list', { 'inventory.yaml': shapes.variables(460_000) }, 'with this file, the inventory has'],
-  ['validate', { 'inventory.yaml': ranges(230_000) }, 'values, which is the limit'],
-  ['hosts', { 'inventory.yaml': ranges(20_000) }, 'hosts, which is the limit'],
+const beyond = (name: keyof typeof shapes) => (): Files => withValues(shapes[name], 450_000);
+const inventory = (text: string): Files => ({ 'inventory.yaml': text });
+const withFile = 'with this file, the inventory has more than 437500 values';
+
+const cases: readonly (readonly [string, string, () => Files, string])[] = [
+  ['--list', 'a long list', () => inventory(`vars: {list: [${'1, '.repeat(450_000)}]}`), 'the file has more than 437500 values'],
+  ['--list', 'many variables', beyond('variables'), withFile],
+  ['--list', 'many aliases in one variable', beyond('aliases'), withFile],
+  ['--list', 'a long table', beyond('a table'), withFile],
+  ['--list', 'many JSON records', beyond('JSON records'), withFile],
+  ['validate', 'large ranges', () => inventory(ranges(230_000)), 'more than 437500 values'],
+  ['hosts', 'large ranges', () => inventory(ranges(20_000)), 'hosts, which is the limit'],
   [
     '--list',
-    {
-      'inventory.yaml': `include: [more.yaml]\n${shapes.variables(300_000)}`,
-      'more.yaml': shapes['a long list'](200_000),
-    },
-    'with this file, the inventory has',
+    'two files',
+    () => ({
+      'inventory.yaml': `include: [more.yaml]\nvars:\n${lines(14_000, (at) => `  v${at}: 1`)}`,
+      'more.yaml': `vars:\n  list:\n${lines(150_000, () => '  - 1')}`,
+    }),
+    withFile,
   ],
-] as const;
+  [
+    'show --format yaml',
+    'one large host',
+    () => withValues(shapes['a list of words'], 100_000),
+    'with the values of `first` as YAML',
+  ],
+  [
+    'eject --output plain',
+    'hosts that inherit much',
+    () => inventory(`vars:\n${lines(50, (at) => `  v${at}: 1`)}hosts: [{name: "h[1:2000]"}]\n`),
+    'with the final values of all hosts',
+  ],
+  [
+    'hosts -i hosts.ini',
+    'an ordinary inventory',
+    () => ({ 'hosts.ini': `[web]\n${lines(11_000, (at) => `h${at}`)}` }),
+    'hosts, which is the limit',
+  ],
+];
+
+function run(files: Files, line: string, mebibytes = heap) {
+  const folder = temporaryFolder();
+  writeFiles(folder, files);
+  return runWithHeap(mebibytes, folder, line, 'pipe');
+}
 
 describe('beyond what the heap holds,', () => {
-  for (const [line, files, message] of cases)
-    it(`\`${line}\` of ${Object.keys(files).join(' and ')} says "${message}"`, () => {
-      const folder = temporaryFolder();
-      writeFiles(folder, files);
-      const { status, stderr } = runWithHeap(heap, folder, line);
+  for (const [line, name, files, message] of cases)
+    it(`\`${line}\` refuses ${name}`, () => {
+      const { status, output } = run(files(), line);
       expect(status).to.equal(1);
-      expect(stderr).to.include(message).and.include('--max-old-space-size=');
+      expect(output).to.include(message).and.include('--max-old-space-size=128');
     });
 
   it('a larger heap has larger limits', () => {
-    const folder = temporaryFolder();
-    writeFiles(folder, { 'inventory.yaml': ranges(20_000) });
-    expect(runWithHeap(4 * heap, folder, 'hosts')).to.include({ status: 0 });
+    expect(run(inventory(ranges(20_000)), 'hosts', 4 * heap).status).to.equal(0);
+  });
+});
+
+describe('what hosts share counts once', () => {
+  const map = `{${lines(50, (at) => `v${at}: 1,`).replaceAll('\n', ' ')}}`;
+
+  it('if an alias repeats it', () => {
+    const hosts = lines(5000, (at) => `  - {name: h${at}, vars: *shared}`);
+    const text = `hosts:\n  - {name: first, vars: &shared ${map}}\n${hosts}`;
+    expect(run(inventory(text), 'validate').status).to.equal(0);
+  });
+
+  it('in `show`', () => {
+    const { status, output } = run(
+      inventory(`vars: ${map}\nhosts: [{name: "h[1:12000]"}]`),
+      'show',
+    );
+    expect(status).to.equal(0);
+    expect(JSON.parse(output)).to.have.property('hosts').with.lengthOf(12_000);
+  });
+});
+
+describe('a long list', () => {
+  it('has the layout of a short one', () => {
+    const list = Array.from({ length: 2001 }, (_, at) => [at]);
+    const text = `hosts: [{name: h, vars: {list: ${JSON.stringify(list)}}}]`;
+    const { output } = run(inventory(text), 'show');
+    expect(JSON.parse(output)).to.have.deep.nested.property('hosts[0].vars.list', list);
+    expect(output).to.equal(`${JSON.stringify(JSON.parse(output), undefined, 2)}\n`);
   });
 });
 
@@ -44,9 +108,14 @@ describe('countValues', () => {
   for (const [text, count] of [
     ['[1, [2], {a: b}] # c, d', 7],
     ['{"a":1,"b":[]}', 5],
+    ['{a, b,}', 5],
+    ['[a: 1, b]', 5],
+    ['? a\n? b', 4],
     ['- a: 1\n  b: 2\n- - x', 7],
     ['a:\nb:\nc: "1, 2"', 6],
     ['a: |\n  - b: [1, 2]', 2],
+    ['a'.repeat(48), 2],
+    [`€${'a'.repeat(47)}`, 3],
   ] as const)
     it(`finds ${count} in ${JSON.stringify(text)}`, () => {
       expect(countValues(text, Infinity)).to.equal(count);

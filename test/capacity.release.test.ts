@@ -1,54 +1,129 @@
 /** The commands survive the largest inventories that they accept, and refuse larger ones. `HEAP=256` scales all sizes down. */
+import { rmSync } from 'node:fs';
 import { expect } from 'chai';
-import { ranges, runWithHeap, shapes } from './support/large-inventories.js';
+import {
+  lines,
+  runWithHeap,
+  shapes,
+  withValues,
+  type Files,
+  type Shape,
+} from './support/large-inventories.js';
 import { testRepository } from './support/repository.js';
 
-const heap = Number(process.env['HEAP'] ?? 2048);
+const heap = Number(process.env.HEAP ?? 2048);
 const scale = heap / 2048;
 
 /** The figures of `docs/limits.md`. */
 const rows = [
-  { values: 14e6, hosts: Infinity, lines: ['--list', '--host first', 'validate', 'show'] },
+  {
+    values: 14e6,
+    hosts: Infinity,
+    commands: ['--list', '--host first', 'validate', 'show', 'show --format text'],
+  },
   {
     values: 7e6,
     hosts: 300_000,
-    lines: ['lint', 'diff', 'explain first', 'hosts', 'graph', 'tasks first'],
+    commands: [
+      'lint',
+      'diff',
+      'affected',
+      'explain first',
+      'get first inventory_hostname',
+      'hosts',
+      'graph',
+      'tasks first',
+      'render first motd.j2',
+      'doctor',
+    ],
   },
-  { values: 3e6, hosts: 300_000, lines: ['format --check', 'report --output report.html'] },
+  { values: 3e6, hosts: 300_000, commands: ['format --check', 'report --output report.html'] },
 ];
 
-function project(inventory: string): string {
+/** Inventories for the commands that also count final values. Each line adds `values` to the files and to those. */
+const copied: readonly (readonly [string, string, Shape])[] = [
+  ['show --format yaml', 'a list of words', { ...shapes['a list of words'], values: 7.19 }],
+  ['show --format yaml', 'a map of maps', { ...shapes['a map of maps'], values: 28.46 }],
+  ['eject --output plain', 'bare hosts', { ...shapes['bare hosts'], values: 43.4 }],
+  [
+    'eject --output plain',
+    'inherited variables',
+    {
+      write: (count) => ({
+        'inventory.yaml': `vars:\n${lines(50, (at) => `  v${at}: a${at}`)}hosts: [{name: "h[1:${Math.floor(count)}]"}]\n`,
+      }),
+      values: 240,
+      hosts: 1,
+      maxLines: Infinity,
+    },
+  ],
+];
+
+const folders: string[] = [];
+
+/** A repository in which one value has changed since the last commit. */
+function project(files: Files): string {
   const repository = testRepository({
-    'inventory.yaml': inventory,
+    ...files,
     'site.yml': '- {hosts: all, tasks: [{debug: {msg: "{{ http_port | default(1) }}"}}]}\n',
+    'motd.j2': '{{ inventory_hostname }}\n',
   });
-  repository.write({ 'inventory.yaml': inventory.replace('http_port: 80', 'http_port: 81') });
+  const changed = files['inventory.yaml']?.replace('http_port: 80', 'http_port: 81');
+  repository.write({ 'inventory.yaml': changed });
+  folders.push(repository.root);
   return repository.root;
 }
 
-for (const { values, hosts, lines } of rows)
-  describe(`with a heap of ${heap} MiB, up to ${values * scale} values:`, function () {
-    this.timeout(30 * 60_000);
-    const largest: Record<string, (values: number) => string> = {
-      ...shapes,
-      'bare hosts': (count) => shapes['bare hosts'](Math.min(count, hosts * scale * 6.3)),
-      ranges: (count) => ranges(Math.min(count / 2.02, hosts * scale - 1, 5e6)),
-    };
-    for (const [name, write] of Object.entries(largest))
-      it(`${lines.join(', ')} handle ${name}`, () => {
-        const folder = project(write(values * scale * 0.995));
-        for (const line of lines) {
-          const { status, stderr } = runWithHeap(heap, folder, line);
-          // These two exit with 1 if they find a difference.
-          const statuses = /^(?:diff|format)/.test(line) ? [0, 1] : [0];
-          expect(status, `${line}: ${stderr.slice(0, 500)}`).to.be.oneOf(statuses);
-          expect(stderr.includes('too-large'), line).to.equal(false);
-        }
-      });
+function largest(
+  { write, values, hosts, maxLines }: Shape,
+  limits: { values: number; hosts: number },
+): Files {
+  return write(
+    scale * Math.min(0.99 * Math.min(limits.values / values, limits.hosts / hosts), maxLines),
+  );
+}
 
-    it(`${lines.join(', ')} refuse more`, () => {
-      const folder = project(shapes['a long list'](values * scale * 1.03));
-      for (const line of lines)
-        expect(runWithHeap(heap, folder, line).stderr, line).to.include('[syntax/too-large]');
-    });
+function expectAnswer(folder: string, command: string): void {
+  const { status, output } = runWithHeap(heap, folder, command);
+  const message = `${command}: ${output.slice(0, 500)}`;
+  // These exit with 1 if they have a finding.
+  expect(status, message).to.be.oneOf(/^(?:diff|format|doctor)/.test(command) ? [0, 1] : [0]);
+  expect(/too-large|cannot-format/.test(output), message).to.equal(false);
+}
+
+function expectRefusal(folder: string, command: string): void {
+  const { status, output } = runWithHeap(heap, folder, command, 'pipe');
+  expect(output.slice(0, 5000), command).to.match(/limit\s+of\s+this\s+command/);
+  expect(status, command).to.be.oneOf([1, 2]);
+}
+
+describe(`with a heap of ${heap} MiB,`, function () {
+  this.timeout(3 * 60 * 60_000);
+
+  afterEach(() => {
+    for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
   });
+
+  for (const row of rows)
+    for (const command of row.commands) {
+      for (const [name, shape] of Object.entries(shapes))
+        it(`\`${command}\` handles ${name}`, () => {
+          expectAnswer(project(largest(shape, row)), command);
+        });
+
+      it(`\`${command}\` refuses more`, () => {
+        const files = withValues(shapes['a list of lists'], row.values * scale * 1.01);
+        expectRefusal(project(files), command);
+      });
+    }
+
+  for (const [command, name, shape] of copied) {
+    it(`\`${command}\` handles ${name}`, () => {
+      expectAnswer(project(largest(shape, { values: 14e6, hosts: Infinity })), command);
+    });
+
+    it(`\`${command}\` refuses more of ${name}`, () => {
+      expectRefusal(project(withValues(shape, 14e6 * scale * 1.01)), command);
+    });
+  }
+});

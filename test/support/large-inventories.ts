@@ -17,7 +17,9 @@ const head = 'tags: {web: {vars: {http_port: 80}}}\nhosts:\n  - name: first\n';
 
 /** That many hosts in ranges, rounded down to hundreds. */
 export function ranges(hosts: number): string {
-  return head + lines(hosts / 100, (at) => `  - {name: "s${id(at)}-[00:99].example.org", tags: [web]}`);
+  return (
+    head + lines(hosts / 100, (at) => `  - {name: "s${id(at)}-[00:99].example.org", tags: [web]}`)
+  );
 }
 
 /** A kind of inventory that grows by repeating one line. */
@@ -39,7 +41,7 @@ function shape(start: string, lineOf: (at: number) => string, more = 0, hosts = 
     write: (count) => ({ 'inventory.yaml': write(count) }),
     values: written + more,
     hosts,
-    maxLines: Math.min((255 * 2 ** 20) / (Buffer.byteLength(lineOf(0)) + 1), 5e6 / hosts),
+    maxLines: Math.min((255 * 2 ** 20) / (Buffer.byteLength(lineOf(0)) + 1), 4.99e6 / hosts),
   };
 }
 
@@ -56,14 +58,23 @@ export const shapes = {
     1,
   ),
   'bare hosts': shape(head, (at) => `  - name: h${id(at)}`, 3, 1),
-  ranges: shape(head, (at) => `  - {name: "s${id(at)}-[00:99].example.org", tags: [web]}`, 203, 100),
-  tags: shape('hosts: [{name: first}]\ntags:\n', (at) => `  t${id(at)}: {vars: {x: 1}}`, 20),
-  variables: shape(`${head}vars:\n`, (at) => `  v${id(at)}: a${id(at)}`, 20),
-  'a list of words': shape(`${head}vars:\n  list:\n`, (at) => `  - w${at % 10}`),
-  'a list of lists': shape(`${head}vars:\n  list:\n`, (at) => `  - [${at % 10}]`),
-  'a long text': shape(`${head}vars:\n  text: |\n`, () => `    ${'a'.repeat(58)}`),
-  'a long text beyond Latin-1': shape(`${head}vars:\n  text: |\n    €\n`, () => `    ${'a'.repeat(58)}`),
-  aliases: shape(`${head}vars:\n  a: &a [${'1,'.repeat(39)}1]\n  list:\n`, () => '  - *a', 42.7),
+  ranges: shape(
+    head,
+    (at) => `  - {name: "s${id(at)}-[00:99].example.org", tags: [web]}`,
+    203,
+    100,
+  ),
+  tags: shape('hosts: [{name: first}]\ntags:\n', (at) => `  t${id(at)}: {vars: {x: 1}}`, 26),
+  variables: shape(`${head}vars:\n`, (at) => `  v${id(at)}: a${id(at)}`, 22),
+  'a list of words': shape(`${head}vars:\n  list:\n`, (at) => `    - w${at % 10}`, 1),
+  'a list of lists': shape(`${head}vars:\n  list:\n`, (at) => `    - [${at % 10}]`, 2),
+  'a map of maps': shape(`${head}vars:\n  map:\n`, (at) => `    k${id(at)}: {x: 1}`, 4),
+  'a long text': shape(`${head}vars:\n  text: |\n`, () => `    ${'a'.repeat(58)}`, 1.23),
+  'a long text beyond Latin-1': shape(
+    `${head}vars:\n  text: |\n    €\n`,
+    () => `    ${'a'.repeat(58)}`, 1.23,
+  ),
+  aliases: shape(`${head}vars:\n  a: &a [${'1, '.repeat(39)}1]\n  list:\n`, () => '    - *a', 41),
   'a table': {
     write: (count) => ({
       'inventory.yaml': source('csv'),
@@ -76,7 +87,10 @@ export const shapes = {
   'JSON records': {
     write: (count) => ({
       'inventory.yaml': source('json'),
-      'hosts.json': lines(count, (at) => `{"name": "h${id(at)}.example.org", "rack": "r${at % 10}", "slot": "s${id(at)}"}`),
+      'hosts.json': lines(
+        count,
+        (at) => `{"name": "h${id(at)}.example.org", "rack": "r${at % 10}", "slot": "s${id(at)}"}`,
+      ),
     }),
     values: 17.9,
     hosts: 1,
@@ -84,23 +98,34 @@ export const shapes = {
   },
 } satisfies Record<string, Shape>;
 
-/** Runs the program in `folder` with a heap of that many MiB, and discards its standard output. */
+/** The files of a shape with that many values. */
+export function withValues({ write, values }: Shape, count: number): Files {
+  return write(count / values);
+}
+
+/** Runs the program in `folder` with a heap of that many MiB. `output` has both streams, unless standard output is ignored. */
 export function runWithHeap(
   mebibytes: number,
   folder: string,
   line: string,
-): { readonly status: number | null; readonly stderr: string } {
+  stdoutMode: 'ignore' | 'pipe' = 'ignore',
+): { readonly status: number | null; readonly output: string } {
   const program = join(projectRoot, 'bin/inventory-script');
-  const { status, stderr } = spawnSync(
+  const { status, output } = spawnSync(
     process.execPath,
     [`--max-old-space-size=${mebibytes}`, program, ...line.split(' ')],
     {
       cwd: folder,
-      env: { PATH: process.env['PATH'], HOME: folder, LC_ALL: 'C.UTF-8', INVENTORY_SCRIPT_CACHE: '0' },
-      stdio: ['ignore', 'ignore', 'pipe'],
+      env: {
+        PATH: process.env.PATH,
+        HOME: folder,
+        LC_ALL: 'C.UTF-8',
+        INVENTORY_SCRIPT_CACHE: '0',
+      },
+      stdio: ['ignore', stdoutMode, 'pipe'],
       encoding: 'utf8',
       maxBuffer: 2 ** 30,
     },
   );
-  return { status, stderr };
+  return { status, output: output.join('') };
 }

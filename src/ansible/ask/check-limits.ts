@@ -8,7 +8,12 @@ import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { foldersOf, type NamedSources } from './failure-diagnostics.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { type Diagnostic, diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { adviseOnExcess, canHold, describeExcess, weighText } from '../../base/platform/capacity.js';
+import {
+  adviseOnExcess,
+  canHold,
+  describeExcess,
+  weighText,
+} from '../../base/platform/capacity.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';

@@ -25,6 +25,7 @@ import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { counted } from '../../base/text/counted.js';
 import { escapeControls, escapeJson } from '../../base/text/terminal.js';
 import { describeDisabled, isDisabled } from '../../inventory/model/disabled-hosts.js';
+import { refuseYaml } from '../../inventory/resolve/excess-values.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { Selection } from '../../inventory/resolve/select.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
@@ -69,7 +70,10 @@ async function runShow(system: System, request: ShowRequest): Promise<CommandRes
   return await withResolvedInventory(system, request, request, (resolution) => {
     const { resolved, diagnostics, valid, inventory } = resolution;
     if (!valid) return failure(system, diagnostics, request.colour);
-    const { loaded } = inventory;
+    const { loaded, sourceFiles } = inventory;
+    const tooLarge =
+      request.format === 'yaml' ? refuseYaml(sourceFiles, resolved.hosts) : undefined;
+    if (tooLarge !== undefined) return failure(system, [tooLarge], request.colour);
     const stderr =
       notAppliedText(system, diagnostics, request.colour) +
       describeLeftOut(resolved) +

@@ -172,8 +172,6 @@ export interface Document {
   readonly root: Node | undefined;
   /** True if `!replace`, `!append` or `!unset` occurs anywhere. */
   readonly usesMarkers: boolean;
-  /** What aliases repeat, as a number of values. */
-  readonly repeated?: number;
   /** Every map with one merge key, inner ones first. */
   readonly merges?: readonly MergedMap[] | undefined;
 }

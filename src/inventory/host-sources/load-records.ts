@@ -20,7 +20,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { spanOf } from '../../base/source/source.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { commandFor } from '../../base/text/own-command.js';
-import { startTally, type Tally } from '../../formats/yaml/read/too-large.js';
+import type { Tally } from '../../formats/yaml/read/too-large.js';
 import { refuseManyRows } from './weigh-records.js';
 import type { RawRecord } from './answer.js';
 import { nullNode } from './field-values.js';
@@ -83,7 +83,11 @@ function asLoaded(
   return { value: { records, nullFields: findNullFields(hostSource, value, raws) }, diagnostics };
 }
 
-function loadSnapshot(context: RecordContext, hostSource: HostSource, tally: Tally): Outcome<LoadedRecords> {
+function loadSnapshot(
+  context: RecordContext,
+  hostSource: HostSource,
+  tally: Tally,
+): Outcome<LoadedRecords> {
   const opened = openSnapshot(context, hostSource, tally);
   if (!opened.ok) return unread(opened.error);
   if (opened.value === undefined)
@@ -136,7 +140,7 @@ export function locateSnapshot(
 export function openSnapshot(
   context: RecordContext,
   hostSource: HostSource,
-  tally = startTally(),
+  tally?: Tally,
 ): Result<Snapshot | undefined, Diagnostic> {
   const { name } = hostSource;
   const located = locateSnapshot(context, hostSource);

@@ -16,7 +16,12 @@ import { pathFrom } from '../../base/source/path-from.js';
 import { type Source, type Spanned } from '../../base/source/source.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
 import { findConflictMarker } from '../../base/text/conflict-marker.js';
-import { refuseMore, refuseTooLarge, startTally, type Tally } from '../../formats/yaml/read/too-large.js';
+import {
+  refuseMore,
+  refuseTooLarge,
+  startTally,
+  type Tally,
+} from '../../formats/yaml/read/too-large.js';
 import { refuseManyRows, weighRecords } from './weigh-records.js';
 import { reportUnreadable, type Answer, type TextFault } from './answer.js';
 import { chooseRecords } from './list-records.js';
@@ -61,10 +66,9 @@ export function parseAnswer(
   const isTable = hostSource.type === 'csv';
   const tooLarge = isTable ? refuseManyRows(hostSource, text, tally) : refuseTooLarge(text, tally);
   if (tooLarge !== undefined) return fail(tooLarge);
-  const answer =
-    isTable
-      ? readCsv(text, listReadKeys(hostSource))
-      : readJsonRecords(text, textAt(hostSource.options, 'records'));
+  const answer = isTable
+    ? readCsv(text, listReadKeys(hostSource))
+    : readJsonRecords(text, textAt(hostSource.options, 'records'));
   if (!answer.ok) return fail(reportUnreadable(hostSource, findConflict(text) ?? answer.error));
   // JSON with a conflict is never valid, but a table is. A line of `=` alone may just underline its title.
   const mayHaveConflict =

@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { weighText } from '../../base/platform/capacity.js';
 import type { Source } from '../../base/source/source.js';
 import { countOf } from '../../base/text/count-of.js';
-import { refuseMore, type Tally } from '../../formats/yaml/read/too-large.js';
+import { refuseMore, startTally } from '../../formats/yaml/read/too-large.js';
 import type { HostSource } from '../model/host-source.js';
 
 /** Each needs as much memory as this many values of a file. A record's weight includes its host. */
@@ -18,7 +18,7 @@ export function weighRecords({ fields }: HostSource, count: number): number {
 export function refuseManyRows(
   hostSource: HostSource,
   source: Source,
-  tally: Tally,
+  tally = startTally(),
 ): Diagnostic | undefined {
   const { text } = source;
   const lines = countOf(text, '\n') || countOf(text, '\r');
@@ -26,4 +26,3 @@ export function refuseManyRows(
   const values = weighText(text) + cells * weights.cell + weighRecords(hostSource, lines);
   return refuseMore(source, tally, values);
 }
-

@@ -1,4 +1,5 @@
 /** Counts the hosts and other names of an inventory against the limits, before any range is expanded. */
+import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { adviseOnExcess, canHold, describeExcess } from '../../base/platform/capacity.js';
 import type { Document, Node } from '../../formats/yaml/node.js';
@@ -11,26 +12,23 @@ import type { HostDefinition, Name } from './inventory.js';
 /** Each needs as much memory as this many values of a file, in addition to the values that define it. */
 const weights = { hostOfRange: 2, hostEntry: 3, tagOrVariable: 20 };
 
-/** What a file needs beyond its tree, as a number of values: for its hosts, tags, top-level variables and aliases. */
-export function weighDefinitions(document: Document): number {
-  const { root } = document;
+/** What a file needs beyond its tree, as a number of values: for its hosts, tags and top-level variables, and for printing it. */
+export const weighDefinitions = oncePerObject(({ root }: Document): number => {
   const keys = ['tags', 'vars', 'defaults'].map((key) => entriesOf(nodeAt(root, key)).length);
   return keys.reduce(
     (sum, count) => sum + count * weights.tagOrVariable,
-    itemsOf(nodeAt(root, 'hosts')).length * weights.hostEntry + weighAliases(document),
+    itemsOf(nodeAt(root, 'hosts')).length * weights.hostEntry + weighPrinted(root),
   );
-}
+});
 
-/** Hosts are printed one by one, so only the largest of them is ever written out in memory. */
-function weighAliases({ root, repeated = 0 }: Document): number {
-  if (repeated === 0) return 0;
+/** A host is printed as one text, with all that it inherits and that aliases repeat, but only one host at a time. */
+function weighPrinted(root: Node | undefined): number {
   const weighLargest = (list: Node): number =>
     itemsOf(list).reduce((max, item) => Math.max(max, weighNode(item)), 0);
-  const writtenOut = entriesOf(root).reduce(
+  return entriesOf(root).reduce(
     (sum, { key, value }) => sum + (key === 'hosts' ? weighLargest(value) : weighNode(value)),
     0,
   );
-  return Math.min(repeated, writtenOut);
 }
 
 /** Starts a tally with the files of an inventory. */

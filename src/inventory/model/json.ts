@@ -54,16 +54,24 @@ export function nodeToJson(node: Node, style: JsonStyle, indent: string): string
         ? `!unsafe ${quoted(node.value, style)}`
         : wrapped('__ansible_unsafe', node.value, style, indent);
     case 'list':
-      return jsonList(
-        node.items.map((item) => memberToJson(item, style, indent + style.unit)),
-        style,
-        indent,
-      );
+      return jsonList(itemsToJson(node.items, style, indent + style.unit), style, indent);
     case 'map':
       return mapToJson(node, style, indent);
     case 'unknown':
       return unknownToJson(node, style, indent);
   }
+}
+
+const itemsPerRun = 1000;
+
+/** Joins the items of a long list in runs, because millions of short strings need much more memory than their text. */
+function itemsToJson(items: readonly Node[], style: JsonStyle, indent: string): string[] {
+  if (items.length <= itemsPerRun) return items.map((item) => memberToJson(item, style, indent));
+  const separator = style.unit === '' ? ', ' : `,\n${indent}`;
+  return Array.from({ length: Math.ceil(items.length / itemsPerRun) }, (_, run) => {
+    const part = items.slice(run * itemsPerRun, (run + 1) * itemsPerRun);
+    return itemsToJson(part, style, indent).join(separator);
+  });
 }
 
 function memberToJson(node: Node, style: JsonStyle, indent: string): string {

@@ -14,10 +14,10 @@ import {
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
+import { refuseEjecting } from '../../inventory/resolve/excess-values.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { reportComparison } from './mismatches.js';
 import { listNotes, type EjectNote } from './notes.js';
-import { refuseManyValues } from './too-large.js';
 import { planFolder, planSingleFile, type EjectPlan } from './plan.js';
 import {
   findConfiguredFolder,
@@ -62,7 +62,7 @@ export async function ejectInventory(
   system: System,
   request: EjectRequest,
 ): Promise<Outcome<Ejected | undefined>> {
-  const tooLarge = refuseManyValues(request.inventory, request.resolved);
+  const tooLarge = refuseEjecting(request.inventory.sourceFiles, request.resolved.hosts);
   if (tooLarge !== undefined) return { value: undefined, diagnostics: [tooLarge] };
   const unknown = findUnknownValues(request.inventory);
   if (unknown.length > 0) return { value: undefined, diagnostics: unknown };

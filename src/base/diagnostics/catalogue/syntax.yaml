@@ -207,7 +207,7 @@ syntax/too-many-aliases:
 syntax/too-large:
   severity: error
   cause: >-
-    The inventory has more values or hosts than the command can hold in the heap of Node.js.
+    The inventory, a host source or a state has more values or hosts than the command can hold in the heap of Node.js.
   situation: >-
     `lint` reads an inventory with a million hosts, and the heap has 2 GB.
   fix: >-

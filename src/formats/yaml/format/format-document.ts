@@ -4,6 +4,7 @@ import { edited, type TextEdit } from '../../../base/source/edits.js';
 import { startOf, type Source, type Span } from '../../../base/source/source.js';
 import { markerOf, type Node } from '../node.js';
 import { parseDocument } from '../read/parse.js';
+import { refuseTooLarge } from '../read/too-large.js';
 import { startOfLine, startOfNextLine } from '../../../base/yaml-tokens/characters.js';
 import { isLeaf, type Token } from '../../../base/yaml-tokens/token.js';
 import { scanTokens } from '../../../base/yaml-tokens/tokens.js';
@@ -35,6 +36,8 @@ export function formatDocument(source: Source, range?: FormatRange): Outcome<rea
     if (edits.length === 0 || isEquivalent(root, tokens, edited(text, edits)))
       return { value: edits, diagnostics: [] };
   }
+  const tooLarge = refuseTooLarge({ ...source, text: edited(text, allEdits) });
+  if (tooLarge !== undefined) return { value: [], diagnostics: [tooLarge] };
   const refusal = diagnostic(
     'syntax/cannot-format',
     startOf(source),

@@ -55,7 +55,12 @@ export function refuseTooLarge(source: Source, tally = startTally()): Diagnostic
 }
 
 /** Adds what a parsed file will need beyond its tree, as a number of values, or reports that it does not fit. */
-export function refuseMore(source: Source, tally: Tally, values: number, cause = 'with this file'): Diagnostic | undefined {
+export function refuseMore(
+  source: Source,
+  tally: Tally,
+  values: number,
+  cause = 'with this file',
+): Diagnostic | undefined {
   if (!hasRoom(tally, values)) return tooLarge(source, `${cause}, the inventory`);
   tally.values += values;
   return undefined;

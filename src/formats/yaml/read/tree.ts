@@ -1,5 +1,4 @@
 /** Builds a document's tree from parser events, and checks that there is exactly one non-empty document. */
-import { charactersPerValue } from '../../../base/platform/capacity.js';
 import type { Source } from '../../../base/source/source.js';
 import { startOf } from '../../../base/source/source.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
@@ -27,7 +26,6 @@ export function buildDocument(
   if (hasMoreDocuments) reportSecondDocument(builder);
   else if (isAbsent(root, events))
     return failedDocument(source, [...builder.diagnostics, emptyFile(source)]);
-  const repeated = builder.expanded + Math.floor(builder.repeatedText / charactersPerValue);
   const usable = !hasMoreDocuments && !builder.overBudget;
   return {
     value: {
@@ -35,7 +33,6 @@ export function buildDocument(
       root: usable ? root : undefined,
       usesMarkers: builder.usesMarkers,
       merges: builder.merges,
-      ...(repeated > 0 && { repeated }),
     },
     diagnostics: builder.diagnostics,
   };
