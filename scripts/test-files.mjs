@@ -40,6 +40,11 @@ export const releaseParts = [
     summary: 'the long scenarios of services on a throw-away host',
   },
   {
+    name: 'capacity',
+    files: /^test\/capacity\.release\./,
+    summary: 'each command at the limits of its heap',
+  },
+  {
     name: 'artefacts',
     files: /\.release\./,
     summary: 'binaries, wheels, packages, VS Code, NetBox, SOPS and the limits on size',

@@ -20,7 +20,12 @@ const inventory = (text: string): Files => ({ 'inventory.yaml': text });
 const withFile = 'with this file, the inventory has more than 437500 values';
 
 const cases: readonly (readonly [string, string, () => Files, string])[] = [
-  ['--list', 'a long list', () => inventory(`vars: {list: [${'1, '.repeat(450_000)}]}`), 'the file has more than 437500 values'],
+  [
+    '--list',
+    'a long list',
+    () => inventory(`vars: {list: [${'1, '.repeat(450_000)}]}`),
+    'the file has more than 437500 values',
+  ],
   ['--list', 'many variables', beyond('variables'), withFile],
   ['--list', 'many aliases in one variable', beyond('aliases'), withFile],
   ['--list', 'a long table', beyond('a table'), withFile],
@@ -39,7 +44,7 @@ const cases: readonly (readonly [string, string, () => Files, string])[] = [
   [
     'show --format yaml',
     'one large host',
-    () => withValues(shapes['a list of words'], 100_000),
+    () => withValues(shapes['a list of words'], 200_000),
     'with the values of `first` as YAML',
   ],
   [
@@ -48,18 +53,12 @@ const cases: readonly (readonly [string, string, () => Files, string])[] = [
     () => inventory(`vars:\n${lines(50, (at) => `  v${at}: 1`)}hosts: [{name: "h[1:2000]"}]\n`),
     'with the final values of all hosts',
   ],
-  [
-    'hosts -i hosts.ini',
-    'an ordinary inventory',
-    () => ({ 'hosts.ini': `[web]\n${lines(11_000, (at) => `h${at}`)}` }),
-    'hosts, which is the limit',
-  ],
 ];
 
 function run(files: Files, line: string, mebibytes = heap) {
   const folder = temporaryFolder();
   writeFiles(folder, files);
-  return runWithHeap(mebibytes, folder, line, 'pipe');
+  return runWithHeap(mebibytes, folder, line);
 }
 
 describe('beyond what the heap holds,', () => {

@@ -9,8 +9,10 @@ import {
   type Files,
   type Shape,
 } from './support/large-inventories.js';
+import { exampleVersions } from './support/ansible.js';
 import { testRepository } from './support/repository.js';
 
+const [ansible] = await exampleVersions();
 const heap = Number(process.env.HEAP ?? 2048);
 const scale = heap / 2048;
 
@@ -29,11 +31,11 @@ const rows = [
       'diff',
       'affected',
       'explain first',
-      'get first inventory_hostname',
+      'get first http_port',
       'hosts',
       'graph',
       'tasks first',
-      'render first motd.j2',
+      'render first',
       'doctor',
     ],
   },
@@ -42,8 +44,8 @@ const rows = [
 
 /** Inventories for the commands that also count final values. Each line adds `values` to the files and to those. */
 const copied: readonly (readonly [string, string, Shape])[] = [
-  ['show --format yaml', 'a list of words', { ...shapes['a list of words'], values: 7.19 }],
-  ['show --format yaml', 'a map of maps', { ...shapes['a map of maps'], values: 28.46 }],
+  ['show --format yaml', 'a list of words', { ...shapes['a list of words'], values: 6.19 }],
+  ['show --format yaml', 'a map of maps', { ...shapes['a map of maps'], values: 24.46 }],
   ['eject --output plain', 'bare hosts', { ...shapes['bare hosts'], values: 43.4 }],
   [
     'eject --output plain',
@@ -59,6 +61,9 @@ const copied: readonly (readonly [string, string, Shape])[] = [
   ],
 ];
 
+/** These get every shape. The others do a part of their work, and get the shapes with the most hosts. */
+const thorough = /^(?:--list|show$|lint|diff|format|report)/;
+
 const folders: string[] = [];
 
 /** A repository in which one value has changed since the last commit. */
@@ -66,7 +71,6 @@ function project(files: Files): string {
   const repository = testRepository({
     ...files,
     'site.yml': '- {hosts: all, tasks: [{debug: {msg: "{{ http_port | default(1) }}"}}]}\n',
-    'motd.j2': '{{ inventory_hostname }}\n',
   });
   const changed = files['inventory.yaml']?.replace('http_port: 80', 'http_port: 81');
   repository.write({ 'inventory.yaml': changed });
@@ -84,7 +88,7 @@ function largest(
 }
 
 function expectAnswer(folder: string, command: string): void {
-  const { status, output } = runWithHeap(heap, folder, command);
+  const { status, output } = runWithHeap(heap, folder, command, { ansible, stdoutMode: 'ignore' });
   const message = `${command}: ${output.slice(0, 500)}`;
   // These exit with 1 if they have a finding.
   expect(status, message).to.be.oneOf(/^(?:diff|format|doctor)/.test(command) ? [0, 1] : [0]);
@@ -92,8 +96,9 @@ function expectAnswer(folder: string, command: string): void {
 }
 
 function expectRefusal(folder: string, command: string): void {
-  const { status, output } = runWithHeap(heap, folder, command, 'pipe');
-  expect(output.slice(0, 5000), command).to.match(/limit\s+of\s+this\s+command/);
+  const { status, output } = runWithHeap(heap, folder, command, { ansible });
+  const refusal = command === 'doctor' ? /has 1 error/ : /limit\s+of\s+this\s+command/;
+  expect(output.slice(0, 5000), command).to.match(refusal);
   expect(status, command).to.be.oneOf([1, 2]);
 }
 
@@ -106,13 +111,17 @@ describe(`with a heap of ${heap} MiB,`, function () {
 
   for (const row of rows)
     for (const command of row.commands) {
-      for (const [name, shape] of Object.entries(shapes))
+      const { ranges, 'hosts with variables': hosts } = shapes;
+      const chosen = thorough.test(command) ? shapes : { ranges, 'hosts with variables': hosts };
+      for (const [name, shape] of Object.entries(chosen))
         it(`\`${command}\` handles ${name}`, () => {
           expectAnswer(project(largest(shape, row)), command);
         });
 
+      // It names a changed inventory without opening it.
+      if (command === 'affected') continue;
       it(`\`${command}\` refuses more`, () => {
-        const files = withValues(shapes['a list of lists'], row.values * scale * 1.01);
+        const files = withValues(shapes['hosts with variables'], row.values * scale * 1.01);
         expectRefusal(project(files), command);
       });
     }

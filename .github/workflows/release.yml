@@ -20,7 +20,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [host, deployments, artefacts, system, diff-law, task-laws, play-laws, slow-ansible, slow-rest, basic, other-nodes]
+        part: [host, deployments, capacity, artefacts, system, diff-law, task-laws, play-laws, slow-ansible, slow-rest, basic, other-nodes]
     runs-on: ubuntu-latest
     container:
       image: node:24-bookworm

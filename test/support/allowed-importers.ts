@@ -84,7 +84,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'cli/terminal/painter.ts',
     'cli/terminal/prose.ts',
   ],
-  'node:v8': ['cli/optimize-late.ts', 'lsp/project/lint-thread.ts'],
+  'node:v8': ['base/platform/capacity.ts', 'cli/optimize-late.ts', 'lsp/project/lint-thread.ts'],
   'node:os': ['base/platform/machine.ts'],
   'node:child_process': [
     'base/platform/system.ts',

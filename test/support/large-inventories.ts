@@ -1,8 +1,8 @@
 /** Inventories of a given size, and the built program with a given heap. */
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { countValues } from '../../src/base/yaml-tokens/count-values.js';
-import { projectRoot } from './ansible.js';
+import { projectRoot, type Ansible } from './ansible.js';
 
 export type Files = Readonly<Record<string, string>>;
 
@@ -13,7 +13,7 @@ export function lines(count: number, lineOf: (index: number) => string): string 
 /** The numbers in all lines have one width, so that each line counts the same. */
 const id = (index: number): string => String(index).padStart(7, '0');
 
-const head = 'tags: {web: {vars: {http_port: 80}}}\nhosts:\n  - name: first\n';
+const head = 'tags: {web: {vars: {http_port: 80}}}\nhosts:\n  - {name: first, tags: [web]}\n';
 
 /** That many hosts in ranges, rounded down to hundreds. */
 export function ranges(hosts: number): string {
@@ -72,7 +72,8 @@ export const shapes = {
   'a long text': shape(`${head}vars:\n  text: |\n`, () => `    ${'a'.repeat(58)}`, 1.23),
   'a long text beyond Latin-1': shape(
     `${head}vars:\n  text: |\n    €\n`,
-    () => `    ${'a'.repeat(58)}`, 1.23,
+    () => `    ${'a'.repeat(58)}`,
+    1.23,
   ),
   aliases: shape(`${head}vars:\n  a: &a [${'1, '.repeat(39)}1]\n  list:\n`, () => '    - *a', 41),
   'a table': {
@@ -103,12 +104,17 @@ export function withValues({ write, values }: Shape, count: number): Files {
   return write(count / values);
 }
 
+interface RunOptions {
+  readonly stdoutMode?: 'ignore' | 'pipe';
+  readonly ansible?: Ansible | undefined;
+}
+
 /** Runs the program in `folder` with a heap of that many MiB. `output` has both streams, unless standard output is ignored. */
 export function runWithHeap(
   mebibytes: number,
   folder: string,
   line: string,
-  stdoutMode: 'ignore' | 'pipe' = 'ignore',
+  { stdoutMode = 'pipe', ansible }: RunOptions = {},
 ): { readonly status: number | null; readonly output: string } {
   const program = join(projectRoot, 'bin/inventory-script');
   const { status, output } = spawnSync(
@@ -117,7 +123,8 @@ export function runWithHeap(
     {
       cwd: folder,
       env: {
-        PATH: process.env.PATH,
+        ...ansible?.environment,
+        PATH: [ansible?.programs ?? [], process.env.PATH].flat().join(delimiter),
         HOME: folder,
         LC_ALL: 'C.UTF-8',
         INVENTORY_SCRIPT_CACHE: '0',

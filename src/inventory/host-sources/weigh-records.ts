@@ -22,7 +22,8 @@ export function refuseManyRows(
 ): Diagnostic | undefined {
   const { text } = source;
   const lines = countOf(text, '\n') || countOf(text, '\r');
-  const cells = lines + Math.max(...[',', ';', '\t', '|'].map((each) => countOf(text, each)));
+  const cells =
+    lines + [',', ';', '\t', '|'].reduce((max, each) => Math.max(max, countOf(text, each)), 0);
   const values = weighText(text) + cells * weights.cell + weighRecords(hostSource, lines);
   return refuseMore(source, tally, values);
 }
