@@ -70,7 +70,8 @@ const folders: string[] = [];
 function project(files: Files): string {
   const repository = testRepository({
     ...files,
-    'site.yml': '- {hosts: all, tasks: [{debug: {msg: "{{ http_port | default(1) }}"}}]}\n',
+    'site.yml':
+      '- {hosts: all, tasks: [{copy: {dest: /etc/port, content: "{{ http_port | default(1) }}"}}]}\n',
   });
   const changed = files['inventory.yaml']?.replace('http_port: 80', 'http_port: 81');
   repository.write({ 'inventory.yaml': changed });

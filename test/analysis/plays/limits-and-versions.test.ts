@@ -33,7 +33,11 @@ describe('at the limits,', () => {
 
   for (const [line, keyword, message] of [
     ['lint', 'size', 'in more than 8 ways'],
-    ['tasks h --playbook site.yml', 'tags', 'the role `base` is named too often to follow'],
+    [
+      'tasks h --playbook site.yml --tags t9',
+      'tags',
+      'the role `base` is named too often to follow',
+    ],
   ] as const)
     it(`\`${line}\` says that a dependency is reached in too many ways`, async () => {
       const say = async (count: number) => {
