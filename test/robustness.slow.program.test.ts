@@ -178,7 +178,7 @@ describe('files of 50 megabytes', () => {
   const table: readonly (readonly [string, () => string, string])[] = [
     ['lines of junk', () => '{ ] junk\n'.repeat(size / 9), 'syntax/invalid'],
     ['one line of junk', () => 'junk '.repeat(size / 5), 'schema/wrong-type'],
-    ['one line of brackets', () => '['.repeat(size), 'syntax/too-deep'],
+    ['one line of brackets', () => '['.padEnd(10).repeat(size / 10), 'syntax/too-deep'],
     ['one key that never ends', () => `hosts: "${'x'.repeat(size)}`, 'syntax/invalid'],
   ];
   for (const [name, make, code] of table) {

@@ -258,7 +258,7 @@ describe('a huge folder', () => {
     const files = openProjectFiles(openFolders(maxEntries + 10), ['/p']);
     expect(files.listFiles('/p/files').length).to.equal(maxEntries);
     expect(
-      expandPattern(openProjectFiles(openFolders(1001), ['/p']), '/p/files', wildcard).length,
+      expandPattern(openProjectFiles(openFolders(1001), ['/p']), '/p/files', wildcard).paths.length,
     ).to.equal(1000);
   });
 });

@@ -114,7 +114,7 @@ for (const ansible of versions)
           options,
         );
       const calls = readFileSync(join(cwd, 'calls'), 'utf8').trim().split('\n');
-      expect(calls.map((call) => call.replace(cwd, '.'))).to.deep.equal([
+      expect(calls.map((call) => call.replace(cwd, '.').replace(/ --list.*/, ''))).to.deep.equal([
         './inventory.yaml --plugin-cache=3600',
         ...Array.from({ length: 3 }, () => './inventory.yaml --plugin-cache=3600 --renew'),
       ]);

@@ -51,7 +51,7 @@ const rows: Readonly<Record<string, Row>> = {
   },
   'leaves another script with the name of the program': {
     files: {
-      'inventory-script*': `#!/bin/sh\ntest $# = 1 && echo '{"a": ["own"], "_meta": {"hostvars": {}, "profile": "inventory_legacy"}}'\n`,
+      'inventory-script*': `#!/bin/sh\ntest $# = 1 && echo '{"a": {"hosts": ["own"]}, "_meta": {"hostvars": {}, "profile": "inventory_legacy"}}'\n`,
     },
     hosts: 'own',
   },

@@ -304,6 +304,7 @@ describe('the parser', () => {
       ...allRows.map(([, code]) => code),
       'syntax/too-many-aliases',
       'syntax/too-deep',
+      'syntax/too-large',
       'syntax/reads-differently',
       'syntax/odd-space',
       'syntax/unformatted',

@@ -57,7 +57,7 @@ const table: readonly (readonly [string, string, ...string[]])[] = [
     `3:1 error ${nbsp} (the first of 2) ${inIndentation}`,
   ],
   ['a part of the indentation', 'vars:\n  a: 1\n _b: 2\n', `3:2 error ${nbsp} ${inIndentation}`],
-  ['one too many', 'vars:\n  a: 1\n  _b: 2\n', `3:3 warning ${nbsp} ${inIndentation}`],
+  ['one too many', 'vars:\n  a: 1\n  _b: 2\n', `3:3 error ${nbsp} ${inIndentation}`],
   [
     'the indentation of a tag, without errors for its users',
     'tags:\n__web: {}\nservices: {}\n',
@@ -66,29 +66,29 @@ const table: readonly (readonly [string, string, ...string[]])[] = [
   [
     'items of a list',
     'vars:\n  l:\n    -_a\n    -_b\n',
-    `3:6 warning ${nbsp} ${behindDash}`,
-    `4:6 warning ${nbsp} ${behindDash}`,
+    `3:6 error ${nbsp} ${behindDash}`,
+    `4:6 error ${nbsp} ${behindDash}`,
   ],
   ['a later item', 'vars:\n  l:\n    - a\n    -_b\n', `4:6 error ${nbsp} ${behindDash}`],
   ['an item that should be a map', 'include:\n  -_a.yaml\n', `2:4 error ${nbsp} ${behindDash}`],
   [
     'the ends of values',
     'vars:\n  a: _1\n  b: 2_\n',
-    `2:6 warning ${nbsp} at the start of an unquoted value`,
-    `3:7 warning ${nbsp} at the end of an unquoted value`,
+    `2:6 error ${nbsp} at the start of an unquoted value`,
+    `3:7 error ${nbsp} at the end of an unquoted value`,
   ],
-  ['the end of a key', 'vars:\n  a_: 1\n', `2:4 warning ${nbsp} at the end of an unquoted key`],
+  ['the end of a key', 'vars:\n  a_: 1\n', `2:4 error ${nbsp} at the end of an unquoted key`],
   [
     'a comment',
     'vars:\n  a: 1_# one\n',
-    `2:7 warning ${nbsp} before \`#\`, which starts a comment only after a space`,
+    `2:7 error ${nbsp} before \`#\`, which starts a comment only after a space`,
   ],
   [
     'maps and lists in brackets',
     'vars: {a:_1,_b: 2, c: [x,_y]}\n',
-    `1:10 warning ${nbsp} ${behindColon}`,
-    `1:13 warning ${nbsp} before a key, where YAML expects a space`,
-    `1:26 warning ${nbsp} at the start of an unquoted value`,
+    `1:10 error ${nbsp} ${behindColon}`,
+    `1:13 error ${nbsp} before a key, where YAML expects a space`,
+    `1:26 error ${nbsp} at the start of an unquoted value`,
   ],
   ['text behind quotes', 'vars:\n  a: "x"_\n', `2:9 error ${nbsp} where YAML expects a space`],
   [
@@ -137,7 +137,7 @@ describe('a character that only looks like a space', () => {
       diagnose('variables: {a: integer}\nhosts: [{name: gena, vars: {a: _1}}]\n'),
     ).to.deep.equal([
       '2:32 error `a`: expected an integer, got the string `\u00a01`',
-      `2:32 warning ${nbsp} at the start of an unquoted value`,
+      `2:32 error ${nbsp} at the start of an unquoted value`,
     ]);
   });
   it('suppresses follow-up errors, such as unknown tags and missing hosts', () => {
