@@ -1,22 +1,29 @@
 /**
  * Gives findings their configured levels, and only then leaves out those that another finding
  * explains. What is left out therefore never decides the exit code.
+ * A certain failure becomes an error only here, so that comments and levels can still accept it.
  */
 import { minOf } from '../base/data/arrays.js';
 import { groupedBy } from '../base/data/grouped-by.js';
 import { severityRanks, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { identify, type Explainable } from '../base/diagnostics/folding.js';
+import type { RuleFinding } from './finding.js';
 import { withLintLevel, type LintSettings } from './settings.js';
 
 /** `findings` are not silenced. `others` are printed with them, and have their levels already. */
-export function applyLevels<T extends Explainable>(
+export function applyLevels<T extends Explainable & Pick<RuleFinding, 'isCertainFailure'>>(
   findings: readonly T[],
   settings: LintSettings,
   others: readonly Diagnostic[] = [],
 ): T[] {
   const levelled = findings.flatMap((finding) => {
     const diagnostic = withLintLevel(finding.diagnostic, settings);
-    return diagnostic === undefined ? [] : { ...finding, diagnostic };
+    if (diagnostic === undefined) return [];
+    const isError =
+      finding.isCertainFailure === true &&
+      diagnostic.severity === 'warning' &&
+      settings.levelOf(diagnostic.code) === undefined;
+    return { ...finding, diagnostic: isError ? { ...diagnostic, severity: 'error' } : diagnostic };
   });
   const byPlace = groupedBy([...others, ...levelled.map(({ diagnostic }) => diagnostic)], identify);
   const mostSevere = new Map(

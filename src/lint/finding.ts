@@ -20,6 +20,8 @@ export interface Finding extends Explainable {
 
 /** What a rule returns. Only a finding that is not folded with others keeps its fix. */
 export interface RuleFinding extends Foldable, Partial<Omit<Finding, keyof Explainable>> {
+  /** True if a play fails on it, with every version of Ansible. Its warning is then an error, unless the user sets a level. */
+  readonly isCertainFailure?: boolean;
   /** True if it is a mistake only from ansible-core 2.19 on. */
   readonly needsNewCore?: boolean;
   /** For a variable that nothing reads: the similar one that was probably meant. */

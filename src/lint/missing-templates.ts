@@ -1,13 +1,44 @@
 /** Finds the templates, files to copy and task files of services that cannot be read. */
+import { once } from '../base/data/memo.js';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
+import type { Service } from '../inventory/model/inventory.js';
 import { serviceFiles, taskFiles } from '../inventory/model/service-files.js';
 import { pathFrom } from '../base/source/path-from.js';
-import { plain, type Finding } from './finding.js';
+import type { RuleFinding } from './finding.js';
+import type { ProjectInputs } from './inputs.js';
 import { inventoryOf, type Linted } from './linted.js';
+import { checkoutTester } from './plays/absent-files.js';
 import type { Spanned } from '../base/source/source.js';
 
-export function findMissingTemplates(linted: Linted): Finding[] {
-  const services = [...inventoryOf(linted).services.values()];
+export function findMissingTemplates(
+  linted: Linted,
+  { files }: Partial<ProjectInputs>,
+): RuleFinding[] {
+  const ofHosts = once(() => {
+    const lists = new Set(linted.resolution.resolved.hosts.map(({ services }) => services));
+    return listFiles([...new Set([...lists].flat().map(({ service }) => service))]);
+  });
+  const project = files?.use.project;
+  return [...listFiles([...inventoryOf(linted).services.values()])].flatMap(([file, noun]) => {
+    const { span, value } = file;
+    const path = pathFrom(span.source, value);
+    if (linted.read(path) !== undefined) return [];
+    const message = `the ${noun} \`${value}\` does not exist, or cannot be read`;
+    const help = `create it, or correct the path, which is relative to \`${span.source.name}\``;
+    // A file that Git ignores may exist on the machine that deploys.
+    const isAbsent =
+      project !== undefined &&
+      project.files.system.kindOf(path) === undefined &&
+      !checkoutTester(project, project.root)(path);
+    return {
+      diagnostic: diagnostic('lint/missing-template', span, message, { help }),
+      isCertainFailure: isAbsent && ofHosts().has(file),
+    };
+  });
+}
+
+/** Maps each file that the services name to the word for its kind. */
+function listFiles(services: readonly Service[]): ReadonlyMap<Spanned<string>, string> {
   const tasks = services.flatMap(({ components }) =>
     [...taskFiles(components).values()].map((file) => [file, 'task file'] as const),
   );
@@ -17,16 +48,5 @@ export function findMissingTemplates(linted: Linted): Finding[] {
       ...(template?.file ? [[template.file, 'template'] as const] : []),
       ...(copy ? [[copy, 'file'] as const] : []),
     ]);
-  return [...new Map<Spanned<string>, string>([...files, ...tasks])]
-    .filter(([{ span, value }]) => linted.read(pathFrom(span.source, value)) === undefined)
-    .map(([{ span, value }, noun]) =>
-      plain(
-        diagnostic(
-          'lint/missing-template',
-          span,
-          `the ${noun} \`${value}\` does not exist, or cannot be read`,
-          { help: `create it, or correct the path, which is relative to \`${span.source.name}\`` },
-        ),
-      ),
-    );
+  return new Map<Spanned<string>, string>([...files, ...tasks]);
 }

@@ -1,4 +1,7 @@
-/** How serious a finding is. A warning is certain; what may be intended, or is not certain, is a hint. */
+/**
+ * How serious a finding is. A warning is almost surely a mistake; what may be intended is a hint. For an error, a rule
+ * sets `isCertainFailure` (`finding.ts`).
+ */
 import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../base/diagnostics/folding.js';
 

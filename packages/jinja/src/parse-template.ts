@@ -24,6 +24,8 @@ export function parseTemplateText(text: string): readonly Statement[] {
 export interface Dialect extends Layout {
   /** Gives undefined, and leaves the cursor alone, for a statement that it does not know. */
   readonly parseOwn?: (source: Source, cursor: Cursor, word: Token) => Statement | undefined;
+  /** True if the statements are only searched for names, so that they may come from Jinja that cannot be rendered. */
+  readonly isForReading?: boolean;
 }
 
 const ofVariables: Dialect = { backslashes: 'literal', trimsBlocks: true, stripsBlocks: false };
@@ -46,6 +48,11 @@ export interface Source {
   index: number;
   depth: number;
   readonly fullSpan: Span;
+}
+
+/** Refuses valid Jinja that this package parses but does not render, unless the template is only read. */
+export function refuseToRender({ dialect }: Source, message: string, span: Span): void {
+  if (dialect.isForReading !== true) throw new JinjaError('unsupported', message, span);
 }
 
 /**
@@ -96,7 +103,7 @@ export function parseBody(
 /** As in Python, a colon may end the line that opens a block. */
 function withoutColon(tokens: readonly Token[]): readonly Token[] {
   const last = tokens.at(-2);
-  const isOpening = /^(?:if|elif|else|for|macro|block|set|filter|call|with)$/.test(
+  const isOpening = /^(?:if|elif|else|for|macro|block|set|filter|call|with|autoescape)$/.test(
     tokens[0]?.text ?? '',
   );
   return isOpening && last?.kind === 'operator' && last.text === ':'
@@ -170,13 +177,13 @@ function parseIf(source: Source, start: Cursor, word: Token): Statement {
 }
 
 function parseFor(source: Source, cursor: Cursor, word: Token): Statement {
-  const targets = parseTarget(cursor);
+  const targets = parseTarget(source, cursor);
   if (!skip(cursor, 'name', 'in'))
     throw new JinjaError('syntax', `expected \`in\`, got ${describe(peek(cursor))}`, peek(cursor));
   const iterable = parseIterable(cursor);
   const condition = skip(cursor, 'name', 'if') ? parseExpressionAt(cursor) : undefined;
   if (is(cursor, 'name', 'recursive'))
-    throw new JinjaError('unsupported', 'recursive loops are not supported', peek(cursor));
+    refuseToRender(source, 'recursive loops are not supported', take(cursor));
   expectEnd(cursor);
   const body = parseBody(source, ['else', 'endfor'], word);
   expectEnd(body.cursor);
@@ -202,8 +209,10 @@ function parseIterable(tokenCursor: Cursor): Node {
     if (token === undefined) break;
     if (token.kind === 'operator' && '([{'.includes(token.text)) depth += 1;
     if (token.kind === 'operator' && ')]}'.includes(token.text)) depth -= 1;
-    if (depth === 0 && token.kind === 'name' && (token.text === 'if' || token.text === 'recursive'))
-      break;
+    // In `for a in recursive` and `for a in b.recursive`, the word is a name.
+    const isModifier =
+      token.text === 'recursive' && end > start && tokenCursor.tokens[end - 1]?.text !== '.';
+    if (depth === 0 && token.kind === 'name' && (token.text === 'if' || isModifier)) break;
   }
   const stop = tokenCursor.tokens[end];
   if (stop === undefined) throw new Error('the token list has no end token');
@@ -218,7 +227,7 @@ function parseIterable(tokenCursor: Cursor): Node {
 
 /** A block with filters becomes a plain block, followed by an assignment of the filtered value. */
 function parseSet(source: Source, cursor: Cursor, word: Token): readonly Statement[] {
-  const targets = parseTarget(cursor);
+  const targets = parseTarget(source, cursor);
   if (skip(cursor, 'operator', '='))
     return [{ type: 'set', targets, value: completeNode(cursor, parseTuple(cursor)) }];
   const name = targets.names.at(-1) ?? '';
@@ -231,29 +240,36 @@ function parseSet(source: Source, cursor: Cursor, word: Token): readonly Stateme
   return value === output && !targets.unpack ? [block] : [block, { type: 'set', targets, value }];
 }
 
-function parseTarget(cursor: Cursor): Target {
-  const refuseNested = (mark: string): void => {
-    if (is(cursor, 'operator', mark))
-      throw new JinjaError('unsupported', 'nested targets are not supported', peek(cursor));
-  };
-  const isEnclosed = skip(cursor, 'operator', '(');
-  refuseNested('(');
-  const first = expectName(cursor);
-  const names = [first.text];
+/** A nested target, such as `name, (low, high)`, gives all its names in one list. */
+function parseTarget(source: Source, cursor: Cursor): Target {
+  const first = peek(cursor, is(cursor, 'operator', '(') ? 1 : 0);
+  const names: string[] = [];
+  let depth = 0;
   let unpack = false;
-  if (is(cursor, 'operator', '.'))
-    throw new JinjaError('unsupported', 'setting an attribute is not supported', peek(cursor));
-  while (skip(cursor, 'operator', ',')) {
-    unpack = true;
-    if (peek(cursor).kind !== 'name' || is(cursor, 'name', 'in')) break;
-    names.push(take(cursor).text);
+  for (;;) {
+    for (; is(cursor, 'operator', '('); depth++) {
+      const opener = take(cursor);
+      if (depth > 0 || unpack) refuseToRender(source, nestedTargets, opener);
+    }
+    names.push(expectName(cursor).text);
+    if (is(cursor, 'operator', '.'))
+      throw new JinjaError('unsupported', 'setting an attribute is not supported', peek(cursor));
+    let hasComma = skip(cursor, 'operator', ',');
+    unpack ||= hasComma;
+    for (; depth > 0 && skip(cursor, 'operator', ')'); depth--) {
+      hasComma = is(cursor, 'operator', ',');
+      if (hasComma) refuseToRender(source, nestedTargets, take(cursor));
+      unpack ||= hasComma;
+    }
+    const isName = peek(cursor).kind === 'name' && !is(cursor, 'name', 'in');
+    if (!hasComma || !(isName || is(cursor, 'operator', '('))) break;
   }
-  refuseNested('(');
-  if (isEnclosed && !skip(cursor, 'operator', ')'))
+  if (depth > 0)
     throw new JinjaError('syntax', `unexpected ${describe(peek(cursor))}`, peek(cursor));
-  refuseNested(',');
   return { names, unpack, start: first.start, end: peek(cursor, -1).end };
 }
+
+const nestedTargets = 'nested targets are not supported';
 
 /** Parses one expression, or a tuple of comma-separated expressions. */
 export function parseTuple(cursor: Cursor): Node {

@@ -2,6 +2,7 @@
  * Finds the folder of a project, and the files in it that look like playbooks.
  * A playbook is a `.yml`, `.yaml` or `.yml.sample` file with a list whose items have `hosts` or
  * `import_playbook`. Beside playbooks or `ansible.cfg`, `tasks` or `roles` is enough, unless the list is data.
+ * Elsewhere, the item also needs a misspelled `hosts`.
  */
 import { dirname, join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
@@ -11,16 +12,17 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { nowhere } from '../../base/source/source.js';
+import { nowhere, type Source } from '../../base/source/source.js';
 import { findHome, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { maxEntries, maxLength, type ProjectFiles } from './project-files.js';
 import { isNestedProject, walkProject } from './project-walk.js';
 import type { Files } from '../../ansible/files/files.js';
 import { hasPlaySections, looksLikePlaybook } from '../../ansible/files/file-kind.js';
+import { classifyPath } from '../../ansible/files/path-kind.js';
 import { holdsPlaybook } from '../../ansible/environments/find-environments.js';
 import { createOwnerTest, mayUseInventory } from '../../ansible/environments/playbook-owners.js';
 import type { Project } from './model.js';
-import { isEvidentPlaybook } from './play-signs.js';
+import { hasPlayWithMisspelledHosts, isEvidentPlaybook } from './play-signs.js';
 
 /**
  * The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working directory. An inventory
@@ -126,8 +128,10 @@ function searchFolders(
   const evident = new Set(candidates.filter((path) => mayBePlaybook(files.all, path)));
   const folders = new Set([home ?? root, ...[...evident].map((path) => dirname(path))]);
   const isBroken = (path: string): boolean => {
-    const source = folders.has(dirname(path)) ? files.all.read(path, maxLength) : undefined;
-    if (source?.ok !== true || !hasPlaySections(source.value.text)) return false;
+    const source = files.all.read(path, maxLength);
+    if (!source.ok || !hasPlaySections(source.value.text)) return false;
+    if (!folders.has(dirname(path)))
+      return isLonePlaybook({ files, openFolder }, root, source.value);
     const content = files.parseIf(path).root;
     return content === undefined || isEvidentPlaybook({ files, openFolder }, content);
   };
@@ -136,6 +140,27 @@ function searchFolders(
   const isOfOther = createOwnerTest(files.all, ownHome, ownFolders, playbooks);
   return playbooks.filter((path) => !isOfOther(path));
 }
+
+/** Whether a file with no playbook beside it is one whose `hosts` is misspelled. Variables and files to copy are none. */
+function isLonePlaybook(
+  finder: Pick<Project, 'files' | 'openFolder'>,
+  root: string,
+  source: Source,
+): boolean {
+  const { files } = finder;
+  const { kind } = classifyPath({ files, root }, source.path);
+  const parsed = dataKinds.has(kind) ? undefined : files.all.parse(source);
+  return parsed?.ok === true && hasPlayWithMisspelledHosts(finder, parsed.value);
+}
+
+const dataKinds: ReadonlySet<string> = new Set([
+  'vars',
+  'defaults',
+  'group_vars',
+  'host_vars',
+  'files',
+  'templates',
+]);
 
 /** A folder whose name is not UTF-8 may hold playbooks. Reading it as one records the gap. */
 function isUnenteredFolder(system: System, path: string): boolean {

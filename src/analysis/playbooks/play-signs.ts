@@ -32,6 +32,27 @@ export function isEvidentPlaybook(finder: RoleFinder, root: Node): boolean {
   return mapsOf(root).some((item) => !isRuleset(item) && hasSign(finder, item));
 }
 
+/**
+ * Whether a file is a playbook whose `hosts` is misspelled, wherever it lies. A table of machines has `host` and `roles`
+ * too, so the item needs tasks or a role that exists, and only keys of a play.
+ */
+export function hasPlayWithMisspelledHosts(finder: RoleFinder, root: Node): boolean {
+  const isOfPlay = ({ key }: Entry): boolean =>
+    keywordsOf.play.has(key) || findMisspelled(key, keywordsOf.play) !== undefined;
+  const hasWork = (entry: Entry): boolean =>
+    entry.key === 'roles'
+      ? listNames(entry).some(
+          (name) => isInstalled(finder, entry, name) || qualifiedName.test(name),
+        )
+      : entry.key.endsWith('tasks') && mapsOf(entry.value).length > 0;
+  return mapsOf(root).some(
+    ({ entries }) =>
+      entries.some(({ key }) => findMisspelled(key, ['hosts']) !== undefined) &&
+      entries.every(isOfPlay) &&
+      entries.some(hasWork),
+  );
+}
+
 /** A rulebook of Event-Driven Ansible has `hosts`, and may have `gather_facts`. */
 function isRuleset(item: MapNode): boolean {
   return nodeAt(item, 'sources') !== undefined && nodeAt(item, 'rules') !== undefined;

@@ -45,6 +45,7 @@ export function isLintCode(code: Code): boolean {
 
 /** What `lint` reports only for an ordinary inventory. */
 const adoptedForOrdinary: ReadonlySet<Code> = new Set<Code>([
+  'ansible/shared-socket',
   'import/ansible-failed',
   'import/ansible-warning',
   'import/needs-running',

@@ -71,7 +71,7 @@ export function reportOnParts(
   };
 }
 
-/** In a whole project, a file that cannot be parsed is no error. A file that the user has named must not pass. */
+/** In a whole project, a file that no play loads is no error if it cannot be parsed. A file that the user has named must not pass. */
 function findSyntaxErrors(
   files: Files,
   { path, isPlaybook, roles }: ProjectPart,

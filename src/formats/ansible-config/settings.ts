@@ -86,9 +86,21 @@ export const settings = {
   },
 } as const satisfies Record<string, SettingDefinition>;
 
-/** A setting of the connection plugin `ssh`. */
+/** This setting and the next two belong to the connection plugin `ssh`. */
 export const socketFolderSetting = {
   type: 'string',
   env: ['ANSIBLE_SSH_CONTROL_PATH_DIR'],
   ini: ['ssh_connection.control_path_dir'],
+} as const;
+
+export const socketPathSetting = {
+  type: 'string',
+  env: ['ANSIBLE_SSH_CONTROL_PATH'],
+  ini: ['ssh_connection.control_path'],
+} as const;
+
+export const sshArgumentsSetting = {
+  type: 'string',
+  env: ['ANSIBLE_SSH_ARGS'],
+  ini: ['ssh_connection.ssh_args'],
 } as const;

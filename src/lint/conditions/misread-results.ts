@@ -10,6 +10,8 @@
 import { noOptions, parseCode } from '../../analysis/questions/names/read-text.js';
 import { listReadsOfCondition } from '../../analysis/questions/names/reads.js';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import type { Task } from '../../analysis/playbooks/tasks.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { identify } from '../../base/diagnostics/folding.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -20,6 +22,7 @@ import type { Node, StringNode } from '../../formats/yaml/node.js';
 import type { JinjaStatement } from '../../formats/jinja/template-files.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
+import { hasStep, listKeywordOwners } from '../plays/reached-tasks.js';
 import { isUnusedThirdParty } from '../plays/unused-installed.js';
 import { indexRegistrations, openRegistrations, type Registration } from './registering-tasks.js';
 import {
@@ -48,7 +51,7 @@ export function findMisreadResults(
     for (const [condition, written] of listReads(conditions)) {
       const read = resolveItem(written, conditions);
       const isMisread = (registration: Registration): boolean =>
-        read.asks === 'whole' || isRuledOut(read.asks, registration, conditions);
+        read.asks === 'whole' || isRuledOut(project, read.asks, registration, conditions);
       // Most reads end here, without a search for the definitions of their name.
       if (indexRegistrations(project).get(read.name)?.some(isMisread) !== true) continue;
       const registrations = listRegistrations(read.name, conditions);
@@ -103,14 +106,36 @@ function resolveItem(read: ResultRead, { owners }: Conditions): ResultRead {
 
 /** Whether `failed_when: false` or `changed_when: false` has replaced the outcome when the conditions are evaluated. */
 function isRuledOut(
+  project: Project,
   outcome: Outcome,
   { task }: Registration,
   { keyword, owners }: Conditions,
 ): boolean {
   // A task evaluates `changed_when`, then `failed_when`, and then `until`.
   const comesFirst = keyword === 'changed_when' || keyword === `${outcome}_when`;
-  if (comesFirst && owners.at(-1) === task.node) return false;
-  return itemsOf(nodeAt(task.node, `${outcome}_when`)).some(isFalse);
+  const isOwnCondition = owners.at(-1) === task.node;
+  if (comesFirst && isOwnCondition) return false;
+  if (!itemsOf(nodeAt(task.node, `${outcome}_when`)).some(isFalse)) return false;
+  return outcome === 'changed' || isOwnCondition || !mayFailAnyway(project, task);
+}
+
+const taskTimeout = {
+  type: 'string',
+  env: ['ANSIBLE_TASK_TIMEOUT'],
+  ini: ['defaults.task_timeout'],
+} as const;
+
+/** Whether a task may run out of time or of retries, which Ansible decides after `failed_when`. */
+function mayFailAnyway(project: Project, { node, blocks }: Task): boolean {
+  const isLimit = (seconds: string | undefined): boolean =>
+    seconds !== undefined && seconds !== '0';
+  const hasTimeout = (owner: Node): boolean => isLimit(textOf(nodeAt(owner, 'timeout')));
+  return (
+    nodeAt(node, 'until') !== undefined ||
+    [...blocks, node].some(hasTimeout) ||
+    isLimit(project.files.all.config().get(taskTimeout)?.value) ||
+    hasStep(project, node, (step) => listKeywordOwners(step).some(hasTimeout))
+  );
 }
 
 function isFalse(condition: Node): boolean {

@@ -1,11 +1,14 @@
 /** Whether a file that a play names is missing. One that does not exist here may exist when the play runs. */
-import { basename, dirname, normalize, resolve } from 'node:path';
+import { basename, dirname, join, normalize, resolve } from 'node:path';
 import type { FileUse } from '../../analysis/file-use/file-use.js';
 import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
 import { listProjectFiles, listRoles } from '../../analysis/playbooks/all-files.js';
 import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { walkProject } from '../../analysis/playbooks/project-walk.js';
+import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
+import { listOuterRoles } from '../../analysis/questions/outer-roles.js';
+import { listRoleCallers } from '../../analysis/questions/role-callers.js';
 import { keywordOf, type Task } from '../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, memo } from '../../base/data/memo.js';
@@ -87,8 +90,8 @@ export function listSearchedFolders(project: Project, named: NamedFile): readonl
 }
 
 /**
- * The callers of a file decide where Ansible searches, so any file whose path ends in the name counts. The exception
- * is a template in `files/`, where no caller looks.
+ * The callers of a file decide where Ansible searches, so any file whose path ends in the name counts. The exceptions
+ * are a template in `files/`, where no caller looks, and a file of a role that is no caller.
  */
 export function isMissing(use: FileUse, named: NamedFile): boolean {
   const [{ project }, { name, owner }] = [use, named];
@@ -101,15 +104,53 @@ export function isMissing(use: FileUse, named: NamedFile): boolean {
   const isOfOtherTask = (line: Span): boolean =>
     line.source.path !== source.path || line.end < start || line.start > end;
   const candidates = listCandidates(project, named, listFolders(project));
+  const misplaced = listMisplaced(project, named);
   return !(
     isTest ||
     isThirdParty(project, source.path) ||
     candidates.some((path) => endings.some((ending) => exists(path + ending))) ||
-    listNamesakes(project, name).length > listMisplaced(project, named).length ||
+    listNamesakes(project, name).some(
+      (path) => !misplaced.includes(path) && !isOfUnrelatedRole(project, path, source.path),
+    ) ||
     listRoles(project).missing.some((role) => tail.includes(`/${role}/`)) ||
     candidates.some(checkoutTester(project, project.root)) ||
     listWriters(use, name).some(isOfOtherTask)
   );
+}
+
+/** Whether `path` lies in a role that Ansible does not search for the names in `file`. */
+function isOfUnrelatedRole(project: Project, path: string, file: string): boolean {
+  const { system } = project.files;
+  const { role } = classifyPath(project, path);
+  if (role === undefined) return false;
+  const ownRole = classifyPath(project, file).role;
+  const scopes = listDistinctScopes(project);
+  const isFile = (other: string): boolean => system.realPath(other) === system.realPath(file);
+  // A role may also include a file of tasks that lies outside it.
+  const including = scopes.filter(({ taskFiles }) => taskFiles.some(isFile));
+  const isPlaybook = project.plays.some(({ node }) => isFile(node.source.path));
+  if (ownRole === undefined && including.length === 0 && !isPlaybook) return false;
+  const searched = [ownRole ?? [], including.flatMap(({ use }) => use?.role.path ?? [])]
+    .flat()
+    .flatMap((inner) => [
+      inner,
+      ...listOuterRoles(project, inner),
+      ...listNamingRoles(project, inner),
+    ]);
+  return !searched.some((other) => system.realPath(other) === system.realPath(role));
+}
+
+/** The roles that name a role, also through others, whether or not a play uses them. */
+function listNamingRoles(project: Project, role: string): readonly string[] {
+  const roles = new Set([role]);
+  for (const inner of roles)
+    for (const caller of listRoleCallers(
+      project.files.all,
+      project.root,
+      join(inner, 'tasks', 'main.yml'),
+    ))
+      roles.add(classifyPath(project, caller).role ?? inner);
+  return [...roles];
 }
 
 /** For a template, the files of that name in the folders `files/`. */

@@ -3,13 +3,13 @@ import { basename } from 'node:path';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { Source, Span } from '../../base/source/source.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
-import { listUnloadableFiles } from './unloadable-files.js';
+import { isLoadedByPlay, listUnloadableFiles } from './unloadable-files.js';
 import type { YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
 
-export function findBrokenFiles({ use, listUnread }: LintedFiles): readonly Foldable[] {
+export function findBrokenFiles({ use, listUnread }: LintedFiles): readonly RuleFinding[] {
   const { project } = use;
   const faults = listUnloadableFiles(use);
   if (faults.size === 0) return [];
@@ -18,7 +18,9 @@ export function findBrokenFiles({ use, listUnread }: LintedFiles): readonly Fold
     listUnread().map(({ span }) => project.files.system.realPath(span.source.path)),
   );
   return [...faults].flatMap(([path, fault]) =>
-    ofHosts.has(path) ? [] : { diagnostic: report(project, fault) },
+    ofHosts.has(path)
+      ? []
+      : { diagnostic: report(project, fault), isCertainFailure: isLoadedByPlay(use, path) },
   );
 }
 

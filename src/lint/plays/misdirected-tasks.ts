@@ -7,7 +7,7 @@ import { textOf } from '../../analysis/playbooks/fields.js';
 import type { Play, Project } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, taskLister } from '../../analysis/playbooks/scope-files.js';
 import { keywordOf } from '../../analysis/playbooks/tasks.js';
-import { listNeeded } from '../../analysis/templates/needed-variables.js';
+import { listNeeded } from '../../analysis/questions/names/needed-variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';

@@ -1,16 +1,17 @@
-/** Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere in the project, and the templates that lie in `files/`. */
+/** Finds the task files, playbooks, templates and files of `include_vars` and `copy` that are nowhere where Ansible may look. */
 import { dirname, join } from 'node:path';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { includesTasks, type Task } from '../../analysis/playbooks/tasks.js';
+import { importsTasks, includesTasks, type Task } from '../../analysis/playbooks/tasks.js';
+import type { Step } from '../../analysis/questions/plays/steps.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Foldable } from '../../base/diagnostics/folding.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { Span } from '../../base/source/source.js';
 import { asWord, nearestName } from '../../formats/yaml/advice.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
 import {
@@ -22,6 +23,8 @@ import {
   yieldToSlip,
   type NamedFile,
 } from './absent-files.js';
+import { hasStep, isConditional, stopsOnFailure } from './reached-tasks.js';
+import { mayBeNeverLoaded } from './unloadable-files.js';
 import { listWrittenTasks } from './written-tasks.js';
 
 const nouns: Record<NamedFile['subfolder'], string> = {
@@ -40,14 +43,27 @@ const subfolders: Partial<Record<string, NamedFile['subfolder']>> = {
 
 const namesFile = (text: string): boolean => /src["']? *[:=]|include|import_tasks/.test(text);
 
-export function findMissingFiles({ use }: LintedFiles): readonly Foldable[] {
+export function findMissingFiles({ use }: LintedFiles): readonly RuleFinding[] {
   const { project } = use;
   const playbooks = project.gaps
     .filter(({ kind, name }) => kind === 'missing-playbook' && /\.ya?ml$/.test(name))
     .map(({ name, span }): NamedFile => ({ name, subfolder: '', span, owner: span }));
   return [...playbooks, ...listNamedByTasks(project)]
     .filter((named) => isMissing(use, named))
-    .map((named) => report(project, named));
+    .map((named) => ({ ...report(project, named), isCertainFailure: isNeeded(use, named) }));
+}
+
+/**
+ * Whether a play cannot do without the file. Whoever makes a condition true may supply the file, and so may the caller
+ * of a role that only a made-up play uses.
+ */
+function isNeeded(use: LintedFiles['use'], { subfolder, owner }: NamedFile): boolean {
+  if (subfolder === '') return !mayBeNeverLoaded(use, owner.source.path);
+  const needsFile = (step: Step): boolean =>
+    step.play.service === undefined &&
+    ((step.task !== undefined && importsTasks(step.task)) ||
+      (stopsOnFailure(step) && !isConditional(step)));
+  return hasStep(use.project, owner, needsFile);
 }
 
 /** The files that the project's own tasks need. */
@@ -71,7 +87,7 @@ const neighbours = oncePerObject(
   (_files: Project['files']) => new Map<string, readonly string[]>(),
 );
 
-function report(project: Project, named: NamedFile): Foldable {
+function report(project: Project, named: NamedFile): RuleFinding {
   const { files } = project;
   const { name, subfolder, span } = named;
   const place = spanOfName(span, name);
@@ -96,7 +112,7 @@ function report(project: Project, named: NamedFile): Foldable {
 }
 
 /** Reports a template that lies in `files/` of its own role, or beside a playbook. One in another role may be unrelated. */
-function reportMisplaced(project: Project, named: NamedFile, place: Span): Foldable | undefined {
+function reportMisplaced(project: Project, named: NamedFile, place: Span): RuleFinding | undefined {
   const { system } = project.files;
   const roleOf = (path: string): string | undefined => classifyPath(project, path).role;
   const ownRole = roleOf(named.span.source.path);

@@ -2,7 +2,6 @@
  * Finds a `notify` that names no handler of its play. Ansible fails only when the task changes something.
  * It is a hint if the task has a condition and another play has the handler, since the condition may keep them apart.
  */
-import type { Step } from '../../analysis/questions/plays/steps.js';
 import { indexPossibleSteps } from '../../analysis/questions/plays/written-scopes.js';
 import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
 import { handlersOfPlay, handlersOfScope } from '../../analysis/playbooks/handlers.js';
@@ -19,10 +18,10 @@ import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import { nearestName } from '../../formats/yaml/advice.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
+import { isConditional } from './reached-tasks.js';
 import { isThirdParty } from './third-party.js';
 
 interface Notification {
@@ -78,9 +77,4 @@ function listOutward(project: Project, scope: TaskScope): readonly Notification[
         : { name, node, task: task.node };
     }),
   );
-}
-
-function isConditional({ node, task, parent }: Step): boolean {
-  const hasCondition = [node, ...(task?.blocks ?? [])].some((owner) => nodeAt(owner, 'when'));
-  return hasCondition || (parent !== undefined && isConditional(parent));
 }

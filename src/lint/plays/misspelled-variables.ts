@@ -8,7 +8,7 @@ import { findDefinitions } from '../../analysis/questions/definitions.js';
 import { indexNames } from '../../analysis/questions/name-index.js';
 import { findReads } from '../../analysis/questions/names/reads.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { listNeeded } from '../../analysis/templates/needed-variables.js';
+import { listNeeded } from '../../analysis/questions/names/needed-variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';

@@ -1,4 +1,5 @@
 /** Finds what makes Ansible refuse a playbook, a file of tasks or the metadata of a role, whether or not a play reaches it. */
+import { allCores } from '../../analysis/playbooks/keywords.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { checkFile } from '../../analysis/playbooks/refusals/check-file.js';
 import {
@@ -13,25 +14,44 @@ import {
 import type { Refusal } from '../../analysis/playbooks/refusals/model.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Foldable } from '../../base/diagnostics/folding.js';
 import { spanOf } from '../../base/source/source.js';
 import { suggestName } from '../../formats/yaml/advice.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { findInstalledVersion } from '../installed-version.js';
 import { asHint } from '../seriousness.js';
 import { listLoadedForms } from './loaded-forms.js';
 import { isThirdParty } from './third-party.js';
+import { isLoadedByPlay, mayBeNeverLoaded } from './unloadable-files.js';
 
 export function findRefusedFiles(
-  { use: { project } }: LintedFiles,
+  { use }: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
-): readonly Foldable[] {
+): readonly RuleFinding[] {
+  const { project } = use;
   const refusals = listRefusals(project);
   if (refusals.length === 0) return [];
   const version = findInstalledVersion(project, hosts);
   return judgeRefusals(project, version, refusals).map((refusal) => ({
     diagnostic: report(refusal),
+    isCertainFailure: holdsForAllCores(refusal) && isLoaded(use, refusal.span.source.path),
   }));
+}
+
+function holdsForAllCores({ cores = allCores }: Refusal): boolean {
+  return cores.first === allCores.first && cores.last === allCores.last;
+}
+
+function isLoaded(use: LintedFiles['use'], file: string): boolean {
+  const { files, playbooks, gaps } = use.project;
+  const path = files.system.realPath(file);
+  const ofPlaybooks = [
+    ...playbooks.flatMap(({ paths }) => paths),
+    ...gaps.map(({ span }) => span.source.path),
+  ];
+  return ofPlaybooks.some((other) => files.system.realPath(other) === path)
+    ? !mayBeNeverLoaded(use, path)
+    : isLoadedByPlay(use, path);
 }
 
 /** An installed role counts only as far as a playbook loads it. */

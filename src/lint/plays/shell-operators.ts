@@ -63,8 +63,8 @@ export function findShellOperator(command: string): OffsetRange | undefined {
 }
 
 function matchOperator(word: string, isLast: boolean): RegExpExecArray | null {
-  // A value may end with such a sign, as `-d;` and `host=a;port=1;` do.
-  const mayEndCommand = !isLast && !/^-\w.$|^[^"'{]*=|;./.test(word);
+  // A value may end with such a sign, as `-d;`, `host=a;port=1;` and the script `s|a|b|` do.
+  const mayEndCommand = !isLast && !/^-\w.$|^[^"'{]*=|;.|\|[^|]/.test(word);
   return (
     wholeOperator.exec(word) ??
     leadingOperator.exec(word) ??

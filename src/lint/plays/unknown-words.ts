@@ -8,33 +8,34 @@ import { checkCall, type Literal } from '../../analysis/vocabulary/check-call.js
 import { openVocabulary, type Vocabulary } from '../../analysis/vocabulary/check-name.js';
 import type { WrongWord } from '../../analysis/vocabulary/model.js';
 import { isForOtherVersion } from '../../analysis/vocabulary/version-guards.js';
-import type { Foldable } from '../../base/diagnostics/folding.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf, textAt, type Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { findInstalledVersion } from '../installed-version.js';
 import { reportWrongWord } from '../wrong-words.js';
 import { listCheckedTasks, type TaskList } from './checked-tasks.js';
+import { failsPlay, hasStep } from './reached-tasks.js';
 import { listSearched } from './searched-collections.js';
 import { listArguments } from './written-arguments.js';
 
 export function findUnknownWords(
   { use: { project } }: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
-): readonly Foldable[] {
+): readonly RuleFinding[] {
   const vocabulary = openVocabulary(project, findInstalledVersion(project, hosts));
   const findings = listCheckedTasks(project).flatMap((list) =>
     list.tasks.flatMap((task) => checkTask(vocabulary, list, task)),
   );
   // Tasks may share their arguments through an alias.
-  const keyOf = ({ diagnostic: { span, message } }: Foldable): string =>
+  const keyOf = ({ diagnostic: { span, message } }: RuleFinding): string =>
     `${span.source.path}:${span.start} ${message}`;
   return [...new Map(findings.map((finding) => [keyOf(finding), finding])).values()];
 }
 
-function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly Foldable[] {
+function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly RuleFinding[] {
   const { project } = vocabulary;
   const [module, rival] = task.node.entries.filter(({ key }) => !isTaskKeyword(key));
   const call = readCall(task.node, module);
@@ -50,8 +51,12 @@ function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly
   if (words.length === 0) return [];
   const action = nodeAt(task.node, 'action') ?? nodeAt(task.node, 'local_action');
   const name = module ?? nodeAt(action, 'module') ?? action ?? task.node;
+  // Ansible looks for a module when it loads the task, whatever the task's keywords say.
+  const fails = ({ kind }: WrongWord): boolean =>
+    kind === 'module' ? hasStep(project, task.node, () => true) : failsPlay(project, task.node);
   return words.map((wrong) => ({
     diagnostic: reportWrongWord(wrong, locateWord(wrong, name, entries)),
+    isCertainFailure: wrong.history === undefined && fails(wrong),
   }));
 }
 

@@ -9,13 +9,20 @@ import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { listProjectFiles } from '../../analysis/playbooks/all-files.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import { locateForTask, type Located } from '../../analysis/playbooks/locate-files.js';
+import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
 import { findRoleFiles } from '../../analysis/playbooks/roles.js';
-import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
+import {
+  listDistinctScopes,
+  listTasks,
+  type PlacedTask,
+} from '../../analysis/playbooks/scope-files.js';
+import { importsTasks, includesTasks, nameOfFile } from '../../analysis/playbooks/tasks.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { textAt } from '../../base/source/source.js';
 import { startsWithItem } from '../conditions/written-conditions.js';
+import { failsPlay, hasStep } from './reached-tasks.js';
 import { isThirdParty } from './third-party.js';
 import { findYamlFault, type YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
 
@@ -44,18 +51,47 @@ export const listUnloadableFiles = oncePerObject((use: FileUse): ReadonlyMap<str
   return faults;
 });
 
+/**
+ * Whether a play loads the file at a real path. One that only fits a name with a template counts unless it looks like
+ * a test, a sample or a skeleton.
+ */
+export function isLoadedByPlay(use: FileUse, path: string): boolean {
+  const { project } = use;
+  const isThisFile = (other: string): boolean => project.files.system.realPath(other) === path;
+  const leadsHere = ({ paths, isTemplated }: Located): boolean =>
+    paths.some(isThisFile) &&
+    (!isTemplated || (liesWhereLoaded(project, path) && !mayBeNeverLoaded(use, path)));
+  const isIncludedBy = (task: PlacedTask): boolean =>
+    includesTasks(task) &&
+    leadsHere(locateForTask(task.place, 'tasks', nameOfFile(task), task)) &&
+    (importsTasks(task) ? hasStep(project, task.node, () => true) : failsPlay(project, task.node));
+  return (
+    listNamedFiles(project).some(leadsHere) ||
+    listDistinctScopes(project).some(
+      (scope) =>
+        listRoleFiles(project, scope).some(isThisFile) ||
+        listTasks(project, scope, mayInclude).some(isIncludedBy),
+    )
+  );
+}
+
+const mayInclude = (text: string): boolean => /include|import_tasks/.test(text);
+
 const roleParts = ['tasks', 'handlers', 'defaults', 'vars', 'meta'] as const;
+
+/** The files that Ansible loads as soon as it enters the role of a scope. */
+function listRoleFiles({ files }: Project, { use }: TaskScope): readonly string[] {
+  return use ? roleParts.flatMap((part) => findRoleFiles(files, use.role, part, use.args)) : [];
+}
 
 /** The files that plays load. A name with a template, or a folder, may also stand for files of other formats. */
 function listLoadedPaths(project: Project): readonly string[] {
   const named = listNamedFiles(project).flatMap(({ paths, isTemplated }) =>
     isTemplated || paths.length > 1 ? paths.filter((path) => mayBeMeant(project, path)) : paths,
   );
-  const ofScopes = listDistinctScopes(project).flatMap(({ use, taskFiles }) => [
-    ...taskFiles.filter((path) => mayBeMeant(project, path)),
-    ...roleParts.flatMap((part) =>
-      use === undefined ? [] : findRoleFiles(project.files, use.role, part, use.args),
-    ),
+  const ofScopes = listDistinctScopes(project).flatMap((scope) => [
+    ...scope.taskFiles.filter((path) => mayBeMeant(project, path)),
+    ...listRoleFiles(project, scope),
   ]);
   return [...named, ...ofScopes];
 }
@@ -100,7 +136,8 @@ function liesWhereLoaded(project: Project, path: string): boolean {
   }
 }
 
-function mayBeNeverLoaded(use: FileUse, path: string): boolean {
+/** Whether a file looks like a test, a sample or a skeleton, or a task copies it. */
+export function mayBeNeverLoaded(use: FileUse, path: string): boolean {
   const { project } = use;
   return (
     classifyPath(project, path).isTest ||

@@ -1,22 +1,23 @@
 /**
  * Reports the playbooks, roles and variables files of plays that could not be read, with one hint for each kind of
- * cause, and the guessed roles. A playbook that cannot be parsed gets a warning, and `broken-files.ts` has those of other files.
+ * cause, and the guessed roles. A playbook that cannot be parsed gets its own finding, and `broken-files.ts` has those of other files.
  */
 import { listRoleUses } from '../../analysis/questions/role-uses.js';
 import { adviseOnSettings, dismissGuesses } from '../../analysis/playbooks/needed-setting.js';
 import { inAbsentSubmodules } from '../../analysis/playbooks/absent-submodules.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { maxLength, type Gap } from '../../analysis/playbooks/project-files.js';
+import { findYamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
 import { displayName } from '../../base/source/display-name.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Foldable } from '../../base/diagnostics/folding.js';
 import { someNames } from '../../base/text/some-names.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
 import { yieldToSlip } from './absent-files.js';
 import { listGaps } from './play-gaps.js';
 import { isThirdParty } from './third-party.js';
-import { listUnloadableFiles } from './unloadable-files.js';
+import { listUnloadableFiles, mayBeNeverLoaded } from './unloadable-files.js';
 
 const reportedGaps: Readonly<
   Partial<Record<Gap['kind'], readonly [plural: string, help: string]>>
@@ -30,13 +31,13 @@ const reportedGaps: Readonly<
   limit: ['were not read to the end', 'name the playbooks with `--playbook`'],
 };
 
-export function findUnreadPlayFiles({ use }: LintedFiles): readonly Foldable[] {
+export function findUnreadPlayFiles({ use }: LintedFiles): readonly RuleFinding[] {
   return [...reportGaps(use), ...reportGuesses(use.project)];
 }
 
 /** They have the code of missing roles, so that a project which lets those fail its check sees these fail too. */
-function reportGuesses(project: Project): readonly Foldable[] {
-  const hints = new Map<string, Foldable>();
+function reportGuesses(project: Project): readonly RuleFinding[] {
+  const hints = new Map<string, RuleFinding>();
   const uses = listRoleUses(project);
   dismissGuesses(
     project.files.system,
@@ -58,11 +59,16 @@ function reportGuesses(project: Project): readonly Foldable[] {
   return [...hints.values()];
 }
 
-function reportGaps(use: LintedFiles['use']): readonly Foldable[] {
+function reportGaps(use: LintedFiles['use']): readonly RuleFinding[] {
   const { project } = use;
   return listGaps(project).flatMap((gap) => {
     const { kind, name, span, message, submodule } = gap;
-    if (isBrokenPlaybook(project, gap)) return { diagnostic: reportBrokenPlaybook(gap) };
+    if (isBrokenPlaybook(project, gap)) {
+      const { path } = span.source;
+      const isCertainFailure =
+        findYamlFault(project.files.all, path) !== undefined && !mayBeNeverLoaded(use, path);
+      return { diagnostic: reportBrokenPlaybook(gap), isCertainFailure };
+    }
     if (
       kind === 'invalid' &&
       listUnloadableFiles(use).has(project.files.system.realPath(span.source.path))

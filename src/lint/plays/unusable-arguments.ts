@@ -22,6 +22,7 @@ import type { Entry } from '../../formats/yaml/node.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
 import { listCheckedTasks } from './checked-tasks.js';
+import { failsPlay } from './reached-tasks.js';
 import { findShellOperator } from './shell-operators.js';
 import { listArguments } from './written-arguments.js';
 
@@ -74,8 +75,13 @@ function checkTask(project: Project, task: Task): readonly RuleFinding[] {
           ...checkPaths(module, args),
           ...(modulesWithValidate.has(module) ? checkValidate(args) : []),
         ];
-  if (findings.length === 0 || writtenModule.startsWith('ansible.builtin.')) return findings;
-  return mayBeAdded(project, 'module', module) ? [] : findings;
+  if (findings.length === 0) return [];
+  if (!writtenModule.startsWith('ansible.builtin.') && mayBeAdded(project, 'module', module))
+    return [];
+  return findings.map((finding) => ({
+    ...finding,
+    isCertainFailure: finding.isCertainFailure === true && failsPlay(project, task.node),
+  }));
 }
 
 function checkCommand(args: Arguments): readonly RuleFinding[] {
@@ -94,7 +100,7 @@ function checkValidate(args: Arguments): readonly RuleFinding[] {
     return checkOperator('validate', entry, "run a shell, as in `sh -c '… %s …'`");
   const message = '`validate` lacks `%s`, so the task fails whenever it has to write the file';
   const help = 'write `%s` where the command takes the file to check';
-  return [report(spanOf(entry), message, help)];
+  return [{ ...report(spanOf(entry), message, help), isCertainFailure: true }];
 }
 
 function checkOperator(subject: string, { value }: Entry, help: string): readonly RuleFinding[] {
@@ -116,7 +122,8 @@ function checkPaths(module: string, args: Arguments): readonly RuleFinding[] {
       textAt(path.value) === '~'
         ? 'YAML reads `~` as null; for the home folder, write `"~"`, with the quotes'
         : 'write the path';
-    return report(spanOf(path), `\`${path.key}\` is null, so \`${module}\` gets no path`, help);
+    const message = `\`${path.key}\` is null, so \`${module}\` gets no path`;
+    return { ...report(spanOf(path), message, help), isCertainFailure: true };
   });
 }
 

@@ -2,6 +2,7 @@
 import { findImpossibleAddresses } from '../connection/impossible-addresses.js';
 import { findIgnoredJumpSettings } from '../connection/jump-settings.js';
 import { findMisspelledSettings } from '../connection/misspelled-settings.js';
+import { findSharedSockets } from '../connection/shared-sockets.js';
 import { findWinningAliases } from '../connection/winning-aliases.js';
 import { findDisabledTargets } from '../plays/disabled-targets.js';
 import { findRemoteLocalTasks } from '../plays/local-tasks.js';
@@ -56,6 +57,13 @@ export const lostHosts = {
   'lint/local-task-on-host': {
     rules: [rule(['files', 'hosts'], findRemoteLocalTasks)],
     needs: ['all plays'],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'ansible/shared-socket': {
+    rules: [rule(['hosts'], findSharedSockets)],
+    // Only `validate` compares the sockets of several typed inventories.
+    needs: ['another command'],
     about: 'mistake',
     subject: 'none',
   },

@@ -1,5 +1,6 @@
 /** The codes of files, tasks and expressions that Ansible cannot read. The most serious comes first. */
 import { findBrokenFiles } from '../plays/broken-files.js';
+import { findIndentedKeywords } from '../plays/indented-keywords.js';
 import { findRefusedFiles } from '../plays/refused-files.js';
 import { findUnknownWords } from '../plays/unknown-words.js';
 import { findUnreadPlayFiles } from '../plays/unread-parts.js';
@@ -46,7 +47,10 @@ export const refusedInput = {
     subject: 'place',
   },
   'lint/unknown-argument': {
-    rules: [ofPlaybooks(rule(['files'], findUnknownWords))],
+    rules: [
+      ofPlaybooks(rule(['files'], findUnknownWords)),
+      ofPlaybooks(rule(['files'], findIndentedKeywords)),
+    ],
     needs: [],
     about: 'mistake',
     subject: 'place',

@@ -162,12 +162,6 @@ export const unranked = {
     about: 'mistake',
     subject: 'none',
   },
-  'ansible/shared-socket': {
-    rules: [],
-    needs: ['another command'],
-    about: 'mistake',
-    subject: 'none',
-  },
   'ansible/unread-vars-file': {
     rules: [rule(['files'], findUnreadFiles)],
     needs: ['all hosts'],

@@ -1,25 +1,25 @@
 /** Finds the Jinja that cannot be parsed. It asks whether a play gets to a text only if that has an error. */
 import { isGoAt, withoutQuotedWords } from '../../analysis/templates/syntax-errors.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Foldable } from '../../base/diagnostics/folding.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { SyntaxCheck, TemplateForm } from '../../formats/jinja/template-files.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { isThirdParty } from '../plays/third-party.js';
 import { checkMerge } from './damaged-templates.js';
-import type { JinjaText } from './jinja-texts.js';
+import { failsWithText, type JinjaText } from './jinja-texts.js';
 import { listParsedJinja } from './parsed-jinja.js';
 
 export function findBrokenJinja(
   files: LintedFiles,
   { hosts }: { readonly hosts?: LintedHosts | undefined },
-): readonly Foldable[] {
+): readonly RuleFinding[] {
   const { project } = files.use;
   const extensions =
     project.files.all.config().get(settings.DEFAULT_JINJA2_EXTENSIONS)?.value ?? [];
-  const findings = new Map<string, Foldable>();
+  const findings = new Map<string, RuleFinding>();
   for (const parsed of listParsedJinja(files, hosts)) {
     const { text, error } = parsed;
     if (error === undefined) continue;
@@ -27,7 +27,11 @@ export function findBrokenJinja(
     const key = `${project.files.system.realPath(source.path)}:${start}`;
     if (findings.has(key) || (error.isUnknownStatement && extensions.length > 0)) continue;
     if (!isThirdParty(project, source.path) && text.usage.isReached())
-      findings.set(key, { diagnostic: report(text, error), yieldsTo: checkMerge(parsed) });
+      findings.set(key, {
+        diagnostic: report(text, error),
+        isCertainFailure: failsWithText(project, text),
+        yieldsTo: checkMerge(parsed),
+      });
   }
   return [...findings.values()];
 }

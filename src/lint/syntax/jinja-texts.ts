@@ -9,6 +9,7 @@ import type { Spanned } from '../../base/source/source.js';
 import type { Node, Entry } from '../../formats/yaml/node.js';
 import type { Place } from '../../analysis/playbooks/locate-files.js';
 import type { TemplateForm, TemplateOptions } from '../../formats/jinja/template-files.js';
+import { failsPlay } from '../plays/reached-tasks.js';
 
 /** Where a text is evaluated. */
 export interface Usage {
@@ -26,6 +27,11 @@ export interface JinjaText extends Spanned<string> {
   readonly usage: Usage;
   /** The keys that lead to a value. They tell whether it is a password. */
   readonly keys?: readonly string[];
+}
+
+/** Whether a play fails if Jinja cannot evaluate the text. */
+export function failsWithText(project: Project, { usage }: JinjaText): boolean {
+  return usage.isReached() && (usage.task === undefined || failsPlay(project, usage.task.node));
 }
 
 /** The templates in the value of an entry. Keys, `!unsafe` strings and the values of a vault are none. */

@@ -3,8 +3,7 @@ import { itemsOf } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { checkName, openVocabulary } from '../../analysis/vocabulary/check-name.js';
 import { isForOtherVersion } from '../../analysis/vocabulary/version-guards.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { Foldable } from '../../base/diagnostics/folding.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { TextRange } from '../../formats/jinja/scan-jinja.js';
@@ -14,11 +13,12 @@ import {
   type JinjaNode,
   type JinjaStatement,
 } from '../../formats/jinja/template-files.js';
+import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { findInstalledVersion } from '../installed-version.js';
 import { listCheckedTasks } from '../plays/checked-tasks.js';
 import { reportWrongWord } from '../wrong-words.js';
-import type { Usage } from './jinja-texts.js';
+import { failsWithText, type Usage } from './jinja-texts.js';
 import { listParsedJinja, spanOfPart, type ParsedJinja } from './parsed-jinja.js';
 import { listInConditions, listInOwner } from './task-texts.js';
 
@@ -30,7 +30,7 @@ interface NamedPlugin extends TextRange {
 export function findUnknownFilters(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
-): readonly Foldable[] {
+): readonly RuleFinding[] {
   const { project } = files.use;
   const vocabulary = openVocabulary(project, findInstalledVersion(project, hosts));
   const listWrong = oncePerObject((statements: readonly JinjaStatement[]) =>
@@ -39,7 +39,7 @@ export function findUnknownFilters(
       return wrong === undefined ? [] : { plugin, wrong };
     }),
   );
-  const findings = new Map<string, Foldable>();
+  const findings = new Map<string, RuleFinding>();
   for (const parsed of [...listParsedJinja(files, hosts), ...parseUnusedTasks(project)]) {
     const { text, statements } = parsed;
     for (const { plugin, wrong } of mayNamePlugin(text.value) ? listWrong(statements) : []) {
@@ -49,7 +49,9 @@ export function findUnknownFilters(
       const place = text.form === 'file' ? text.usage.task?.node : span;
       if (place !== undefined && isForOtherVersion(project, wrong, place)) continue;
       const key = `${project.files.system.realPath(span.source.path)}:${span.start} ${wrong.word}`;
-      memo(findings, key, () => ({ diagnostic: reportWrongWord(wrong, span) }));
+      if (findings.get(key)?.isCertainFailure === true) continue;
+      const isCertainFailure = wrong.history === undefined && failsWithText(project, text);
+      findings.set(key, { diagnostic: reportWrongWord(wrong, span), isCertainFailure });
     }
   }
   return [...findings.values()];

@@ -8,7 +8,7 @@
 import { compareWithMissingRoles } from '../../analysis/questions/names/unseen-setters.js';
 import type { Definition } from '../../analysis/questions/definitions.js';
 import { openNearNames, type NearName } from '../../analysis/questions/names/near-names.js';
-import { listNeeded } from '../../analysis/templates/needed-variables.js';
+import { listNeeded } from '../../analysis/questions/names/needed-variables.js';
 import { once } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';

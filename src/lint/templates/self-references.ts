@@ -10,7 +10,7 @@ import { listPossibleVars } from '../../analysis/questions/plays/written-scopes.
 import { findDecidingLayer } from '../../ansible/layers/fold.js';
 import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, listTasks } from '../../analysis/playbooks/scope-files.js';
-import { listNeeded } from '../../analysis/templates/needed-variables.js';
+import { listNeeded } from '../../analysis/questions/names/needed-variables.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
@@ -54,7 +54,7 @@ const ofPlays = /^(?:play_vars|import_vars|vars_files|role_(?:vars|params|entry_
 function refersToItself({ key, value }: Entry): boolean {
   return listNeeded(value).some(
     ({ name, keys, path }) =>
-      name === key && keys.slice(0, path.length).every((own, at) => own === String(path[at])),
+      name === key && keys.slice(0, path.length).every((step, at) => step.key === String(path[at])),
   );
 }
 

@@ -5,7 +5,6 @@
  * if an encrypted file, a missing file or a missing role could set it, or if the project passes it with `-e`.
  */
 import { isGiven } from '../../analysis/questions/given-names.js';
-import { listReadsOfValue } from '../../analysis/questions/names/reads.js';
 import { listDefinitions, sortSetters } from '../../analysis/questions/names/setters.js';
 import {
   findSettingSource,
@@ -14,7 +13,10 @@ import {
 } from '../../analysis/questions/names/unseen-setters.js';
 import { openPlays } from '../../analysis/questions/plays/open-plays.js';
 import { findFirstRead } from '../../analysis/playbooks/reads.js';
-import { listNeeded, type NeededVariable } from '../../analysis/templates/needed-variables.js';
+import {
+  listNeeded,
+  type NeededVariable,
+} from '../../analysis/questions/names/needed-variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -46,7 +48,9 @@ export function findUndefinedVariables(
   const { project } = use;
   const { values, findWinner, isSetForAll } = listTemplated(linted);
   const needs = values.flatMap((value) =>
-    listNeeded(value.entry.value).flatMap((need) => (need.isOptional ? [] : { ...need, value })),
+    listNeeded(value.entry.value).flatMap((need) =>
+      need.guard.kind === 'none' ? { ...need, value } : [],
+    ),
   );
   const mayBeHidden = hiddenValueTester(use, openPlays(project, linted.inventory, linted.resolved));
   const findSign = openMistakeSigns(files, linted, mayBeHidden);
@@ -87,33 +91,25 @@ export function findUndefinedVariables(
       .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isRead(lack)));
     return certain[0] ? toHint(name, report(certain[0], certain, undefined)) : [];
   };
-  const open = needs.filter(
-    (need) => !isGiven(need.name) && !isSetForAll(need.name) && isUnguarded(need),
-  );
+  const open = needs.filter((need) => !isGiven(need.name) && !isSetForAll(need.name));
   return [...groupedBy(open.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
     check(name, lacks),
-  );
-}
-
-function isUnguarded({ name, value }: Need): boolean {
-  return listReadsOfValue(value.entry.value).some(
-    (read) => read.name === name && read.guard.kind === 'none',
   );
 }
 
 const maxRelated = 3;
 
 function report(lack: Lack, all: readonly Lack[], sign: Sign | undefined): Diagnostic {
-  const { name, value, hosts, locate } = lack;
+  const { name, value, hosts, span } = lack;
   const names = [...new Set(hosts.map((host) => host.name))];
   const others = all.filter((other) => other.value.name !== value.name).slice(0, maxRelated);
   const message = `\`${value.name}\` needs \`${name}\`, which nothing sets for ${someNames(names)}`;
-  return diagnostic('lint/undefined-variable', locate(), message, {
+  return diagnostic('lint/undefined-variable', span, message, {
     help: sign?.help ?? 'set it, or pass it with `-e`',
     related: [
       ...(sign ? [sign.place] : []),
       ...others.map((other) => ({
-        span: other.locate(),
+        span: other.span,
         message: `\`${other.value.name}\` needs it too`,
       })),
     ],

@@ -1,6 +1,8 @@
 /** How a project uses a variable that looks like a boolean but is a string. */
-import { lineAround } from '../../analysis/questions/uses.js';
-import { textAt, type Span } from '../../base/source/source.js';
+import { findReads } from '../../analysis/questions/names/reads.js';
+import { findUses } from '../../analysis/questions/uses.js';
+import type { Span } from '../../base/source/source.js';
+import type { LintedFiles } from '../inputs.js';
 
 export interface FlagUse {
   /**
@@ -13,23 +15,13 @@ export interface FlagUse {
   readonly span?: Span;
 }
 
-const withDefault = /^\s*\|\s*(?:default|d)\([^()]*\)/;
-const conversion = /^[\s)]*(?:\|\s*(?:\w+\s*\|\s*)?bool\b|[=!]=\s*["']|is (?:not )?(?:un)?defined)/;
-const conditionStart = /(?:when:|\b(?:if|elif|not|and|or)|^\s*-)[\s("'[]*$/;
-const conditionEnd = /^[\s)"'\]]*(?:$|#|-?%\}|(?:and|or|else)\b)/;
-
-export function judgeFlagUses(uses: readonly Span[]): FlagUse {
-  if (uses.length === 0) return { kind: 'unknown' };
-  const bareUses = uses.filter((use) => !conversion.test(textAfter(use)));
-  const test = bareUses.find(
-    (use) =>
-      conditionStart.test(textAt({ ...lineAround(use), end: use.start }).slice(-80)) &&
-      conditionEnd.test(textAfter(use)),
-  );
-  if (test !== undefined) return { kind: 'tested', span: test };
-  return { kind: bareUses.length === 0 ? 'converted' : 'text' };
-}
-
-function textAfter(use: Span): string {
-  return textAt({ ...lineAround(use), start: use.end }).replace(withDefault, '');
+export function judgeFlagUses({ use: { project }, sources }: LintedFiles, name: string): FlagUse {
+  const reads = findReads(project, name, sources);
+  const test = reads.find(({ purpose, keys }) => purpose === 'truth' && keys.length === 0);
+  if (test !== undefined) return { kind: 'tested', span: test.span };
+  if (reads.length > 0)
+    return { kind: reads.every(({ purpose }) => purpose === 'decoded') ? 'converted' : 'text' };
+  // A plugin may read it, or a task may have its name in a string.
+  const isNamed = findUses(project, name, sources).uses.some(({ how }) => how !== 'computed');
+  return { kind: isNamed ? 'text' : 'unknown' };
 }

@@ -1,5 +1,4 @@
 /** Finds the lines of an INI inventory that Ansible reads differently from how they look. */
-import { findUses } from '../../analysis/questions/uses.js';
 import { moveVaultHelp } from '../../ansible/ask/log-diagnostics.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { textAt, type Span } from '../../base/source/source.js';
@@ -13,7 +12,8 @@ import type { LintedFiles } from '../inputs.js';
 import { memo, once } from '../../base/data/memo.js';
 import { listSections } from './inventory-lines.js';
 
-export function findMisreadLines({ scanned, sources, use }: LintedFiles): readonly Foldable[] {
+export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
+  const { scanned, use } = files;
   const ini = scanned.filter(({ content }) => content === 'ini');
   const groupLines = listSections(ini, 'vars').flatMap(({ group, lines }) =>
     lines.map((item) => ({ group, item })),
@@ -27,12 +27,7 @@ export function findMisreadLines({ scanned, sources, use }: LintedFiles): readon
   const flags = assignments.filter(isFalseString);
   const hasUnvault = once(() => use.text.findLines(/\bunvault\b/).length > 0);
   const judged = new Map<string, FlagUse>();
-  const judge = (name: string): FlagUse =>
-    judgeFlagUses(
-      findUses(use.project, name, sources).uses.flatMap(({ how, span }) =>
-        how === 'computed' ? [] : span,
-      ),
-    );
+  const judge = (name: string): FlagUse => judgeFlagUses(files, name);
   return [
     ...groupLines.flatMap(({ group, item }) => checkGroupLine(item, group)),
     ...assignments.flatMap(checkVersion),

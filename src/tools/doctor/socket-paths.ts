@@ -6,7 +6,7 @@ import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { maxLastingPath, maxSocketPath } from '../../base/platform/socket-limit.js';
-import { settings, socketFolderSetting } from '../../formats/ansible-config/settings.js';
+import { sshArgumentsSetting, settings, socketFolderSetting } from '../../formats/ansible-config/settings.js';
 import { findSocketFolder } from '../../formats/ansible-config/socket-folder.js';
 import type { Host } from '../../inventory/model/inventory.js';
 import { textOf } from '../../inventory/model/read.js';
@@ -25,12 +25,6 @@ import { hostDescriber } from '../../inventory/resolve/host-list.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { CheckResult } from './finding.js';
-
-const argumentsSetting = {
-  type: 'string',
-  env: ['ANSIBLE_SSH_ARGS'],
-  ini: ['ssh_connection.ssh_args'],
-} as const;
 
 /** What a host gets if its variables do not say otherwise. */
 interface Defaults {
@@ -84,7 +78,7 @@ export function inspectSocketPaths(
 function readDefaults(files: Files): Defaults {
   const config = files.config();
   return {
-    sshArgs: config.get(argumentsSetting)?.value ?? '-o ControlPersist=60s',
+    sshArgs: config.get(sshArgumentsSetting)?.value ?? '-o ControlPersist=60s',
     port: String(config.get(settings.DEFAULT_REMOTE_PORT)?.value ?? 22),
     user: config.get(settings.DEFAULT_REMOTE_USER)?.value ?? files.system.machine().user,
   };

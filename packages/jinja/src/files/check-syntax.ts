@@ -18,7 +18,7 @@ export type TemplateForm = 'file' | 'value' | 'expression';
 export interface SyntaxCheck {
   readonly error?: Pick<JinjaError, 'message' | 'isUnknownStatement'> & { readonly offset: number };
   readonly named: readonly NamedTemplate[];
-  /** Empty if the text cannot be parsed. An expression is one statement that prints it. */
+  /** Empty if the text cannot be parsed. An expression is one statement that prints it. They are not for rendering. */
   readonly statements: readonly Statement[];
   /** The length of the `#jinja2:` header, which the positions in the statements do not count. */
   readonly headerLength: number;
@@ -45,7 +45,7 @@ export function checkSyntax(
       return { ...unparsed, named: listLookups(value), statements: [{ type: 'output', value }] };
     }
     const given = applyOptions(form === 'file' ? fileLayout : variableLayout, options);
-    const { statements, layout, text: body } = parseFile(text, given);
+    const { statements, layout, text: body } = parseFile(text, given, { isForReading: true });
     const named = /template["']|include|import|extends/.test(text)
       ? listNamed(statements, new Map(Object.entries(layout.delimiters ?? {})))
       : [];

@@ -10,6 +10,8 @@ import {
   parseBody,
   parseInDialect,
   parseTuple,
+  refuseToRender,
+  type Dialect,
   type Source,
 } from '../parse-template.js';
 import { parseExpressionAt, parseFilter } from '../parser.js';
@@ -30,15 +32,27 @@ export interface FileText extends TemplateText {
   readonly layout: Layout;
 }
 
-/** In a file that another includes, imports or extends, a `#jinja2:` line is plain text. */
-export function parseFile(whole: string, given: Layout, isInner = false): FileText {
+interface FileOptions extends Pick<Dialect, 'isForReading'> {
+  /** In a file that another includes, imports or extends, a `#jinja2:` line is plain text. */
+  readonly isInner?: boolean;
+}
+
+export function parseFile(
+  whole: string,
+  given: Layout,
+  { isInner = false, isForReading = false }: FileOptions = {},
+): FileText {
   checkText(whole.length);
   const header = isInner ? null : /^#jinja2:(.*)\r?\n/.exec(whole);
   const layout = header ? applyOptions(given, readHeader(header[1] ?? '')) : given;
   const skipped = header?.[0].length ?? 0;
   const text = whole.slice(skipped);
   try {
-    return { text, layout, statements: parseInDialect(text, { ...layout, parseOwn }) };
+    return {
+      text,
+      layout,
+      statements: parseInDialect(text, { ...layout, parseOwn, isForReading }),
+    };
   } catch (error) {
     // The caller has only the whole text.
     if (error instanceof JinjaError && error.span)
@@ -91,7 +105,9 @@ function parseStatement(source: Source, cursor: Cursor, word: Token): FileStatem
       const name = expectName(cursor).text;
       const parameters = word.text === 'macro' ? parseParameters(cursor) : [];
       if (is(cursor, 'name', 'scoped') || is(cursor, 'name', 'required'))
-        throw new JinjaError('unsupported', 'such a block is not supported', peek(cursor));
+        refuseToRender(source, 'such a block is not supported', peek(cursor));
+      skip(cursor, 'name', 'scoped');
+      skip(cursor, 'name', 'required');
       const body = parseBody(source, [`end${word.text}`], word);
       skip(body.cursor, 'name', name);
       expectEnd(body.cursor);
@@ -100,6 +116,8 @@ function parseStatement(source: Source, cursor: Cursor, word: Token): FileStatem
     case 'with':
     case 'call':
       return parseWithOrCall(source, cursor, word);
+    case 'autoescape':
+      return parseAutoescape(source, cursor, word);
     case 'extends':
       return { type: 'extends', file: parseExpressionAt(cursor) };
     case 'include': {
@@ -116,6 +134,16 @@ function parseStatement(source: Source, cursor: Cursor, word: Token): FileStatem
     default:
       return undefined;
   }
+}
+
+/** Its body has a scope of its own, so it reads like a `with` that binds a name which no template can write. */
+function parseAutoescape(source: Source, cursor: Cursor, word: Token): FileStatement {
+  refuseToRender(source, 'the statement `autoescape` is not supported', word);
+  const fallback = completeNode(cursor, parseExpressionAt(cursor));
+  const body = parseBody(source, ['endautoescape'], word);
+  expectEnd(body.cursor);
+  const parameters = [{ name: 'autoescape block', fallback }];
+  return { type: 'with', parameters, body: body.statements };
 }
 
 function parseSetAttribute(cursor: Cursor): FileStatement {

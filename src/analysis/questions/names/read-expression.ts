@@ -29,8 +29,15 @@ export interface ReadScope {
   readonly bound: Nested | undefined;
   /** The paths that the conditions around the place have tested. */
   readonly tested: Nested | undefined;
-  /** Gets each access, with a guard for each of its constant steps. */
-  readonly report: (access: Access, guards: readonly Guard[]) => void;
+  /** True if the text may be evaluated without this place. */
+  readonly isInBranch: boolean;
+  /** Gets each access, with a guard for each of its constant steps, and the expression that it is. */
+  readonly report: (
+    access: Access,
+    guards: readonly Guard[],
+    node: JinjaNode,
+    scope: ReadScope,
+  ) => void;
   /** Gets each string among the terms of a lookup, since Ansible renders the templates in them. */
   readonly visitTerm: (term: JinjaNode, scope: ReadScope) => void;
 }
@@ -42,13 +49,15 @@ const jinjaFunctions: ReadonlySet<string> = new Set(
   'range dict lipsum cycler joiner namespace self lookup query q now undef'.split(' '),
 );
 
+/** The scope of a branch whose condition has tested these paths. */
 export function afterTests(scope: ReadScope, paths: readonly string[]): ReadScope {
-  return { ...scope, tested: nest(scope.tested, paths) };
+  return { ...scope, isInBranch: true, tested: nest(scope.tested, paths) };
 }
 
 export function visitExpression(node: JinjaNode, scope: ReadScope, guard = unguarded): void {
   const access = readAccess(node);
-  if (access !== undefined) visitAccess(access, scope, node.type === 'compare' ? unguarded : guard);
+  if (access !== undefined)
+    visitAccess(access, node, scope, node.type === 'compare' ? unguarded : guard);
   else if (node.type === 'filter' || node.type === 'test') visitPlugin(node, scope, guard);
   else if (node.type === 'call') visitCall(node, scope, guard);
   else if (node.type === 'logic') {
@@ -89,7 +98,7 @@ function visitBranches(
   for (const other of others) if (other) visitExpression(other, afterTests(scope, ifFalse), guard);
 }
 
-function visitAccess(access: Access, scope: ReadScope, guard: Guard): void {
+function visitAccess(access: Access, node: JinjaNode, scope: ReadScope, guard: Guard): void {
   const { root, steps, operands, fallbacks } = access;
   const isJinjaFunction = jinjaFunctions.has(root) && steps[0]?.node.type === 'name';
   if (!isJinjaFunction && !holds(scope.bound, root)) {
@@ -99,14 +108,15 @@ function visitAccess(access: Access, scope: ReadScope, guard: Guard): void {
       const isDirect = guard.kind === 'optional' && guard.by !== 'fallback';
       return !isDirect && holds(scope.tested, path) ? optionalBy('condition') : guard;
     });
-    scope.report(access, guards);
+    scope.report(access, guards, node, scope);
   }
   for (const operand of operands) visitExpression(operand, scope);
-  for (const fallback of fallbacks) visitExpression(fallback, scope, guardOfFallback(guard));
+  for (const fallback of fallbacks) visitFallback(fallback, scope, guard);
 }
 
-function guardOfFallback(outer: Guard): Guard {
-  return outer.kind === 'none' ? optionalBy('fallback') : outer;
+function visitFallback(node: JinjaNode, scope: ReadScope, outer: Guard): void {
+  const guard = outer.kind === 'none' ? optionalBy('fallback') : outer;
+  visitExpression(node, { ...scope, isInBranch: true }, guard);
 }
 
 /**
@@ -114,7 +124,7 @@ function guardOfFallback(outer: Guard): Guard {
  */
 function visitCall(node: Call, scope: ReadScope, guard: Guard): void {
   const lookedUp = listLookedUp(node);
-  for (const access of lookedUp) visitAccess(access, scope, guard);
+  for (const access of lookedUp) visitAccess(access, node, scope, guard);
   if (lookedUp.length > 0) return;
   const { callee, args } = node;
   if (findLookup(node) !== undefined)
@@ -133,7 +143,8 @@ function visitPlugin(node: Plugin, scope: ReadScope, guard: Guard): void {
   }
   const isDefault = node.type === 'filter' && isDefaultFilter(node.name);
   for (const parameter of parameters)
-    visitExpression(parameter, scope, isDefault ? guardOfFallback(guard) : guard);
+    if (isDefault) visitFallback(parameter, scope, guard);
+    else visitExpression(parameter, scope, guard);
 }
 
 /** The guard that a filter or test gives the value before it. */

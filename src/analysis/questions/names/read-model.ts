@@ -13,7 +13,18 @@ export interface NameRead {
   readonly guard: Guard;
   /** The constant keys after the name, up to the first computed one. `'web' in groups` has the key `web`. */
   readonly keys: readonly KeyRead[];
+  /** True if its own text may be evaluated without it, as in a branch, the body of a loop or macro, or a fallback. */
+  readonly isInBranch: boolean;
+  /** What becomes of the value, after its keys. */
+  readonly purpose: Purpose;
 }
+
+/**
+ * - `truth`: it is taken as true or false as it is, as in `if x`, `not x` and `when: x | default(true)`
+ * - `decoded`: what it stands for is asked in another way, as in `x | bool`, `x == 'no'` and `x is defined`
+ * - `value`: anything else
+ */
+export type Purpose = 'truth' | 'decoded' | 'value';
 
 export interface KeyRead {
   readonly key: string;

@@ -86,11 +86,12 @@ function visitFor(statement: StatementOf<'for'>, scope: BodyScope): void {
   const isSelected =
     iterable.type === 'list' && targets.names.some((name) => ofItem.includes(name));
   visitExpression(iterable, scope, isSelected ? optionalBy('select') : unguarded);
-  const inLoop = enter(scope, listParameters(statement));
+  const inBranch = { ...scope, isInBranch: true };
+  const inLoop = enter(inBranch, listParameters(statement));
   if (condition) visitExpression(condition, inLoop);
   const tested = [...findTested(iterable).ifTrue, ...ofItem];
   visitBody(body, { ...inLoop, ...afterTests(inLoop, tested) });
-  visitBody(otherwise, enter(scope, []));
+  visitBody(otherwise, enter(inBranch, []));
 }
 
 function visitFileStatement(outer: StatementOf<'of file'>, scope: BodyScope): void {
@@ -100,7 +101,8 @@ function visitFileStatement(outer: StatementOf<'of file'>, scope: BodyScope): vo
   else {
     const runsLater = statement.type === 'macro' || statement.type === 'block';
     const bound = runsLater ? { words: scope.everBound, outer: scope.bound } : scope.bound;
-    const inBody = enter({ ...scope, bound }, listParameters(outer));
+    const isInBranch = scope.isInBranch || statement.type !== 'with';
+    const inBody = enter({ ...scope, bound, isInBranch }, listParameters(outer));
     for (const { fallback } of statement.parameters) {
       if (fallback === undefined) continue;
       if (statement.type === 'with') visitExpression(fallback, scope);

@@ -13,6 +13,7 @@ import type { AccessStep } from './read-access.js';
 import { holds, type Nested } from './read-conditions.js';
 import type { ReadScope } from './read-expression.js';
 import { unguarded, type NameRead } from './read-model.js';
+import { findPurposes } from './read-purposes.js';
 import { visitTemplate } from './read-statements.js';
 
 export interface JinjaCode extends Spanned<string> {
@@ -55,20 +56,26 @@ export function listReadsOfText(code: JinjaCode, tested?: Nested): readonly Name
     return wordSpan(code, { start, end: start + (offset < 0 ? written : word).length });
   };
   const reads: NameRead[] = [];
-  const report: ReadScope['report'] = ({ steps, through }, guards) => {
+  const purposes = findPurposes(statements, code.form === 'expression' ? 'truth' : 'value');
+  const report: ReadScope['report'] = ({ steps, through }, guards, node, { isInBranch }) => {
     const [first, ...keys] = steps.slice(0, guards.length).map((step, index) => ({
       key: step.word ?? '',
       span: locate(step),
       guard: guards[index] ?? unguarded,
     }));
-    if (first) reads.push({ name: first.key, span: first.span, guard: first.guard, through, keys });
+    if (first === undefined) return;
+    const { key: name, span, guard } = first;
+    const purpose = purposes.get(node) ?? 'value';
+    reads.push({ name, span, guard, through, keys, isInBranch, purpose });
   };
   const visitTerm: ReadScope['visitTerm'] = ({ start, end }, scope) => {
     const part = { text: code.value.slice(start + shift, end + shift), offset: start + shift };
     if (!holdsTemplate(part.text)) return;
     const inTerm = listReadsOfText({ ...code, form: 'value', part }, scope.tested);
-    for (const read of inTerm) if (!holds(scope.bound, read.name)) reads.push(read);
+    for (const read of inTerm)
+      if (!holds(scope.bound, read.name))
+        reads.push({ ...read, isInBranch: read.isInBranch || scope.isInBranch });
   };
-  visitTemplate(statements, { bound: undefined, tested, report, visitTerm });
+  visitTemplate(statements, { bound: undefined, tested, isInBranch: false, report, visitTerm });
   return reads;
 }

@@ -160,11 +160,14 @@ function visitCall(collector: Collector, task: MapNode, tested: Nested | undefin
   const written = entries.find((entry) => entry.key === key)?.value;
   const line = written && given?.kind === 'string' ? given : undefined;
   const conditions = written ?? nodeAt(task, 'args', key);
+  const reads: NameRead[] = [];
   if (module === 'debug') {
-    visitConditions(collector, conditions, tested, line);
+    visitConditions({ reads }, conditions, tested, line);
+    // The expression is shown, and not tested.
+    for (const read of reads)
+      collector.reads.push(read.purpose === 'truth' ? { ...read, purpose: 'value' } : read);
     return;
   }
-  const reads: NameRead[] = [];
   const required = visitConditions({ reads }, conditions, undefined, line);
   for (const read of reads) collector.reads.push(asAsserted(read, required, tested));
   const isComputed = (text = ''): boolean => holdsTemplate(text) || computesNames.test(text);

@@ -59,8 +59,9 @@ ansible/leaked-variable:
 ansible/shared-socket:
   severity: warning
   cause: >-
-    Two inventories reach one address by different routes, but with the same ssh control socket. A play on one then reuses
-    an open connection of the other, and runs on the wrong machine.
+    Two hosts have one address behind different routes, but the same ssh control socket. A task for one then reuses an open
+    connection to the other, and runs on the wrong machine. `lint` compares the hosts of an ordinary inventory, and
+    `validate` those of several typed ones.
   example:
     production/inventory.yaml: |
       plugin: inventory-script
@@ -75,7 +76,7 @@ ansible/shared-socket:
   command: validate --recursive
   fix: >-
     Move the jump into the inventory, as the `proxy_jump` of a transport, which gives the host its own control socket. Or
-    give each inventory its own `ansible_control_path`.
+    give the hosts behind each jump their own `ansible_control_path`.
   corrected:
     staging/inventory.yaml: |
       plugin: inventory-script

@@ -37,7 +37,8 @@ lint/unused-service:
 lint/missing-template:
   severity: warning
   cause: >-
-    A template, a file to copy or a task file of a service cannot be read. A deployment fails before it changes the host.
+    A template, a file to copy or a task file of a service cannot be read. A deployment fails before it changes the host. It
+    is an error if a host gets the service, and Git does not ignore the file.
   example: |
     tags: {web: {services: {app: {}}}}
     hosts:
@@ -922,8 +923,9 @@ lint/overwritten-result:
 lint/missing-file:
   severity: warning
   cause: >-
-    Ansible does not find a task file, playbook, template or file of `include_vars`. A template that lies in
-    `files/` is missing too, since `template` does not search there. For the source of `copy`, it is a hint.
+    Ansible does not find a task file, playbook, template or file of `include_vars`. A template that lies in `files/` is
+    missing too, since `template` does not search there. It is an error if a play needs the file without a condition, but
+    always a hint for the source of `copy`.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -939,9 +941,10 @@ lint/missing-file:
 lint/refused-file:
   severity: warning
   cause: >-
-    Ansible refuses to load a playbook, a file of tasks or the metadata of a role. A keyword is misspelled, stands in the wrong
-    place or has a value of the wrong kind, a task has two modules or none, a quote or template is not closed, or a task
-    uses `include`, which ansible-core 2.16 removed. It is a hint if the installed version may accept it.
+    Ansible refuses to load a playbook, a file of tasks or the metadata of a role. A keyword is misspelled, stands in the
+    wrong place or has a value of the wrong kind, a task has two modules or none, a quote or template is not closed, or a
+    task uses `include`, which ansible-core 2.16 removed. It is an error if a play loads the file and no supported version
+    accepts it, and a hint if the installed version may.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -964,7 +967,8 @@ lint/refused-file:
 lint/broken-playbook:
   severity: warning
   cause: >-
-    A playbook of the project is not valid YAML, or is not UTF-8 text. Ansible cannot run it, and `lint` cannot check its plays.
+    A playbook of the project is not valid YAML, or is not UTF-8 text. Ansible cannot run it, and `lint` cannot check its
+    plays. It is an error, unless the file looks like a test, a sample or a skeleton.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1157,7 +1161,8 @@ lint/broken-jinja:
   severity: warning
   cause: >-
     Jinja cannot parse a template, a condition, an argument or a variable, so the task that uses it fails. Text of another
-    language is a common cause, such as `${#list[@]}` in a shell script, in which `{#` opens a comment.
+    language is a common cause, such as `${#list[@]}` in a shell script, in which `{#` opens a comment. It is an error,
+    unless the task is prepared for a failure.
   example:
     inventory.yaml: |
       hosts: [{name: web1, vars: {domain: example.org, site: "shop.{{ domain }"}}]
@@ -1254,8 +1259,8 @@ lint/installed-condition:
 lint/broken-file:
   severity: warning
   cause: >-
-    A file of tasks, handlers or variables is not valid YAML, or is not UTF-8 text. Every run that loads it fails. It is reported
-    also if no known play or host loads it.
+    A file of tasks, handlers or variables is not valid YAML, or is not UTF-8 text. Every run that loads it fails. It is an
+    error if a play loads it, and a warning otherwise.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1274,7 +1279,8 @@ lint/unknown-argument:
   severity: warning
   cause: >-
     A builtin module gets an argument that it does not have, so the task fails. The argument may be misspelled, or a newer
-    ansible-core has removed it, like `warn` of `command`. `copy` and `template` may fail only once the content of the file changes.
+    ansible-core has removed it, like `warn` of `command`. It is an error if a play runs the task and no version has the
+    argument, and a warning for a keyword such as `when` among the arguments of a collection's module.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1293,7 +1299,8 @@ lint/unknown-argument:
 lint/unknown-choice:
   severity: warning
   cause: >-
-    An argument of a builtin module has a value that is not among its choices, so the task fails.
+    An argument of a builtin module has a value that is not among its choices, so the task fails. It is an error if a play
+    runs the task, and no version has the choice.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1312,8 +1319,9 @@ lint/unknown-choice:
 lint/unknown-module:
   severity: warning
   cause: >-
-    A task names a module that does not exist. `ansible.builtin` has no module of that name, or a short name is one slip from a
-    builtin module, and neither the project nor a collection that it searches has it.
+    A task names a module that does not exist. `ansible.builtin` has no module of that name, or a short name is one slip
+    from a builtin module, and neither the project nor a collection that it searches has it. It is an error if a play loads
+    the task, and no version has the module.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1332,8 +1340,9 @@ lint/unknown-module:
 lint/unknown-filter:
   severity: warning
   cause: >-
-    An expression uses a filter or test that does not exist, so it fails. The name is one slip from a builtin one, or it is a test
-    that is written as a filter, as in `result | failed`.
+    An expression uses a filter or test that does not exist, so it fails. The name is one slip from a builtin one, or it is
+    a test that is written as a filter, as in `result | failed`. It is an error if a play evaluates the expression, and no
+    supported version has the name.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1420,8 +1429,9 @@ lint/list-as-text:
 lint/unusable-argument:
   severity: warning
   cause: >-
-    An argument of a builtin module cannot work. `validate` lacks the `%s` that stands for the file to check, or a path is null, as an
-    unquoted `~` is. In `command` and `validate`, no shell reads an operator such as `|` or `>`.
+    An argument of a builtin module cannot work. It is an error if a play runs a task whose `validate` lacks the `%s` for
+    the file to check, or whose path is null, as an unquoted `~` is. It is a warning if `command` or `validate` has an
+    operator such as `|` or `>`, which no shell reads there.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1440,8 +1450,9 @@ lint/unusable-argument:
 lint/misread-result:
   severity: warning
   cause: >-
-    A part of a condition reads a registered result, but cannot depend on what the task did. After `failed_when: false`, a result never
-    counts as failed, and after `changed_when: false` never as changed. A whole result is always true, also as an operand of `or`.
+    A part of a condition reads a registered result, but cannot depend on what the task did. After `failed_when: false`, a
+    result without `timeout` or `until` never counts as failed, and after `changed_when: false` never as changed. A whole
+    result is always true, also as an operand of `or`.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]

@@ -1,0 +1,66 @@
+/**
+ * Finds the keywords of a task that are indented as arguments of a collection's module:
+ *
+ *     - community.general.ufw:
+ *         rule: allow
+ *         when: opens_port
+ *
+ * The arguments of such modules are not known, so only keywords that hardly any module has count. `unknown-words.ts`
+ * checks the builtin modules.
+ */
+import { itemsOf, textOf } from '../../analysis/playbooks/fields.js';
+import { handlersOfScope } from '../../analysis/playbooks/handlers.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
+import { findModule } from '../../analysis/playbooks/written-call.js';
+import { mayBeAdded } from '../../analysis/vocabulary/added-names.js';
+import { isRedirected } from '../../analysis/vocabulary/core-words.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { spanOf } from '../../base/source/source.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
+import type { Entry } from '../../formats/yaml/node.js';
+import type { RuleFinding } from '../finding.js';
+import type { LintedFiles } from '../inputs.js';
+import { listCheckedTasks } from './checked-tasks.js';
+
+/** Keywords such as `name`, `tags`, `timeout`, `retries`, `until` and `environment` are common arguments too. */
+const onlyOfTasks =
+  /^(?:(?:changed_|failed_)?when|register|loop|loop_control|with_(?:items|dict|fileglob|nested|subelements)|become|become_user|delegate_to|run_once|ignore_errors)$/;
+
+export function findIndentedKeywords({ use: { project } }: LintedFiles): readonly RuleFinding[] {
+  const modules = listCheckedTasks(project).flatMap(({ tasks }) =>
+    tasks.flatMap(({ node }) => findModule(node) ?? []),
+  );
+  return [...new Set(modules)].flatMap(({ key: module, value }) => {
+    const entries = value.kind === 'map' ? value.entries : [];
+    const keywords = entries.filter((entry) => isKeyword(project, entry));
+    return keywords.length > 0 && isOfCollection(project, module)
+      ? keywords.map((keyword) => report(module, keyword))
+      : [];
+  });
+}
+
+/** Some modules have an argument `notify`, so it counts only if it names a handler. */
+function isKeyword(project: Project, { key, value }: Entry): boolean {
+  if (key !== 'notify') return onlyOfTasks.test(key);
+  return listDistinctScopes(project).some((scope) =>
+    itemsOf(value).some((item) => handlersOfScope(project, scope).names.has(textOf(item) ?? '')),
+  );
+}
+
+/** Ansible hands short names such as `ufw` on to a collection, unless the project has a module of that name. */
+function isOfCollection(project: Project, module: string): boolean {
+  const name = shortPluginName(module);
+  if (name.includes('.')) return true;
+  return isRedirected('module', name) && !mayBeAdded(project, 'module', name);
+}
+
+function report(module: string, keyword: Entry): RuleFinding {
+  const message = `\`${keyword.key}\` is a keyword of a task, but is indented as an argument of \`${module}\``;
+  return {
+    diagnostic: diagnostic('lint/unknown-argument', spanOf(keyword), message, {
+      help: `indent it like \`${module}\``,
+      forGate: { cause: 'A keyword of a task is indented as an argument of its module.' },
+    }),
+  };
+}

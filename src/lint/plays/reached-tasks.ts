@@ -1,0 +1,68 @@
+/** Says whether a task that cannot work makes a play fail. These questions run plays, so ask them only about a finding. */
+import type { Step } from '../../analysis/questions/plays/steps.js';
+import { indexPossibleSteps } from '../../analysis/questions/plays/written-scopes.js';
+import { flagOf, itemsOf } from '../../analysis/playbooks/fields.js';
+import type { Play, Project } from '../../analysis/playbooks/model.js';
+import { listTaskFiles } from '../../analysis/playbooks/scope-files.js';
+import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
+
+/** Maps the real path of each playbook and file of tasks to the plays that may run it. */
+const indexPlays = oncePerObject((project: Project) => {
+  const plays = new Map<string, Set<Play>>();
+  for (const play of project.plays) {
+    const ofScopes = contentsOf(project, play).scopes.flatMap((scope) =>
+      listTaskFiles(project, scope),
+    );
+    for (const path of [play.node.source.path, ...ofScopes])
+      memo(plays, project.files.system.realPath(path), () => new Set()).add(play);
+  }
+  return plays;
+});
+
+/** Whether a play may come to the task at a place in a way that passes the test. */
+export function hasStep(project: Project, task: Span, test: (step: Step) => boolean): boolean {
+  const path = project.files.system.realPath(task.source.path);
+  // Through a link, a play has other nodes for the same file.
+  return [...(indexPlays(project).get(path) ?? [])].some((play) =>
+    [...indexPossibleSteps(project, play, path)].some(
+      ([{ start }, steps]) => start === task.start && steps.some(test),
+    ),
+  );
+}
+
+/** The task, and the blocks, includes, roles and play that it may inherit a keyword from. */
+export function listKeywordOwners({ play, scope, node }: Step): readonly Node[] {
+  return [play.node, ...scope.keywords, node];
+}
+
+/** The task of a step, and the blocks, includes and roles that lead to it. */
+function listEnclosing({ node, task, parent }: Step): readonly Node[] {
+  return [...(parent ? listEnclosing(parent) : []), ...(task?.blocks ?? []), node];
+}
+
+export function isConditional(step: Step): boolean {
+  return listEnclosing(step).some((owner) => nodeAt(owner, 'when') !== undefined);
+}
+
+/** False if the author has switched the task off with `when: false`, or is prepared for its failure. */
+export function stopsOnFailure(step: Step): boolean {
+  const isSwitchedOff = (owner: Node): boolean =>
+    itemsOf(nodeAt(owner, 'when')).some((condition) => flagOf(condition) === false);
+  const ignoring = listKeywordOwners(step)
+    .map((owner) => nodeAt(owner, 'ignore_errors'))
+    .findLast(Boolean);
+  return (
+    (ignoring === undefined || flagOf(ignoring) === false) &&
+    nodeAt(step.node, 'failed_when') === undefined &&
+    !listEnclosing(step).some((owner) => isSwitchedOff(owner) || nodeAt(owner, 'rescue'))
+  );
+}
+
+/** Whether a play fails if the task at a place does. */
+export function failsPlay(project: Project, task: Span): boolean {
+  return hasStep(project, task, stopsOnFailure);
+}
