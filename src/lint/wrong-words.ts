@@ -28,6 +28,11 @@ export function reportWrongWord(wrong: WrongWord, span: Span): Diagnostic {
   });
 }
 
+/** Early versions took every test as a filter too. */
+export function isWrongInAllVersions(wrong: WrongWord): boolean {
+  return wrong.history === undefined && !(wrong.kind === 'filter' && wrong.isOfOtherKind);
+}
+
 /** The catalogue says that the word does not exist. That is untrue if Ansible has it in another version, or as another kind. */
 function explainKnownWord(wrong: WrongWord): string | undefined {
   const { kind, history } = wrong;

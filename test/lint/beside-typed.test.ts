@@ -72,7 +72,7 @@ const rows: readonly LintRow[] = [
     'a file that is broken, and one that is encrypted',
     { 'group_vars/web.yml': 'a: [\n', 'host_vars/web1.yml': vaultText(value, 'pw') },
     [
-      'group_vars/web.yml:1 warning ansible/unread-vars-file: has an error',
+      'group_vars/web.yml:1 error ansible/unread-vars-file: has an error',
       'host_vars/web1.yml:1 hint ansible/unread-vars-file: is encrypted',
     ],
   ],

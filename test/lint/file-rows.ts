@@ -5,9 +5,12 @@ import { installed, lines, main, play, site, tasks } from './task-rows.js';
 
 const motd = (more = ''): string => `{template: {src: motd.j2, dest: /etc/motd}${more}}`;
 const template = (name: string): Files => tasks(`template: {src: "${name}", dest: /etc/motd}`);
-const lacks = (text: string, severity = 'warning'): string =>
+const lacks = (text: string, severity = 'error'): string =>
   `${main}:1 ${severity} lint/missing-file: ${text}`;
 const noMotd = lacks('the template `motd.j2` does not exist');
+const mayLackMotd = lacks('the template `motd.j2` does not exist', 'warning');
+const otherMotd = { ...tasks(motd()), 'roles/other/templates/motd.j2': '' };
+const callsApp = lines('include_role: {name: app}');
 
 export const missingFiles: readonly LintRow[] = [
   ['a template', tasks(motd()), [noMotd]],
@@ -32,10 +35,10 @@ export const missingFiles: readonly LintRow[] = [
   [
     'a playbook',
     site('import_playbook: web.yml', play('roles: [app]')),
-    ['site.yml:1 warning lint/missing-file: the playbook `web.yml`'],
+    ['site.yml:1 error lint/missing-file: the playbook `web.yml`'],
   ],
   ['a playbook of a collection', site('import_playbook: acme.web.site', play('roles: [app]')), []],
-  ['a role without a play', { ...tasks(motd()), ...site(play('tasks: []')) }, [noMotd]],
+  ['a role without a play', { ...tasks(motd()), ...site(play('tasks: []')) }, [mayLackMotd]],
   [
     'a task that writes the same name',
     tasks('template: {src: motd.j2, dest: /etc/motd.j2}'),
@@ -47,14 +50,47 @@ export const missingFiles: readonly LintRow[] = [
     [lacks('`etc/motd.j2`')],
   ],
   ['`ignore_errors: false`', tasks(motd(', ignore_errors: false')), [noMotd]],
-  ['a condition', tasks(motd(', when: greets')), [noMotd]],
+  ['a condition', tasks(motd(', when: greets')), [mayLackMotd]],
   ['a template of the role', { ...tasks(motd()), 'roles/app/templates/motd.j2': '' }, []],
-  ['one anywhere in the project', { ...tasks(motd()), 'roles/caller/templates/motd.j2': '' }, []],
+  ['a namesake in another role', otherMotd, [noMotd]],
+  [
+    'one in another role of the play',
+    { ...otherMotd, ...site(play('roles: [other, app]')) },
+    [noMotd],
+  ],
+  [
+    'one in a role that depends on this one',
+    {
+      ...otherMotd,
+      'roles/other/meta/main.yml': 'dependencies: [app]\n',
+      ...site(play('roles: [other]')),
+    },
+    [],
+  ],
+  [
+    'one in a caller that no play uses',
+    { ...otherMotd, 'roles/other/tasks/main.yml': callsApp },
+    [],
+  ],
+  [
+    'one in a role that includes the file',
+    {
+      ...otherMotd,
+      'roles/other/tasks/main.yml': lines('include_tasks: ../../app/tasks/main.yml'),
+      ...site(play('roles: [other]')),
+    },
+    [],
+  ],
+  ['one outside roles', { ...tasks(motd()), 'shared/templates/motd.j2': '' }, []],
   ['a hidden one beside the playbook', { ...template('.env.j2'), 'templates/.env.j2': '' }, []],
   ['a path that starts above', { ...template('../shared/motd.j2'), 'a/shared/motd.j2': '' }, []],
   [
-    'a folder of another role',
-    { ...tasks('copy: {src: keys/, dest: /keys}'), 'roles/caller/files/keys/a.png': '' },
+    'a folder of a calling role',
+    {
+      ...tasks('copy: {src: keys/, dest: /keys}'),
+      'roles/caller/files/keys/a.png': '',
+      'roles/caller/tasks/main.yml': callsApp,
+    },
     [],
   ],
   ['a templated name', template('{{ kind }}.j2'), []],

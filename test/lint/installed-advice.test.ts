@@ -14,8 +14,7 @@ const inCollection = {
   [`${collection}/roles/app/tasks/main.yml`]: slip[main],
   ...site(play('roles: [acme.web.app]')),
 };
-const refused = (text: string, path = main): string =>
-  `${path}:1 warning lint/refused-file: ${text}`;
+const refused = (text: string, path = main): string => `${path}:1 error lint/refused-file: ${text}`;
 const readsPort = tasks('debug: {msg: "{{ port }}"}');
 const oldCondition = lines('{ping: {}, when: "\'a\'"}');
 

@@ -3,7 +3,7 @@ import type { LintRow } from '../support/lint-findings.js';
 import { installed, main, play, site, tasks } from './task-rows.js';
 
 const broken = (place: string, text = 'Jinja cannot parse') => [
-  `${place} warning lint/broken-jinja: ${text}`,
+  `${place} error lint/broken-jinja: ${text}`,
 ];
 const folder = 'roles/app/templates';
 const template = (text: string, args = '') => ({

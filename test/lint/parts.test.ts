@@ -58,13 +58,12 @@ describe('lint with the path of a playbook or role', () => {
   ] as const)
     it(`shows the findings in ${title}`, async () => {
       const { exitCode, stderr } = await run(files, `lint ${line}`);
-      const named = Array.from(stderr.matchAll(/^(\S+):\d+:\d+: warning/gm), ([, file]) => file);
+      const named = Array.from(stderr.matchAll(/^(\S+):\d+:\d+: error/gm), ([, file]) => file);
       expect(named).to.have.members([...expected]);
-      expect(exitCode).to.equal(0);
-      expect((await run(files, `lint ${line} --strict`)).exitCode).to.equal(1);
+      expect(exitCode).to.equal(1);
     });
 
-  it('passes --strict if the warnings are in other files', async () => {
+  it('passes --strict if the findings are in other files', async () => {
     const files = { ...project, 'other.yml': '- hosts: all\n' };
     const { exitCode, stdout } = await run(files, 'lint other.yml --strict');
     expect({ exitCode, stdout }).to.deep.equal({ exitCode: 0, stdout: 'other.yml: no findings\n' });

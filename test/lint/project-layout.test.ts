@@ -101,13 +101,12 @@ describe('an unused role in a subfolder of `roles`', () => {
 describe('a playbook that cannot be parsed', () => {
   const broken = '- hosts: all\n  tasks: [\n';
 
-  it('is a warning, which fails `--strict`', async () => {
+  it('is an error', async () => {
     const system = systemWith({ 'inventory.yaml': hosts, 'site.yml': broken });
     expectFindings(await listFindings(system, []), [
-      'site.yml:1 warning lint/broken-playbook: Ansible cannot run it',
+      'site.yml:1 error lint/broken-playbook: Ansible cannot run it',
     ]);
-    expect((await runCommandLine(system, ['lint'])).exitCode).to.equal(0);
-    expect((await runCommandLine(system, ['lint', '--strict'])).exitCode).to.equal(1);
+    expect((await runCommandLine(system, ['lint'])).exitCode).to.equal(1);
   });
 
   it('is reported only with its error if it is named', async () => {

@@ -39,7 +39,9 @@ for (const [code, rows] of Object.entries(rowsByCode))
           systemWith({ ...base, ...files }),
           args?.split(' ') ?? [],
         );
-        expect(findings.filter(({ severity }) => severity === 'error')).to.deep.equal([]);
+        // Such an error would keep the rules from running.
+        const errors = findings.filter(({ severity }) => severity === 'error');
+        expect(errors.filter((error) => !error.code.startsWith('lint/'))).to.deep.equal([]);
         expectFindings(
           findings.filter((finding) => finding.code === code),
           expected,

@@ -64,8 +64,8 @@ export const loadedFiles: readonly (readonly [path: string, text: string, others
   ['settings/a.yml', badVars, withPlay('tasks: [include_vars: settings/a.yml]')],
 ];
 
-const broken = (path: string, line = 2): string =>
-  `${path}:${line} warning lint/broken-file: Ansible cannot load this file`;
+const broken = (path: string, severity = 'warning'): string =>
+  `${path}:2 ${severity} lint/broken-file: Ansible cannot load this file`;
 const unused = (path: string, text: string): LintRow => [path, { [path]: text }, [broken(path)]];
 const spared = (path: string, others: Files = {}): LintRow => [
   path,
@@ -83,7 +83,7 @@ export const brokenFiles: readonly LintRow[] = [
   ...loadedFiles.map(([path, text, others]): LintRow => [
     path,
     { ...others, [path]: text },
-    [broken(path)],
+    [broken(path, 'error')],
   ]),
   unused('roles/old/tasks/main.yml', badTasks),
   unused('roles/old/defaults/main.yml', badVars),
@@ -96,7 +96,7 @@ export const brokenFiles: readonly LintRow[] = [
   [
     'a role with the name of a skeleton that a play uses',
     { 'roles/example/vars/main.yml': badVars, ...site(play('roles: [example]')) },
-    [broken('roles/example/vars/main.yml')],
+    [broken('roles/example/vars/main.yml', 'error')],
   ],
   [
     'a namesake of a file that is copied',
@@ -104,17 +104,17 @@ export const brokenFiles: readonly LintRow[] = [
     [broken('roles/app/vars/a.yml')],
   ],
   [
-    'a file of a known host, which has another warning',
+    'a file of a known host, which has another code',
     { 'group_vars/all.yml': badVars },
-    ['group_vars/all.yml:1 warning ansible/unread-vars-file: has an error in line 2'],
+    ['group_vars/all.yml:1 error ansible/unread-vars-file: has an error in line 2'],
   ],
   [
-    'a playbook in `tasks/`, which has another warning',
+    'a playbook in `tasks/`, which has another code',
     {
       'tasks/a.yml': '- hosts: all\n  tasks: [\n',
       ...site('import_playbook: tasks/a.yml', play('roles: [app]')),
     },
-    ['tasks/a.yml:1 warning lint/broken-playbook: has an error'],
+    ['tasks/a.yml:1 error lint/broken-playbook: has an error'],
   ],
   [
     'an installed role, which keeps its hint',
@@ -204,7 +204,7 @@ export const misplacedTemplates: readonly LintRow[] = [
   ...templatePlaces.map(([src, path, finding]): LintRow => [
     `\`${src}\` in ${path}`,
     { ...tasks(`template: {src: ${src}, dest: /etc/motd}`), [path]: '' },
-    finding === undefined ? [] : [`${main}:1 warning lint/missing-file: ${finding}`],
+    finding === undefined ? [] : [`${main}:1 error lint/missing-file: ${finding}`],
   ]),
   [
     'a namesake in `templates/` of a caller',
@@ -212,6 +212,7 @@ export const misplacedTemplates: readonly LintRow[] = [
       ...tasks('template: {src: a.j2, dest: /etc/motd}'),
       'roles/app/files/a.j2': '',
       'roles/caller/templates/a.j2': '',
+      'roles/caller/meta/main.yml': 'dependencies: [app]\n',
     },
     [],
   ],

@@ -23,8 +23,8 @@ async function lint(files: Files, version?: string): Promise<readonly ReportedFi
 }
 
 const slip = 'file: {path: a, onwer: b}';
-const inMain = (kind: string, text: string): string =>
-  `${main}:1 warning lint/unknown-${kind}: ${text}`;
+const inMain = (kind: string, text: string, severity = 'warning'): string =>
+  `${main}:1 ${severity} lint/unknown-${kind}: ${text}`;
 const unused = site(play('tasks: []'));
 const searching = (fields: string): string => play(`collections: [acme.tools], ${fields}`);
 
@@ -58,17 +58,17 @@ const places: readonly LintRow[] = [
       ...site(play('roles: [app]'), play('roles: [app]', 'web1')),
       'roles/app/templates/a.j2': '#jinja2:trim_blocks: False\n\n{{ a | lwoer }}\n',
     },
-    ['roles/app/templates/a.j2:3 warning lint/unknown-filter: `lower`'],
+    ['roles/app/templates/a.j2:3 error lint/unknown-filter: `lower`'],
   ],
   [
     'arguments that two tasks share',
     tasks('file: &a {path: a, onwer: b}', 'file: *a'),
-    [inMain('argument', '`onwer`')],
+    [inMain('argument', '`onwer`', 'error')],
   ],
   [
     'an installed role that a play uses',
     { ...tasks(slip), ...installed },
-    [inMain('argument', '`onwer`')],
+    [inMain('argument', '`onwer`', 'error')],
   ],
   ['an installed role that no play uses', { ...tasks(slip), ...installed, ...unused }, []],
   ['data that looks like tasks', { 'data/steps.yml': lines(`{${slip}, become: true}`) }, []],
@@ -92,9 +92,9 @@ const places: readonly LintRow[] = [
       ...site(searching('roles: [app]')),
     },
     [
-      `${main}:3 warning lint/unknown-argument: \`name\``,
+      `${main}:3 error lint/unknown-argument: \`name\``,
+      `${main}:5 error lint/unknown-argument: \`notify\``,
       `${main}:4 warning lint/unknown-argument: \`warn\``,
-      `${main}:5 warning lint/unknown-argument: \`notify\``,
     ],
   ],
   [
@@ -105,12 +105,12 @@ const places: readonly LintRow[] = [
   [
     'such a collection in another play',
     site(searching('tasks: [fire: {}]'), play('tasks: [fire: {}]')),
-    ['site.yml:2 warning lint/unknown-module: `file`'],
+    ['site.yml:2 error lint/unknown-module: `file`'],
   ],
   [
     'a module of the project, which does not replace the full name',
     { ...tasks(slip, `ansible.builtin.${slip}`), 'roles/app/library/file.py': '' },
-    [`${main}:2 warning lint/unknown-argument: \`onwer\``],
+    [`${main}:2 error lint/unknown-argument: \`onwer\``],
   ],
 ];
 

@@ -48,7 +48,8 @@ function findSocket(host: HostLayers, config: AnsibleConfig): SocketUser | undef
   const endpoint = findEndpoint(host.host.host, { plugin: connection.plugin, get });
   if (endpoint === undefined) return undefined;
   // Any `ssh_args` replace the default ones, which turn sharing on.
-  const sshArgs = textOf(get('sshArgs')) ?? config.get(sshArgumentsSetting)?.value ?? 'ControlMaster=auto';
+  const sshArgs =
+    textOf(get('sshArgs')) ?? config.get(sshArgumentsSetting)?.value ?? 'ControlMaster=auto';
   const allArgs = [sshArgs, textOf(get('commonArgs')), textOf(get('extraArgs'))].join(' ');
   if (!/^(?:auto|yes)/i.test(/ControlMaster[= ]+(\w+)/i.exec(allArgs)?.[1] ?? '')) return undefined;
   const path =

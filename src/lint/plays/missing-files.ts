@@ -23,7 +23,7 @@ import {
   yieldToSlip,
   type NamedFile,
 } from './absent-files.js';
-import { hasStep, isConditional, stopsOnFailure } from './reached-tasks.js';
+import { hasStep, isConditional, isLoaded, stopsOnFailure } from './reached-tasks.js';
 import { mayBeNeverLoaded } from './unloadable-files.js';
 import { listWrittenTasks } from './written-tasks.js';
 
@@ -61,6 +61,7 @@ function isNeeded(use: LintedFiles['use'], { subfolder, owner }: NamedFile): boo
   if (subfolder === '') return !mayBeNeverLoaded(use, owner.source.path);
   const needsFile = (step: Step): boolean =>
     step.play.service === undefined &&
+    isLoaded(step) &&
     ((step.task !== undefined && importsTasks(step.task)) ||
       (stopsOnFailure(step) && !isConditional(step)));
   return hasStep(use.project, owner, needsFile);

@@ -1,10 +1,15 @@
 /** Says whether a task that cannot work makes a play fail. These questions run plays, so ask them only about a finding. */
 import type { Step } from '../../analysis/questions/plays/steps.js';
 import { indexPossibleSteps } from '../../analysis/questions/plays/written-scopes.js';
-import { flagOf, itemsOf } from '../../analysis/playbooks/fields.js';
-import type { Play, Project } from '../../analysis/playbooks/model.js';
-import { listTaskFiles } from '../../analysis/playbooks/scope-files.js';
+import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
+import type { Play, Project, TaskScope } from '../../analysis/playbooks/model.js';
+import {
+  listDistinctScopes,
+  listTaskFiles,
+  listTasks,
+} from '../../analysis/playbooks/scope-files.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { keywordOf } from '../../analysis/playbooks/tasks.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -48,7 +53,35 @@ export function isConditional(step: Step): boolean {
   return listEnclosing(step).some((owner) => nodeAt(owner, 'when') !== undefined);
 }
 
-/** False if the author has switched the task off with `when: false`, or is prepared for its failure. */
+/** Whether a play gets to a scope only through a role that is not on Ansible's search path, and was guessed. */
+export function isGuessed({ use, parents }: Pick<TaskScope, 'use' | 'parents'>): boolean {
+  return [use, ...parents].some((each) => each?.role.needs !== undefined);
+}
+
+/** Whether Ansible loads a step. It may not if only a guess leads there, or an include that can name any file. */
+export function isLoaded(step: Step): boolean {
+  return !isGuessed(step) && !step.scope.conditions.some(({ isWild }) => isWild);
+}
+
+/** Whether a task of the play may notify the handler of a step. */
+function isNotified(step: Step): boolean {
+  const { project } = step.run.interpreter;
+  const names = listEnclosing(step).flatMap((owner) =>
+    stringsIn([nodeAt(owner, 'name') ?? [], itemsOf(nodeAt(owner, 'listen'))].flat()),
+  );
+  const notified = listDistinctScopes(project, [step.play])
+    .flatMap((scope) => listTasks(project, scope, mayNotify))
+    .flatMap((task) => stringsIn(itemsOf(keywordOf(task, 'notify'))));
+  // A notification may start with the role of its handler, as in `web : Reload`.
+  return notified.some((name) => names.includes(name.replace(/^\S+ : /, '')));
+}
+
+const mayNotify = (text: string): boolean => text.includes('notify');
+
+/**
+ * Whether a play runs a step, and stops if it fails. It does not if the author has switched the task off with
+ * `when: false`, never notifies the handler, or is prepared for a failure.
+ */
 export function stopsOnFailure(step: Step): boolean {
   const isSwitchedOff = (owner: Node): boolean =>
     itemsOf(nodeAt(owner, 'when')).some((condition) => flagOf(condition) === false);
@@ -56,6 +89,8 @@ export function stopsOnFailure(step: Step): boolean {
     .map((owner) => nodeAt(owner, 'ignore_errors'))
     .findLast(Boolean);
   return (
+    isLoaded(step) &&
+    (!step.isHandler || isNotified(step)) &&
     (ignoring === undefined || flagOf(ignoring) === false) &&
     nodeAt(step.node, 'failed_when') === undefined &&
     !listEnclosing(step).some((owner) => isSwitchedOff(owner) || nodeAt(owner, 'rescue'))

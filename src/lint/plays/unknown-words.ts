@@ -15,9 +15,9 @@ import type { Entry, Node } from '../../formats/yaml/node.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { findInstalledVersion } from '../installed-version.js';
-import { reportWrongWord } from '../wrong-words.js';
+import { isWrongInAllVersions, reportWrongWord } from '../wrong-words.js';
 import { listCheckedTasks, type TaskList } from './checked-tasks.js';
-import { failsPlay, hasStep } from './reached-tasks.js';
+import { failsPlay, hasStep, isLoaded } from './reached-tasks.js';
 import { listSearched } from './searched-collections.js';
 import { listArguments } from './written-arguments.js';
 
@@ -53,10 +53,10 @@ function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly
   const name = module ?? nodeAt(action, 'module') ?? action ?? task.node;
   // Ansible looks for a module when it loads the task, whatever the task's keywords say.
   const fails = ({ kind }: WrongWord): boolean =>
-    kind === 'module' ? hasStep(project, task.node, () => true) : failsPlay(project, task.node);
+    kind === 'module' ? hasStep(project, task.node, isLoaded) : failsPlay(project, task.node);
   return words.map((wrong) => ({
     diagnostic: reportWrongWord(wrong, locateWord(wrong, name, entries)),
-    isCertainFailure: wrong.history === undefined && fails(wrong),
+    isCertainFailure: isWrongInAllVersions(wrong) && fails(wrong),
   }));
 }
 

@@ -22,7 +22,7 @@ import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { textAt } from '../../base/source/source.js';
 import { startsWithItem } from '../conditions/written-conditions.js';
-import { failsPlay, hasStep } from './reached-tasks.js';
+import { failsPlay, hasStep, isGuessed, isLoaded } from './reached-tasks.js';
 import { isThirdParty } from './third-party.js';
 import { findYamlFault, type YamlFault } from '../../analysis/playbooks/refusals/yaml-faults.js';
 
@@ -64,12 +64,12 @@ export function isLoadedByPlay(use: FileUse, path: string): boolean {
   const isIncludedBy = (task: PlacedTask): boolean =>
     includesTasks(task) &&
     leadsHere(locateForTask(task.place, 'tasks', nameOfFile(task), task)) &&
-    (importsTasks(task) ? hasStep(project, task.node, () => true) : failsPlay(project, task.node));
+    (importsTasks(task) ? hasStep(project, task.node, isLoaded) : failsPlay(project, task.node));
   return (
     listNamedFiles(project).some(leadsHere) ||
     listDistinctScopes(project).some(
       (scope) =>
-        listRoleFiles(project, scope).some(isThisFile) ||
+        (!isGuessed(scope) && listRoleFiles(project, scope).some(isThisFile)) ||
         listTasks(project, scope, mayInclude).some(isIncludedBy),
     )
   );

@@ -26,12 +26,11 @@ export function findBrokenJinja(
     const { source, start } = text.span;
     const key = `${project.files.system.realPath(source.path)}:${start}`;
     if (findings.has(key) || (error.isUnknownStatement && extensions.length > 0)) continue;
-    if (!isThirdParty(project, source.path) && text.usage.isReached())
-      findings.set(key, {
-        diagnostic: report(text, error),
-        isCertainFailure: failsWithText(project, text),
-        yieldsTo: checkMerge(parsed),
-      });
+    if (isThirdParty(project, source.path) || !text.usage.isReached()) continue;
+    // The markers of a merge are the cause, so their finding is the error.
+    const yieldsTo = checkMerge(parsed);
+    const isCertainFailure = yieldsTo.length === 0 && failsWithText(project, text);
+    findings.set(key, { diagnostic: report(text, error), isCertainFailure, yieldsTo });
   }
   return [...findings.values()];
 }

@@ -23,6 +23,7 @@ import {
 import { indexDefinitions } from '../conditions/reaching-definitions.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
+import { failsWithText } from './jinja-texts.js';
 import { listParsedJinja, type ParsedJinja } from './parsed-jinja.js';
 
 /** A quick test for split braces or a conflict marker. Few templates have either. */
@@ -47,7 +48,11 @@ export function findDamagedTemplates(
     const isDefined = (name: string): boolean =>
       listDefinitions(name, span.source.path)?.length !== 0;
     const findings = [
-      ...checkMerge(parsed).map((marker) => ({ diagnostic: marker })),
+      ...checkMerge(parsed).map((marker) => ({
+        diagnostic: marker,
+        isCertainFailure:
+          parsed.error !== undefined && failsWithText(files.use.project, parsed.text),
+      })),
       ...checkBraces(parsed, isDefined),
     ];
     if (findings.length > 0 && !usage.isReached()) return [];

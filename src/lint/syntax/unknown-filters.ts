@@ -17,7 +17,7 @@ import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, ProjectInputs } from '../inputs.js';
 import { findInstalledVersion } from '../installed-version.js';
 import { listCheckedTasks } from '../plays/checked-tasks.js';
-import { reportWrongWord } from '../wrong-words.js';
+import { isWrongInAllVersions, reportWrongWord } from '../wrong-words.js';
 import { failsWithText, type Usage } from './jinja-texts.js';
 import { listParsedJinja, spanOfPart, type ParsedJinja } from './parsed-jinja.js';
 import { listInConditions, listInOwner } from './task-texts.js';
@@ -50,7 +50,7 @@ export function findUnknownFilters(
       if (place !== undefined && isForOtherVersion(project, wrong, place)) continue;
       const key = `${project.files.system.realPath(span.source.path)}:${span.start} ${wrong.word}`;
       if (findings.get(key)?.isCertainFailure === true) continue;
-      const isCertainFailure = wrong.history === undefined && failsWithText(project, text);
+      const isCertainFailure = isWrongInAllVersions(wrong) && failsWithText(project, text);
       findings.set(key, { diagnostic: reportWrongWord(wrong, span), isCertainFailure });
     }
   }

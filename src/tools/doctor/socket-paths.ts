@@ -6,7 +6,11 @@ import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { maxLastingPath, maxSocketPath } from '../../base/platform/socket-limit.js';
-import { sshArgumentsSetting, settings, socketFolderSetting } from '../../formats/ansible-config/settings.js';
+import {
+  sshArgumentsSetting,
+  settings,
+  socketFolderSetting,
+} from '../../formats/ansible-config/settings.js';
 import { findSocketFolder } from '../../formats/ansible-config/socket-folder.js';
 import type { Host } from '../../inventory/model/inventory.js';
 import { textOf } from '../../inventory/model/read.js';

@@ -168,7 +168,7 @@ ansible/unread-vars-file:
   severity: warning
   cause: >-
     A file in `group_vars` or `host_vars` is encrypted, invalid or unreadable, so its variables are unknown. A play may get
-    other values than those shown.
+    other values than those shown. For `lint`, it is an error if Ansible cannot load the file either.
   example:
     inventory.yaml: |
       hosts:

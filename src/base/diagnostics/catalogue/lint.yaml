@@ -1341,8 +1341,8 @@ lint/unknown-filter:
   severity: warning
   cause: >-
     An expression uses a filter or test that does not exist, so it fails. The name is one slip from a builtin one, or it is
-    a test that is written as a filter, as in `result | failed`. It is an error if a play evaluates the expression, and no
-    supported version has the name.
+    a test that is written as a filter, as in `result | failed`. It is an error if a play evaluates the expression, and no version
+    accepts it.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
@@ -1475,6 +1475,7 @@ lint/damaged-template:
   cause: >-
     A template file has split braces, as a formatter leaves them, or the markers of an unfinished merge. Ansible writes both to the
     host as they are.
+    It is an error if Jinja cannot parse a file with such markers.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]
