@@ -35,6 +35,7 @@ const besideTyped = {
   'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: web1}]\n',
   'aws_ec2.yml': plugin,
 };
+const doubtful = { 'site.yml': play('ls | wc') };
 const broken = { 'site.yml': play('{{ a( }}') };
 
 type Row = readonly [
@@ -55,8 +56,9 @@ const rows: readonly Row[] = [
   ['hosts beside the settings', { 'ops/ansible.cfg': '', 'ops/plays/a.yml': play('date'), 'ops/prod': '[web]\nweb1\n' }, '', 0, 'using `ops/prod`'],
   ['hosts in an unusual place', { ...site, 'labs/a/data/inventory': '[web]\nweb1\n' }, '', 1, 'name it with `-i labs/a/data/inventory`'],
   ['no inventory', broken, '', 1, 'lint/broken-jinja', true],
-  ['no inventory', broken, '--without-hosts', 0, 'the rules that need hosts did not run'],
-  ['no inventory', broken, '--without-hosts --strict', 1, 'lint/broken-jinja'],
+  ['no inventory', doubtful, '--without-hosts', 0, 'the rules that need hosts did not run'],
+  ['no inventory', doubtful, '--without-hosts --strict', 1, 'lint/unusable-argument'],
+  ['no inventory and a broken task', broken, '--without-hosts', 1, 'lint/broken-jinja'],
   ['a missing default', naming('gone'), '', 1, '`gone` (from `ansible.cfg`) does not exist', true],
   ['a missing default', naming('gone'), '--without-hosts', 0, 'playbooks and roles: no findings'],
   ['a missing default beside others', { ...two, ...naming('gone') }, '', 1, '-i inventories/prod/hosts'],

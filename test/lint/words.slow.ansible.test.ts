@@ -75,7 +75,9 @@ for (const ansible of await ansibleVersions()) {
         expect(lines).to.have.length(expected ? 1 : 0);
         if (expected === undefined) return;
         const [, kind, text = ''] = /^(\w+): (.*)/.exec(expected) ?? [];
-        expect(lines[0]).to.include(`warning lint/unknown-${kind}:`).and.include(text);
+        // The play ignores errors, which does not help if no version can load it.
+        const severity = kind === 'module' && row[2] === undefined ? 'error' : 'warning';
+        expect(lines[0]).to.include(`${severity} lint/unknown-${kind}:`).and.include(text);
       });
     }
 
