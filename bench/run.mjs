@@ -27,6 +27,7 @@ import { measurePlaybooks } from './playbooks.mjs';
 import { measureProjectEditor } from './project-editor.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureServices } from './services.mjs';
+import { measureSmallEdit } from './small-edit.mjs';
 import { measureSources } from './sources.mjs';
 import { measureStart } from './start.mjs';
 import { measureTemplates } from './templates.mjs';
@@ -87,6 +88,7 @@ const parts = {
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,
+  'small-edit': () => measureSmallEdit(bench, rounds),
   templates: () => measureTemplates(bench, rounds),
   editor: editorTable,
   'project-editor': () => measureProjectEditor(bench, rounds),

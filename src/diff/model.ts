@@ -33,6 +33,8 @@ export interface Side {
   readonly listInlineLayers?: (groups: readonly string[]) => readonly Layer[];
   /** The folder of the entry file. Paths are compared relative to it. */
   readonly folder: string;
+  /** The folder that has the `group_vars` of the first source. A source that is a folder has them inside. */
+  readonly varsParent?: string | undefined;
   /** The Ansible that would evaluate its templates. */
   readonly controller?: Controller;
   /** The template files of its services that can be read, by absolute path. */

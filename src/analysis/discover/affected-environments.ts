@@ -11,7 +11,7 @@ import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import type { FileStore } from '../../inventory/load/file-store.js';
-import { brokenLinksAt, changeFinder, withRemovedFiles } from './changed-paths.js';
+import { changeFinder, followBrokenLinks, withRemovedFiles } from './changed-paths.js';
 import type { Dependencies, Role } from './dependencies.js';
 import { playDependencyLister, type PlayDependencyLister } from './play-dependencies.js';
 import { listTypedDependencies } from './typed-dependencies.js';
@@ -70,7 +70,9 @@ export function affectedEnvironments(
     const roles = new Map<string, Role>();
     for (const [role, dependencies] of listDependencies(search, environment))
       for (const dependency of dependencies)
-        for (const path of [...changesAt(dependency), ...brokenLinksAt(system, dependency)])
+        for (const path of [dependency, ...followBrokenLinks(system, dependency)].flatMap(
+          changesAt,
+        ))
           if (!roles.has(path)) roles.set(path, role);
     return { environment, roles };
   });

@@ -1,5 +1,5 @@
 /** Relates changed paths to the paths that something depends on, through links, folders and removals. */
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -26,16 +26,21 @@ export function changeFinder(
   };
 }
 
-/**
- * Finds dangling links in `path`. They count as changed, because their former targets are unknown.
- */
-export function brokenLinksAt(system: System, path: string): readonly string[] {
-  if (system.kindOf(path) !== undefined) return [];
-  return pathAndParents(path).filter(
-    (link) =>
-      system.kindOf(link) === undefined &&
-      system.listFolder(dirname(link))?.includes(basename(link)) === true,
-  );
+/** Ends a cycle of links. */
+const maxLinks = 40;
+
+/** The paths to which a missing path would lead through its dangling links. A change may have removed their target. */
+export function followBrokenLinks(system: System, start: string): readonly string[] {
+  const targets: string[] = [];
+  let path = start;
+  while (system.kindOf(path) === undefined && targets.length < maxLinks) {
+    const link = pathAndParents(path).findLast((outer) => system.kindOf(outer) === undefined);
+    const target = link && system.machine().linkTarget(link);
+    if (link === undefined || target === undefined) break;
+    path = resolve(system.realPath(dirname(link)), target, relative(link, path));
+    targets.push(path);
+  }
+  return targets;
 }
 
 /**

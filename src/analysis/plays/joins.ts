@@ -31,6 +31,9 @@ export const noMembership: Membership = {
   possible: [],
 };
 
+/** What each host has joined while no play has changed a group. */
+export const beforeAnyJoin = (): Membership => noMembership;
+
 export function toJoined(joins: readonly Join[], more: readonly string[]): Joined {
   const links = joins.flatMap(({ group, parents }) =>
     group === undefined ? [] : parents.map((name) => ({ name, hosts: [], children: [group] })),

@@ -32,6 +32,13 @@ import type { Join } from './joins.js';
 /** The pattern of one play. `joins` gives what a host has joined in earlier plays. */
 export interface Match {
   readonly appliesTo: (host: string, joins: () => readonly Join[]) => Verdict;
+  /**
+   * The hosts that the parts of the pattern may select. Plays with the same part share its set. Undefined if a part may
+   * select any host.
+   */
+  readonly listSelections: () => readonly ReadonlySet<string>[] | undefined;
+  /** Whether these joins may bring a host into the play that is in none of the selections. */
+  readonly admits: (joins: readonly Join[]) => boolean;
   /** The groups that the host must have joined if the play applies to it. */
   readonly listRequired: (host: string, joins: () => readonly Join[]) => readonly string[];
   /** The hosts that come first, in Ansible's order, unless the pattern excludes them. */
@@ -51,22 +58,15 @@ export interface Matcher {
 export function openMatcher(inventory: ReadInventory): Matcher {
   const select = hostSelector(inventory);
   const { fits, leadsTo } = openJoins(inventory);
-  const findWay = oncePerObject((_joins: readonly Join[]) => new Map<string, Verdict>());
+  const matchJoins = joinMatcher(leadsTo);
   const matchPart = (part: string, host: string, joins: () => readonly Join[]): Verdict => {
     const glob = part.replaceAll(wildcard, '*');
-    const { value: hosts, diagnostics } = select(glob);
-    // A regular expression may be too slow, or have syntax that only Python knows.
-    if (glob.startsWith('~') && diagnostics.some(({ code }) => code === 'ansible/host-pattern'))
-      return 'may';
+    if (isUnread(glob, select)) return 'may';
+    const hosts = select(glob).value;
     if (glob === 'ungrouped' && hosts.has(host) && joins().length > 0)
       return joins().some(({ isCertain }) => isCertain) ? 'no' : 'may';
     if (hosts.has(host)) return glob === part ? 'yes' : 'may';
-    return memo(findWay(joins()), part, () => {
-      const name = withoutSubscript(glob);
-      const ways = name === 'all' || name === 'localhost' ? [] : joins().filter(leadsTo(name));
-      if (ways.length === 0) return 'no';
-      return name === part && ways.some(({ isCertain }) => isCertain) ? 'yes' : 'may';
-    });
+    return matchJoins(part, joins());
   };
   const match: Matcher['match'] = (play, variables) => {
     const { added, required, excluded, isGuess } = readPattern(play, variables);
@@ -81,6 +81,8 @@ export function openMatcher(inventory: ReadInventory): Matcher {
 
     return {
       appliesTo,
+      listSelections: once(() => listSelections(added, select)),
+      admits: (joins) => added.some((part) => matchJoins(part, joins) !== 'no'),
       listRequired(host, joins) {
         const ways = added.filter((part) => matchPart(part, host, joins) !== 'no');
         return [...(ways.length === 1 ? ways : []), ...required]
@@ -114,6 +116,38 @@ function hostSelector(inventory: ReadInventory): (part: string) => Outcome<Reado
     memo(selections, value, () => {
       const outcome = matchHosts(inventory, [{ value, span: nowhere }]);
       return { ...outcome, value: new Set(outcome.value) };
+    });
+}
+
+/** A regular expression may be too slow, or have syntax that only Python knows. */
+function isUnread(glob: string, select: ReturnType<typeof hostSelector>): boolean {
+  return (
+    glob.startsWith('~') &&
+    select(glob).diagnostics.some(({ code }) => code === 'ansible/host-pattern')
+  );
+}
+
+/** `web[0]` may shift to any host of `web`. */
+function listSelections(
+  parts: readonly string[],
+  select: ReturnType<typeof hostSelector>,
+): readonly ReadonlySet<string>[] | undefined {
+  const globs = parts.map((part) => part.replaceAll(wildcard, '*'));
+  if (globs.some((glob) => isUnread(glob, select))) return undefined;
+  return [...new Set([...globs, ...parts.map(toTerm)])].map((glob) => select(glob).value);
+}
+
+/** Returns a function that says whether joins make a host one of those that a part of a pattern names. */
+function joinMatcher(
+  leadsTo: (part: string) => (join: Join) => boolean,
+): (part: string, joins: readonly Join[]) => Verdict {
+  const verdictsOf = oncePerObject((_joins: readonly Join[]) => new Map<string, Verdict>());
+  return (part, joins) =>
+    memo(verdictsOf(joins), part, () => {
+      const name = toTerm(part);
+      const ways = name === 'all' || name === 'localhost' ? [] : joins.filter(leadsTo(name));
+      if (ways.length === 0) return 'no';
+      return name === part && ways.some(({ isCertain }) => isCertain) ? 'yes' : 'may';
     });
 }
 

@@ -8,9 +8,10 @@ import { linksOf } from '../playbooks/scopes.js';
 import { isOptional } from '../playbooks/tasks.js';
 import type { Verdict } from '../playbooks/value.js';
 import type { ByHost } from './by-host.js';
+import { everyHost, findCandidates, type Candidates } from './candidates.js';
 import { noDoubts, withKeywords } from './conditions.js';
 import { noHost, otherHost } from './hosts.js';
-import type { Membership } from './joins.js';
+import { beforeAnyJoin, type Membership } from './joins.js';
 import type { Match } from './match-hosts.js';
 import { toMembership } from './membership.js';
 import { variablesAt } from './read.js';
@@ -44,7 +45,10 @@ export function openPlay(
   const { play, isForAnyHost = false } = entry;
   const { hosts, sharing } = interpreter;
   const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
-  const listed = once(() => hosts.listAll().filter((host) => lookUp(host) !== 'no'));
+  const candidates = openCandidates(interpreter, entry, match, before);
+  const listed = once(() =>
+    sharing.apart(() => candidates.list().filter((host) => lookUp(host) !== 'no')),
+  );
   const decide = (host: string): Verdict => {
     if (!isForAnyHost && isOutsideLimit(interpreter, host)) return 'no';
     if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
@@ -54,8 +58,7 @@ export function openPlay(
   };
   const withStandIns = matchStandIns(hosts, play, match);
   const listBorrowed = isForAnyHost || play.service ? () => [] : withStandIns.listBorrowed;
-  const verdicts = new Map<string, Verdict>();
-  const lookUp = (host: string): Verdict => memo(verdicts, host, decide);
+  const lookUp = onlyFor(candidates, decide);
   const appliesTo = (host: string): Verdict => sharing.ask(lookUp, host);
   const withRequired = (host: string): Membership => {
     const { joins } = before(host);
@@ -76,6 +79,7 @@ export function openPlay(
     index,
     state,
     appliesTo,
+    candidates,
     listTerms: () => match().listTerms(),
     listBorrowed,
     listHosts: sharing.once(
@@ -92,6 +96,25 @@ export function openPlay(
   };
   const start = toStart(run, index * timePerPlay, entry.imports ?? []);
   return start;
+}
+
+function openCandidates(
+  { hosts }: Interpreter,
+  { play: { service }, isForAnyHost }: Entry,
+  match: () => Match,
+  before: ByHost<Membership>,
+): Candidates {
+  // A stand-in may visit a play whose pattern does not select it.
+  if (isForAnyHost === true || hosts.world || service) return everyHost(hosts);
+  return findCandidates(hosts, match, before === beforeAnyJoin ? undefined : before);
+}
+
+/** Keeps a verdict for each candidate that is asked about, and none for the hosts that the play cannot reach. */
+function onlyFor(candidates: Candidates, decide: ByHost<Verdict>): ByHost<Verdict> {
+  const verdicts = new Map<string, Verdict>();
+  return (host) =>
+    verdicts.get(host) ??
+    (host === otherHost || candidates.has(host) ? memo(verdicts, host, decide) : 'no');
 }
 
 function stackExposed(

@@ -12,7 +12,7 @@ import { listDistinctScopes, listTaskFiles } from '../playbooks/scope-files.js';
 import { includesSomething, isTaskFile } from '../playbooks/scopes.js';
 import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import type { ByHost } from './by-host.js';
-import { noMembership, type Membership } from './joins.js';
+import { beforeAnyJoin, type Membership } from './joins.js';
 import { membershipAfter } from './membership.js';
 import { isConditional, openPlay, type Entry } from './open-play.js';
 import { createState } from './state.js';
@@ -77,7 +77,7 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
     }
     const last = changers[index] ?? -1;
     runUpTo(last);
-    const before = memberships[last] ?? (() => noMembership);
+    const before = memberships[last] ?? beforeAnyJoin;
     return memo(starts, index, () =>
       openPlay(interpreter, itemAt(entries, index), { state, before, index }),
     );
@@ -97,7 +97,7 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
         run.steps.push(start, { ...start, kind: 'end' });
       } else if (hasHosts(run)) runPlay(start);
       stepCount += run.steps.length;
-      memberships.push(membershipAfter(run, memberships.at(-1) ?? (() => noMembership)));
+      memberships.push(membershipAfter(run, memberships.at(-1) ?? beforeAnyJoin));
       runs.push(run);
     }
   };
@@ -112,15 +112,16 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
     joinedAfter() {
       if (!mayChangeGroups(interpreter, play)) return open(index).run.joinedBefore;
       runUpTo(index);
-      return memberships[index] ?? (() => noMembership);
+      return memberships[index] ?? beforeAnyJoin;
     },
   }));
 }
 
 function hasHosts(run: PlayRun): boolean {
-  for (const host of run.interpreter.hosts.read().hosts)
-    if (run.appliesTo(host) !== 'no') return true;
-  return run.listHosts().size > 0;
+  // The first candidate mostly suffices, which saves the verdicts of the others.
+  return (
+    run.candidates.list().some((host) => run.appliesTo(host) !== 'no') || run.listHosts().size > 0
+  );
 }
 
 /** It may say yes too often. A name with a template can lead to any file of tasks in the project. */

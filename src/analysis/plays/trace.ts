@@ -11,6 +11,7 @@ import type { TemplateRunner } from '../playbooks/variables.js';
 import type { Controller } from '../templates/controller.js';
 import type { PatternTerms } from './match-hosts.js';
 import type { ByHost, Sharing } from './by-host.js';
+import type { Candidates } from './candidates.js';
 import type { Hosts } from './hosts.js';
 import type { Join, Membership } from './joins.js';
 import type { PlayLayer, Stack, WrittenLayers } from './written-layers.js';
@@ -52,6 +53,8 @@ export interface PlayRun {
   readonly state: State;
   /** Whether its pattern has the host. */
   readonly appliesTo: ByHost<Verdict>;
+  /** Apart from the other host, it applies to none but these. */
+  readonly candidates: Candidates;
   /** The names in its pattern. */
   readonly listTerms: () => PatternTerms;
   /** The groups that a guest counts as a member of, because it has joined this play. Empty for other hosts. */

@@ -43,6 +43,8 @@ export interface Namer extends Pick<FileName, 'range'> {
   readonly isVague: boolean;
   /** True if the name ends in that of the file. */
   readonly isByName: boolean;
+  /** True for a mere word in an unknown folder, such as `{{ output }}/compose.yaml`, which may mean any file of that name. */
+  readonly isNamesake: boolean;
   /** True for the source of a task or lookup that has a computed part, such as `keys/{{ item }}.pub`. */
   readonly isComputed: boolean;
 }
@@ -114,7 +116,7 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
     // Most words recur in many files, and a large project has hundreds of thousands.
     for (const { path, folders, range } of listNames({ files: all, root }, source.value)) {
       if (folders === undefined && !memo(specific, path, isSpecific)) continue;
-      const last = path.includes('/') ? basename(path) : path;
+      const last = lastPartOf(path, folders);
       const index = last.includes(wildcard) ? templated : literal;
       memo(index, last, () => []).push({ path, folders, range, file });
     }
@@ -161,10 +163,17 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
         range,
         isVague: folders === undefined && basename(name) !== basename(path),
         isByName: basename(name) === basename(path),
+        isNamesake: folders === undefined && dirname(name) === wildcard,
         isComputed: folders !== undefined && name.includes(wildcard),
         readsText: folders?.includes('templates') === true && !folders.includes('vars'),
       }));
   };
+}
+
+/** The name of the file or folder that a path leads to. `src: ./` is the whole of `files/`. */
+function lastPartOf(path: string, folders: FileName['folders']): string {
+  const last = path.includes('/') ? basename(path) : path;
+  return last === '.' && folders?.includes('files') === true ? 'files' : last;
 }
 
 /** Whether a path has fixed text apart from its extension. */

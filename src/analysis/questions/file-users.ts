@@ -2,7 +2,7 @@
  * Who reaches a file: the plays that run, render or load it, and the variables that name it. It may
  * find too many, but never too few.
  */
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Play, Project } from '../playbooks/model.js';
@@ -74,9 +74,12 @@ export function openFileUses(
     const namers = ownPaths.flatMap(listNamers);
     const readsText = namers.some((namer) => namer.readsText && findDirect(namer.file));
     const kind = readsText ? 'content' : (direct?.kind ?? 'content');
-    if (direct !== undefined) return { users: [...users], kind, role: direct.role };
-    const computedNamers = keepIfComputed(project, path, namers)?.filter(mayBeUsed);
-    return { users: [...users], kind, role: undefined, computedNamers };
+    const listComputed = (): FileUse['computedNamers'] =>
+      keepIfComputed(project, path, namers.filter(counts))?.filter(mayBeUsed);
+    if (direct !== undefined)
+      return narrowReadme(project, path, { users: [...users], kind, role: direct.role }, listComputed);
+    for (const play of listRivalReaders(project, namers)) users.add(play);
+    return { users: [...users], kind, role: undefined, computedNamers: listComputed() };
   };
   const answers = new Map<string, FileUse | undefined>();
   return (path) => memo(answers, path, find);
@@ -118,6 +121,29 @@ function keepIfComputed(
   return namers.every(isComputed) && listUnseenReaders(project, path, namers).length === 0
     ? namers
     : undefined;
+}
+
+/** All that lies in `files/` and `templates/` counts for the plays of its role, but a README only if a task may name it. */
+function narrowReadme(
+  project: Project,
+  path: string,
+  use: FileUse,
+  listComputed: () => FileUse['computedNamers'],
+): FileUse | undefined {
+  const isReadme = /^README(?:\.(?:md|rst|adoc|txt))?$/i.test(basename(path));
+  if (!isReadme || use.kind !== 'content' || use.role === undefined) return use;
+  const taskFiles = project.files.listFiles(join(use.role, 'tasks'));
+  if (taskFiles.some((file) => isUnreadCode(project, file))) return use;
+  const computedNamers = listComputed();
+  return computedNamers?.length === 0 ? undefined : { ...use, computedNamers };
+}
+
+/** If the names that lead to a file are only guesses, a role that is not installed may be what really reads it. */
+function listRivalReaders(project: Project, namers: readonly Namer[]): readonly Play[] {
+  if (!namers.every(({ isVague, isNamesake }) => isVague || isNamesake)) return [];
+  return project.plays.filter((play) =>
+    contentsOf(project, play).gaps.some(({ kind }) => kind === 'missing-role'),
+  );
 }
 
 /** A template of a role may be rendered from outside it too. */

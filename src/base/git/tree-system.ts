@@ -2,7 +2,7 @@
  * Exposes the files of a commit as a `System`. Links are followed inside the repository, as are
  * submodules that are checked out. Paths outside the repository are passed to the base system.
  */
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, posix, resolve } from 'node:path';
 import { decodeLeniently } from '../source/decode.js';
 import { relativePath } from '../source/relative-path.js';
 import { overlay, type FileRead, type System, type Unreadable } from '../platform/system.js';
@@ -112,7 +112,20 @@ export function systemOf(tree: Tree, withUntracked: boolean): System {
         return join(tree.root, location.path);
       return fallbackFor(location)?.realPath(pathOf(location, path)) ?? path;
     },
+    machine: () => ({ ...base.machine(), linkTarget: (path) => readLink(tree, path) }),
   });
+}
+
+/** The target of a link of the commit. A path that the commit lacks is looked up on the disk. */
+function readLink(tree: Tree, path: string): string | undefined {
+  const parent = locate(tree, dirname(path));
+  const entry =
+    parent.kind === 'folder'
+      ? tree.entries.get(posix.join(parent.path, basename(path)))
+      : undefined;
+  if (entry === undefined) return tree.base.machine().linkTarget(path);
+  const target = isLink(entry) ? readContent(tree, entry) : undefined;
+  return target === undefined || 'failure' in target ? undefined : decodeLeniently(target);
 }
 
 export function isExecutable(tree: Tree, path: string): boolean | undefined {

@@ -38,8 +38,8 @@ export function originFinder(
   );
   const namesAfter = cacheLast(({ tags }: ResolvedHost) => new Set(tags.map((tag) => tag.name)));
   return (pair, oldKeys, newKeys) => {
-    const before = withNewNames(leafAt(layers.old(pair.old), oldKeys), newName);
     const after = leafAt(layers.new(pair.new), newKeys);
+    const before = withNewNames(leafAt(layers.old(pair.old), oldKeys), after, newName);
     const [winners, newWinners] = [before?.winners ?? [], after?.winners ?? []];
     // If several lists are joined, pick the one that differs between the sides.
     const oldWinner =
@@ -132,14 +132,22 @@ function contributesTo(leaf: Leaf | undefined, layer: Layer): boolean {
   );
 }
 
-function withNewNames(leaf: Leaf | undefined, newName: (name: string) => string): Leaf | undefined {
-  const rename = <C extends Contribution>(contribution: C): C =>
-    contribution.layer.name === undefined
-      ? contribution
-      : {
-          ...contribution,
-          layer: { ...contribution.layer, name: newName(contribution.layer.name) },
-        };
+/**
+ * Gives the layers of a leaf on the old side the new names of their tags. A file of `group_vars` does not follow its
+ * tag, so it gets the new name only if a file of that name sets the leaf `after` the change.
+ */
+function withNewNames(
+  leaf: Leaf | undefined,
+  after: Leaf | undefined,
+  newName: (name: string) => string,
+): Leaf | undefined {
+  const rename = <C extends Contribution>(contribution: C): C => {
+    const { kind, name } = contribution.layer;
+    if (name === undefined) return contribution;
+    const layer = { ...contribution.layer, name: newName(name) };
+    const isLeftBehind = kind === 'group_vars' && !contributesTo(after, layer);
+    return isLeftBehind ? contribution : { ...contribution, layer };
+  };
   return (
     leaf && {
       ...leaf,

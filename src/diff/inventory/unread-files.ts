@@ -11,7 +11,11 @@ interface UsedFile {
 }
 
 export function compareUnreadFiles(old: Side, current: Side): Change[] {
-  const [before, after] = [findUnreadFiles(old), findUnreadFiles(current)];
+  const [oldFiles, newFiles] = [findUnreadFiles(old), findUnreadFiles(current)];
+  // A file that both sides read is the same one, also if the inventory has moved.
+  const isShared = (path: string): boolean => oldFiles.has(path) && newFiles.has(path);
+  const before = withRelativePaths(oldFiles, old, isShared);
+  const after = withRelativePaths(newFiles, current, isShared);
   const remaining = new Set(current.resolved.hosts.map(({ host }) => host.name));
   return [...new Map([...before, ...after])].flatMap(([key, { file, hosts }]): Change[] => {
     const [oldFile, newFile] = [before.get(key)?.file, after.get(key)?.file];
@@ -33,15 +37,25 @@ export function compareUnreadFiles(old: Side, current: Side): Change[] {
   });
 }
 
-/** Files beside the inventory are identified by their path from its folder. */
-function findUnreadFiles({ resolved, folder }: Side): ReadonlyMap<string, UsedFile> {
+/** Maps the paths of the files to their hosts. */
+function findUnreadFiles({ resolved }: Side): ReadonlyMap<string, UsedFile> {
   const used = new Map<string, UsedFile>();
   for (const { host, files } of resolved.hosts)
-    for (const file of listFiles(files)) {
-      if (file.unread === undefined) continue;
-      const { path } = file.vars.source;
-      const key = isWithin(folder, path) ? relativePath(folder, path) : path;
-      memo(used, key, () => ({ file, hosts: [] })).hosts.push(host.name);
-    }
+    for (const file of listFiles(files))
+      if (file.unread !== undefined)
+        memo(used, file.vars.source.path, () => ({ file, hosts: [] })).hosts.push(host.name);
   return used;
+}
+
+/** Identifies the files beside the inventory by their paths from there, so that those of two copies find each other. */
+function withRelativePaths(
+  files: ReadonlyMap<string, UsedFile>,
+  { folder, varsParent = folder }: Side,
+  isShared: (path: string) => boolean,
+): ReadonlyMap<string, UsedFile> {
+  const identify = (path: string): string => {
+    const isBeside = isWithin(folder, path) || isWithin(varsParent, path);
+    return isBeside && !isShared(path) ? relativePath(varsParent, path) : path;
+  };
+  return new Map(Array.from(files, ([path, used]) => [identify(path), used]));
 }

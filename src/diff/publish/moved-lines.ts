@@ -1,13 +1,14 @@
 /**
  * Leaves out the lines that only move, since a secret that we do not recognise may stand in one.
  * A line does not only move if it is edited in its place, as `deny all;` is when it becomes
- * `allow all;` and a new block has `deny all;` too.
+ * `allow all;` and a new block has `deny all;` too, or if it trades its value with another section.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
-import type { ChangedLine, FileLine } from '../file-lines.js';
+import { compareLines, type ChangedLine, type FileLine } from '../file-lines.js';
 import type { SideKey } from '../model.js';
 import { splitWords } from './lost-words.js';
+import { findSwappedLines } from './swapped-lines.js';
 
 type TextOf = (line: ChangedLine) => string;
 
@@ -27,10 +28,32 @@ export function withoutMovedLines(
   const order = mapBoth(lines, (_lines, key) => ofSide(moved, key).map(textOf).join('\n'));
   // If the sides were too different to align, the unchanged lines are listed too.
   const isAligned = aligned.length < lines.old.length + lines.new.length;
-  return {
-    all: aligned.filter((line) => !onlyMoves(line)),
-    hasMoved: isAligned ? moved.length > 0 : order.old !== order.new,
-  };
+  const hasMoved = isAligned ? moved.length > 0 : order.old !== order.new;
+  const all = aligned.filter((line) => !onlyMoves(line));
+  const swapped = hasMoved && isAligned && !isStrict ? findSwappedLines(lines, all) : undefined;
+  return swapped ? { all: withSwapped(lines, all, swapped), hasMoved: false } : { all, hasMoved };
+}
+
+/** Aligns the sides again to get the hunks. Each line that is neither edited nor swapped matches the one in its place. */
+function withSwapped(
+  lines: Both<readonly FileLine[]>,
+  edited: readonly ChangedLine[],
+  swapped: Both<ReadonlySet<number>>,
+): readonly ChangedLine[] {
+  const changed = mapBoth(
+    swapped,
+    (indexes, key) => new Set([...indexes, ...ofSide(edited, key).map(({ index }) => index)]),
+  );
+  const numbered = mapBoth(lines, (all, key) => {
+    let place = 0;
+    return all.map((line, index) => ({
+      ...line,
+      text: changed[key].has(index) ? key : String(place++),
+    }));
+  });
+  return compareLines(numbered.old, numbered.new).filter(({ key, index }) =>
+    changed[key].has(index),
+  );
 }
 
 function ofSide(lines: readonly ChangedLine[], key: SideKey): readonly ChangedLine[] {

@@ -198,6 +198,7 @@ async function readSide(
     uses: loaded?.workspace.upstreams?.uses ?? [],
     listInlineLayers: (groups) => listInlineLayers(inventory, settings, groups),
     folder: dirname(inventory.path),
+    varsParent: settings.inventoryFolders[0],
     controller: readController(system, settings),
     serviceTasks: readServiceTasks(files, whole.value.inventory),
     templates: readTemplates(files.system, whole.value.inventory, settings.playbookFolder),

@@ -139,7 +139,9 @@ function comparePlaybook(job: Job): void {
           compareHost(job, host, chooseRows(job, host, rowsOfHost));
   noteTouched(job);
   const start = result.differences.length;
+  const ofAnyRow = job.byRow.reduce(allOf, noCauses);
   for (const host of job.hosts) {
+    if (skips && commonOf(ofAnyRow, edits.origins.ofHost(host)) === noCauses) continue;
     const rowsOfHost = indexes.filter((index) => isWanted(job, index, host));
     if (rowsOfHost.length === 0) continue;
     const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);

@@ -15,7 +15,7 @@ import type { SecretOptions } from '../../templates/read-secret.js';
 import { segmentsOf } from '../host-files/arguments.js';
 import { nameOf, openRenderer } from '../host-files/contents.js';
 import { createEngine, type Engine } from '../host-files/engine.js';
-import { appliesTo, type Plays } from '../plays/open-plays.js';
+import { listApplying, type Plays } from '../plays/open-plays.js';
 import { listCalls, type CallOptions } from './calls.js';
 import { listEncryptedPlaybooks } from './encrypted-playbooks.js';
 import { checkArguments, startPlay } from './implicit-calls.js';
@@ -152,9 +152,7 @@ export function listPlay({ callsOf }: Catalog, run: PlayRun, host: string): Play
 
 /** The runs of the plays that may apply to a host, with those that stand for its services. */
 export function listRuns({ planned }: Catalog, host: string): readonly PlayRun[] {
-  return planned.flatMap((one) =>
-    appliesTo(one, host) === 'no' || isDeploy(one.play) ? [] : one.run(),
-  );
+  return listApplying(planned, host).flatMap((one) => (isDeploy(one.play) ? [] : one.run()));
 }
 
 /** Whether the play is one of our own playbook, which applies the services. */

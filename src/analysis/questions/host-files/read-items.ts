@@ -7,6 +7,7 @@ import {
   anyPlainFile,
   anything,
   decisive,
+  inputsOf,
   type FileFailure,
   type Inputs,
 } from '../../../formats/jinja/template-files.js';
@@ -17,7 +18,7 @@ import { variablesAt } from '../../plays/read.js';
 import type { Viewpoint, TaskStep } from '../../plays/trace.js';
 import { deferred, unknownFor } from '../../templates/convert-value.js';
 import type { TemplateScope } from '../../templates/scopes.js';
-import type { Engine } from './engine.js';
+import { givenName, type Engine } from './engine.js';
 
 export interface LoopReader {
   readonly engine: Engine;
@@ -82,7 +83,32 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
   // As a place, the loop's own template is not taken for that of the loop variable.
   if (failure && failingCode !== undefined)
     failure = { ...failure, place: failure.place ?? { name: '', text: failingCode, offset: 0 } };
-  return { passes, failure, failingCode, inputs: passes.some(({ doubt }) => doubt) ? trace() : [] };
+  const doubtful = passes.filter(({ doubt }) => doubt);
+  const traced =
+    doubtful.length === passes.length ? undefined : traceItems(engine, scope, doubtful);
+  return { passes, failure, failingCode, inputs: traced ?? (doubtful.length > 0 ? trace() : []) };
+}
+
+/**
+ * What the passes depend on that stand for an unknown item each. In `with_items: [git, "{{ found }}"]`, an edit of `git`
+ * does not change the second pass. Undefined if only the whole loop can tell.
+ */
+function traceItems(
+  engine: Engine,
+  scope: TemplateScope,
+  passes: readonly Pass<Raw>[],
+): Inputs | undefined {
+  const inputs: Inputs[] = [];
+  for (const { doubt, locals } of passes) {
+    if (doubt !== 'any') return undefined;
+    const [item] = locals.values();
+    const result = engine.leniently(() =>
+      engine.render(scope, { name: '', text: `{{ ${givenName} }}` }, 'argument', item),
+    );
+    if ('kind' in result) return undefined;
+    inputs.push(inputsOf(result));
+  }
+  return inputs;
 }
 
 /** What the lookup behind `with_PLUGIN` may read beside its terms. */

@@ -16,8 +16,9 @@ import { openProject, type ProjectRequest } from '../../playbooks/project.js';
 import type { Created } from '../../playbooks/run-time.js';
 import { listServices } from '../../playbooks/service-plays.js';
 import type { Verdict } from '../../playbooks/value.js';
+import { indexByHost } from '../../plays/candidates.js';
 import { openFolderViews } from '../../plays/host-views.js';
-import { openHosts } from '../../plays/hosts.js';
+import { openHosts, otherHost } from '../../plays/hosts.js';
 import type { Join } from '../../plays/joins.js';
 import { planProject } from '../../plays/run-playbooks.js';
 import type { Interpreter, RunFlags } from '../../plays/trace.js';
@@ -133,9 +134,7 @@ export function createPlays(
     takeVisible: (flags) => memo(kept, flags ?? true, () => open(true, flags)),
     listStarts: (host) =>
       runs().interpreter.keep(plays, host, () =>
-        runs().all.flatMap((one) =>
-          appliesTo(one, host) === 'no' ? [] : startOf(one.run(), host),
-        ),
+        listApplying(runs().all, host).map((one) => startOf(one.run(), host)),
       ),
     appliesTo: (play, host) => appliesInAny(plays.listPlanned(play), host),
     mayJoin: (play, host, group) =>
@@ -172,6 +171,19 @@ export function createPlays(
 
 export function appliesTo(planned: PlannedPlay, host: string): Verdict {
   return planned.open().run.appliesTo(host);
+}
+
+const indexOf = oncePerObject((planned: readonly PlannedPlay[]) =>
+  indexByHost(planned, (one) => one.open().run.candidates),
+);
+
+/** The plays of a list that may apply to a host. Each list gets an index, so pass the same one for all hosts. */
+export function listApplying(
+  planned: readonly PlannedPlay[],
+  host: string,
+): readonly PlannedPlay[] {
+  const possible = host === otherHost ? planned : indexOf(planned)(host);
+  return possible.filter((one) => appliesTo(one, host) !== 'no');
 }
 
 function listJoins(planned: PlannedPlay, host: string): readonly Join[] {

@@ -1,0 +1,92 @@
+/**
+ * The *candidates* of a play are the hosts to which it may apply, judged only by the sets that its pattern adds. For
+ * `web:db:!db1` they are the hosts of `web` and `db`. Nobody needs to ask a play about any other host, so the work does
+ * not grow with hosts times plays.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { ByHost } from './by-host.js';
+import type { Hosts } from './hosts.js';
+import type { Membership } from './joins.js';
+import type { Match } from './match-hosts.js';
+
+export interface Candidates {
+  /** Sets that together hold all candidates. Undefined if only a look at each host can tell them. */
+  readonly listSets: () => readonly ReadonlySet<string>[] | undefined;
+  readonly has: (host: string) => boolean;
+  /** In the order of the inventory. */
+  readonly list: () => readonly string[];
+}
+
+/** For a play that may apply to any host. */
+export function everyHost(hosts: Hosts): Candidates {
+  return { listSets: () => undefined, has: () => true, list: hosts.listAll };
+}
+
+/** `joined` gives what a host has joined in earlier plays. It is undefined if no task has changed a group. */
+export function findCandidates(
+  hosts: Hosts,
+  match: () => Pick<Match, 'listSelections' | 'admits'>,
+  joined: ByHost<Membership> | undefined,
+): Candidates {
+  const listSelected = once(() => {
+    const selections = match().listSelections();
+    return selections && [...selections, implicitOf(hosts)];
+  });
+  return {
+    listSets: () => (joined ? undefined : listSelected()),
+    has: (host) =>
+      (listSelected()?.some((set) => set.has(host)) ?? true) ||
+      (joined !== undefined && match().admits(joined(host).joins)),
+    list: once(() => {
+      const sets = listSelected();
+      if (sets === undefined || sets.some(({ size }) => size >= hosts.read().hosts.size))
+        return hosts.listAll();
+      const joiners = [...(joined ? groupByMembership(hosts)(joined) : [])].flatMap(
+        ([{ joins }, members]) => (match().admits(joins) ? members : []),
+      );
+      return inInventoryOrder(hosts, new Set([...sets.flatMap((set) => [...set]), ...joiners]));
+    }),
+  };
+}
+
+const implicitOf = oncePerObject(
+  ({ implicit }: Hosts): ReadonlySet<string> => new Set(implicit === undefined ? [] : [implicit]),
+);
+
+const groupByMembership = oncePerObject((hosts: Hosts) =>
+  oncePerObject((joined: ByHost<Membership>) => groupedBy(hosts.listAll(), (host) => joined(host))),
+);
+
+const ranksOf = oncePerObject(
+  (hosts: Hosts) => new Map(hosts.listAll().map((host, rank) => [host, rank])),
+);
+
+/** Drops the names that the inventory lacks, such as a `localhost` that only a pattern has. */
+function inInventoryOrder(hosts: Hosts, names: ReadonlySet<string>): readonly string[] {
+  const ranks = ranksOf(hosts);
+  return [...names]
+    .filter((name) => ranks.has(name))
+    .sort((left, right) => (ranks.get(left) ?? 0) - (ranks.get(right) ?? 0));
+}
+
+/** Returns a function that gives the plays of which a host of the inventory may be a candidate, in their order. */
+export function indexByHost<Play>(
+  plays: readonly Play[],
+  candidatesOf: (play: Play) => Candidates,
+): ByHost<readonly Play[]> {
+  const unindexed: number[] = [];
+  const playsOfSets = new Map<ReadonlySet<string>, number[]>();
+  for (const [position, play] of plays.entries()) {
+    const sets = candidatesOf(play).listSets();
+    if (sets === undefined) unindexed.push(position);
+    for (const set of sets ?? []) memo(playsOfSets, set, () => []).push(position);
+  }
+  const byHost = new Map<string, (readonly number[])[]>();
+  for (const [set, positions] of playsOfSets)
+    for (const host of set) memo(byHost, host, () => []).push(positions);
+  return (host) =>
+    [...new Set([...unindexed, ...(byHost.get(host) ?? []).flat()])]
+      .sort((left, right) => left - right)
+      .flatMap((position) => plays[position] ?? []);
+}
