@@ -77,7 +77,12 @@ export function openFileUses(
     const listComputed = (): FileUse['computedNamers'] =>
       keepIfComputed(project, path, namers.filter(counts))?.filter(mayBeUsed);
     if (direct !== undefined)
-      return narrowReadme(project, path, { users: [...users], kind, role: direct.role }, listComputed);
+      return narrowReadme(
+        project,
+        path,
+        { users: [...users], kind, role: direct.role },
+        listComputed,
+      );
     for (const play of listRivalReaders(project, namers)) users.add(play);
     return { users: [...users], kind, role: undefined, computedNamers: listComputed() };
   };

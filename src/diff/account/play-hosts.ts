@@ -1,4 +1,5 @@
 /** Finds the plays that gain or lose hosts, also because they were added or removed. */
+import { listHostsOfPlay } from '../../analysis/questions/plays/open-plays.js';
 import { couplesHosts } from '../../analysis/questions/plays/steps.js';
 import { matchHosts as selectHosts } from '../../ansible/output/host-pattern.js';
 import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
@@ -25,8 +26,9 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
     ...removed.map(({ host }) => ({ old: host.name, new: undefined })),
   ];
   const listsLocalhost = hosts.some((host) => (host.new ?? host.old) === 'localhost');
+  const listReached = openReachedHosts(sides, hosts);
   const changes = pairPlays(sides, (play) => play.service === undefined).flatMap((plays) => {
-    const states = hosts.map((host) => ({
+    const states = listReached(plays).map((host) => ({
       name: host.new ?? host.old ?? '',
       isOnBothSides: host.old !== undefined && host.new !== undefined,
       ...mapBoth(plays, (play, key): Verdict => {
@@ -57,6 +59,27 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   const keyOf = ({ name, action, isUncertain, hosts: own }: Change): string =>
     JSON.stringify([name, action, isUncertain, own]);
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
+}
+
+/** Returns a function that gives those of the `hosts` to which a play may apply on either side, in their order. */
+function openReachedHosts(
+  sides: Both<PlaySide>,
+  hosts: readonly Both<string | undefined>[],
+): (plays: Both<Play | undefined>) => readonly Both<string | undefined>[] {
+  const positions = mapBoth(
+    sides,
+    (_side, key) => new Map(hosts.map((host, position) => [host[key], position])),
+  );
+  return (plays) => {
+    const reached = mapBoth(plays, (play, key) =>
+      [...(play ? listHostsOfPlay(sides[key].plays(), play) : [])].flatMap(
+        (host) => positions[key].get(host) ?? [],
+      ),
+    );
+    return [...new Set([...reached.old, ...reached.new])]
+      .sort((left, right) => left - right)
+      .flatMap((position) => hosts[position] ?? []);
+  };
 }
 
 /**

@@ -56,6 +56,9 @@ export function originFinder(
       after,
       tagsBefore: namesBefore(pair.old),
       tagsAfter: namesAfter(pair.new),
+      leavesHostVars:
+        pair.old.host.name !== pair.new.host.name &&
+        !layers.new(pair.new).some(({ kind }) => kind === 'host_vars'),
       changedReferences,
     });
     const top = newWinner ?? after?.remover;
@@ -73,6 +76,8 @@ export function originFinder(
 interface LeafChange {
   readonly tagsBefore: ReadonlySet<string>;
   readonly tagsAfter: ReadonlySet<string>;
+  /** True if the host is renamed, and has no `host_vars` under its new name. */
+  readonly leavesHostVars: boolean;
   readonly oldWinner: Contribution | undefined;
   readonly newWinner: Contribution | undefined;
   readonly remover: Contribution | undefined;
@@ -84,6 +89,7 @@ interface LeafChange {
 function causeOf({
   tagsBefore,
   tagsAfter,
+  leavesHostVars,
   oldWinner,
   newWinner,
   remover,
@@ -92,7 +98,10 @@ function causeOf({
   changedReferences,
 }: LeafChange): Cause | undefined {
   const top = newWinner ?? remover;
-  const isLeft = (layer: Layer): boolean => isOfTag(layer) && !tagsAfter.has(layer.name ?? '');
+  const isLeft = (layer: Layer): boolean =>
+    layer.kind === 'host_vars'
+      ? leavesHostVars
+      : isOfTag(layer) && !tagsAfter.has(layer.name ?? '');
   if (top === undefined)
     return oldWinner && cause(oldWinner.layer, isLeft(oldWinner.layer) ? 'left' : 'silent');
   if (oldWinner !== undefined && sameLayer(oldWinner.layer, top.layer)) {

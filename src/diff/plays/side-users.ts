@@ -1,7 +1,7 @@
 /** Who uses a file on one side of `diff`, and which hosts that means. */
 import { isPlay, type FileUse, type FileUser } from '../../analysis/questions/file-users.js';
 import { findFileUse, isInUse, type NameScope } from '../../analysis/questions/names/scope.js';
-import type { Plays } from '../../analysis/questions/plays/open-plays.js';
+import { listHostsOfPlay, type Plays } from '../../analysis/questions/plays/open-plays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Both } from '../both.js';
 import type { SideKey } from '../model.js';
@@ -24,9 +24,7 @@ export function isReached(plays: Plays, path: string): boolean {
 }
 
 const hostsOfPlays = oncePerObject((plays: Plays) =>
-  oncePerObject((play: Play) =>
-    plays.inventory.listHosts().filter((host) => plays.appliesTo(play, host) !== 'no'),
-  ),
+  oncePerObject((play: Play) => listHostsOfPlay(plays, play)),
 );
 
 /** With `localhost` if a play names it, although the inventory need not have it. */

@@ -186,6 +186,19 @@ export function listApplying(
   return possible.filter((one) => appliesTo(one, host) !== 'no');
 }
 
+/** The hosts of the inventory to which a play may apply at any of its places. */
+export function listHostsOfPlay(plays: Plays, play: Play): ReadonlySet<string> {
+  const { implicit } = plays.interpreter().hosts;
+  return new Set(
+    plays.listPlanned(play).flatMap((planned) => {
+      const { run } = planned.open();
+      return run.candidates
+        .list()
+        .filter((host) => host !== implicit && run.appliesTo(host) !== 'no');
+    }),
+  );
+}
+
 function listJoins(planned: PlannedPlay, host: string): readonly Join[] {
   const isInside = appliesTo(planned, host) !== 'no';
   return (isInside ? planned.joinedAfter() : planned.open().run.joinedBefore)(host).joins;
