@@ -31,7 +31,7 @@ spec:
       description: set to "true" to show in the comment all tasks and files that change on each host
       default: "false"
     fail-on:
-      description: set to failure to fail the job if a playbook, task or file newly and certainly fails, or if a request cannot be compared; set to warning to also fail it for what is new and probably a mistake
+      description: by default, a request fails the job if a playbook, task or file newly and certainly fails; failure also fails it if the request cannot be compared, warning also for what is new and probably a mistake, and none turns this off
       default: ""
     without-hosts:
       description: set to "true" where the hosts are not in Git; lint then checks all else, and the comment and the gate accept a review of any host of each group, with no warning, and no comment without changes

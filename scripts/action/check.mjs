@@ -59,13 +59,15 @@ if (input('REQUIREMENTS') !== '')
   env.INVENTORY_SCRIPT_GALAXY_DIR = installRequirements(requirements, findTarget(), (message) =>
     log('warning', message),
   );
+const gate = chooseGate();
 const { range, selectsAffected = false } = findChange() ?? {};
 const checks = input('CHECKS')
   .split(/[\s,]+/)
   .filter(Boolean)
   .map((check) => (check === 'validate' ? validate : check));
 const exitCodes = [...new Set(checks)].map(runCheck);
-if (input('FAIL_ON') !== '') exitCodes.push(runGate(input('FAIL_ON')));
+if (gate === '') exitCodes.push(runDefaultGate());
+else if (gate !== 'none') exitCodes.push(runGate(gate));
 if (input('SARIF') !== '') exitCodes.push(writeSarif(pathOf(input('SARIF'))));
 if (input('REPORT') !== '') exitCodes.push(writeReport(pathOf(input('REPORT'))));
 if (range !== undefined && input('COMMENT') === 'true') await comment();
@@ -122,10 +124,35 @@ function runCheck(check) {
   );
 }
 
-/** The input `fail-on`. A request must not pass because it could not be compared. */
+/** The value of `fail-on`. It stays empty only for a request, which then gets the default gate. */
+function chooseGate() {
+  if (input('FAIL_ON') !== '') return input('FAIL_ON');
+  return findTarget() && input('BASE') !== 'none' ? '' : 'none';
+}
+
+/** Fails only for a new failure. It checks what it can without the hosts, and warns of what it cannot compare. */
+function runDefaultGate() {
+  if (range === undefined) {
+    log(
+      'warning',
+      'the request was not checked for new failures, because its base or its commits are missing',
+    );
+    return 0;
+  }
+  const flags = withoutHosts.length > 0 ? [] : ['--without-hosts'];
+  const status = printGate('failure', flags);
+  if (status === 0) return 0;
+  // One inventory that cannot be compared hides the verdict on the others behind the exit code 2.
+  const json = status === 1 ? '' : diffForGate('failure', [...flags, '--json']).stdout;
+  if (status === 1 || (json !== '' && JSON.parse(json).gate === 'fails')) return stop('failure');
+  log('warning', 'not every inventory could be checked for new failures; see the log');
+  return 0;
+}
+
+/** A level that the user has asked for. A request must not pass because it could not be compared. */
 function runGate(failOn) {
   if (failOn !== 'failure' && failOn !== 'warning')
-    return fail('`fail-on` must be failure or warning, or empty');
+    return fail('`fail-on` must be failure, warning or none');
   if (range === undefined) {
     if (findTarget() || env.CI_MERGE_REQUEST_IID)
       return fail(
@@ -138,21 +165,31 @@ function runGate(failOn) {
       );
     return 0;
   }
-  console.log(`inventory-script diff --tasks --fail-on ${failOn}`);
-  const tasks = onHosts.includes('--tasks') ? [] : ['--tasks'];
-  const { status, stdout, stderr } = run(
-    ['diff', '--git', range, ...tasks, `--fail-on=${failOn}`],
-    'pipe',
+  const status = printGate(failOn, []);
+  if (status === 0) return 0;
+  if (status === 1) return stop(failOn);
+  return fail(
+    '`fail-on` could not compare every inventory; if the hosts are not in Git, set `without-hosts` to true',
   );
+}
+
+function diffForGate(failOn, flags) {
+  const tasks = onHosts.includes('--tasks') ? [] : ['--tasks'];
+  return run(['diff', '--git', range, ...tasks, `--fail-on=${failOn}`, ...flags], 'pipe');
+}
+
+/** Runs the gate, prints its review, and returns its exit code. */
+function printGate(failOn, flags) {
+  console.log(`inventory-script diff --tasks --fail-on ${failOn}`);
+  const { status, stdout, stderr } = diffForGate(failOn, flags);
   const review = hasPrivate
     ? 'The review is not printed, because it would show an inventory that is kept out of Git.\n'
     : stdout;
   printVerbatim(review + stderr);
-  if (status === 0) return 0;
-  if (status !== 1)
-    return fail(
-      '`fail-on` could not compare every inventory; if the hosts are not in Git, set `without-hosts` to true',
-    );
+  return status;
+}
+
+function stop(failOn) {
   const orWarns = failOn === 'warning' ? ', or there is a new warning' : '';
   log('error', `a playbook, task or file newly fails${orWarns}; see the log`);
   return 1;
@@ -202,7 +239,7 @@ function findChange() {
     return undefined;
   }
   // Such an inventory is always checked, so only the comment and the gate need the history.
-  if (isOrdinary && input('COMMENT') !== 'true' && input('FAIL_ON') === '') return undefined;
+  if (isOrdinary && input('COMMENT') !== 'true' && gate === 'none') return undefined;
   const affected = isOrdinary
     ? undefined
     : runProgram(['affected', ...inventories, `${base}...HEAD`], 'pipe');

@@ -5,5 +5,7 @@ import { listRequirements } from './install-requirements.mjs';
 const { hasTyped, needsAnsible } = await findFormats();
 const needsGalaxy = listRequirements(requirements).length > 0;
 // Without any inventory, Ansible reads the stand-ins for the comment and the gate.
-const compares = input('COMMENT') === 'true' || input('FAIL_ON') !== '';
+const isRequest = Boolean(process.env.GITHUB_BASE_REF || process.env.CI_MERGE_REQUEST_IID);
+const hasGate = input('FAIL_ON') === '' ? isRequest : input('FAIL_ON') !== 'none';
+const compares = input('COMMENT') === 'true' || hasGate;
 process.exitCode = needsAnsible || needsGalaxy || (!hasTyped && compares) ? 0 : 1;

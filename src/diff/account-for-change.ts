@@ -163,7 +163,10 @@ function listNamedFiles(doubts: readonly Doubt[]): readonly string[] {
 function openProjects(system: System, claimants: readonly Claimant[]): readonly Project[] {
   const places = claimants.flatMap(({ origins }) => {
     const { environment, analysis } = origins.new.environment ? origins.new : origins.old;
-    return environment ? locateProject(system, analysis.files, environment) : [];
+    return environment
+      ? { ...locateProject(system, analysis.files, environment), environment }
+      : [];
   });
-  return [...groupedBy(places, ({ root }) => root).values()].map(([{ open }]) => open());
+  const byHome = groupedBy(places, ({ root, environment }) => environment.borrower ?? root);
+  return [...byHome.values()].map(([{ open }]) => open());
 }

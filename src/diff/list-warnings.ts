@@ -60,7 +60,11 @@ export async function listWarnings(
     others,
   });
   const isOwn = (warning: GateWarning): boolean => isInRepository(origins.new, warning);
-  const added = await findNewFindings(sides, linter, linter.current.findings.filter(isOwn));
+  // The other files are linted with their own settings.
+  const candidates = linter.current.findings.filter(
+    (finding) => isOwn(finding) && isWithin(sides.new.borrower ?? '/', finding.span.source.path),
+  );
+  const added = await findNewFindings(sides, linter, candidates);
   const isInIgnoredFile = createIgnoredTest(machine, origins.new, sides.new.root);
   const isExcused = ({ code, text }: Pick<LintFinding, 'code' | 'text'>): boolean =>
     linter.isAboutAbsence(code) && isInIgnoredFile(text);

@@ -61,7 +61,9 @@ import {
 import type { Machine } from './sides/snapshots.js';
 import type { ReviewWork } from './tasks/work-limit.js';
 import { findBumps } from './versions/find-bumps.js';
+import { mayStopGate } from './warnings/may-stop-gate.js';
 import { withGate } from './gate.js';
+import { isRepair, judgeRepair } from './judge-repair.js';
 import { listWarnings, type WarningRequest } from './list-warnings.js';
 import type { OpenLinter } from './side-linter.js';
 import { mayReachCreatedHosts } from './plays/possible-changes.js';
@@ -73,7 +75,7 @@ export interface CompareSettings extends LoadOptions, StandInSettings {
   readonly play: DiffPlayOptions;
   /** Replaces the keyring of `play` if a side is an ordinary inventory, so that both sides read the same files. */
   readonly openOrdinaryKeyring: DiffPlayOptions['openKeyring'];
-  /** Set for `--fail-on warning`, which compares the findings of `lint`. */
+  /** Set for the gate, which may need the findings of `lint`. */
   readonly openLinter?: OpenLinter | undefined;
   /** Set if several inventories share the limit on the work. */
   readonly work?: ReviewWork;
@@ -103,7 +105,7 @@ export async function compare(
   const withStandIns = await loadWithStandIns(system, origins, settings, changed);
   const loaded = withStandIns?.loaded ?? (await loadSides(system, origins, settings));
   if (!loaded.old.valid || !loaded.new.valid)
-    return ok({ compared: undefined, sides: [loaded.old, loaded.new].map(outcomeOf) });
+    return await judgeInvalid(system, { origins, loaded }, settings, changed);
   const { consumers: folders } = settings;
   const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
   const uses =
@@ -119,7 +121,10 @@ export async function compare(
   const projects = openLoadedSides(system, loaded, origins, playOptions);
   const completed = addUntrackedFiles(system, projects, origins, playOptions);
   if (completed) return await compare({ system, analysis }, completed, given, changed);
-  const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
+  const forWarnings =
+    openLinter && play.failOn === 'warning'
+      ? { openLinter, machine: analysis.files, origins, loaded }
+      : undefined;
   const change = { listed: diff, names, inGit: inGit.value, forWarnings, work };
   const compareAlone = (): Findings =>
     compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.depth);
@@ -143,6 +148,21 @@ export async function compare(
     loaded.new.inventory,
   );
   return ok({ compared: { ...value, comparison, origins, hosts }, sides });
+}
+
+/** If a side has errors, only the gate on a repair has a result. */
+async function judgeInvalid(
+  system: System,
+  given: Pick<WarningRequest, 'origins' | 'loaded'>,
+  { openLinter, play: { playbooks } }: CompareSettings,
+  changed: Promise<Result<readonly string[], GitFailure>>,
+): Promise<Result<ComparedSides, GitFailure>> {
+  const sides = [given.loaded.old, given.loaded.new].map(outcomeOf);
+  if (!openLinter || !isRepair(given.loaded)) return ok({ compared: undefined, sides });
+  const inGit = await changed;
+  if (!inGit.ok) return inGit;
+  const judged = await judgeRepair(system, { ...given, inGit: inGit.value, playbooks, openLinter });
+  return ok({ compared: { ...judged, hosts: [] }, sides });
 }
 
 /** Without hosts, no task may show the effect of a variable, so `--tasks` also compares those of plays and roles. */
@@ -238,6 +258,7 @@ async function compareProjects(
         changes: [...listed.changes, ...listed.reordered],
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         work,
+        mayStopGate: options.failOn && mayStopGate,
         extent,
         findsWarnings: forWarnings !== undefined,
         diff,

@@ -1,4 +1,4 @@
-/** What `diff` needs of `lint` for `--fail-on warning`. The command provides it, so this folder imports no rule. */
+/** What `diff` needs of `lint` for the gate. The command provides it, so this folder imports no rule. */
 import type { Environment } from '../ansible/environments/environment.js';
 import type { Code } from '../base/diagnostics/codes.js';
 import type { Diagnostic } from '../base/diagnostics/diagnostic.js';
@@ -12,6 +12,7 @@ export interface LintFinding extends GateWarning {
   readonly text: string;
   /** False if `text` is an expression or a value. Such a finding stays the same when that is edited. */
   readonly isName: boolean;
+  readonly isError: boolean;
 }
 
 export interface LintedSide {

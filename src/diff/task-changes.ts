@@ -77,8 +77,8 @@ export type Uncertainty =
   | { readonly kind: 'changed inputs'; readonly names: readonly string[] }
   /** It is edited, but no host is known to run it, or only a run knows its value. `edit` has the edit as it is written. */
   | { readonly kind: 'edited'; readonly edit: readonly ChangeLine[] }
-  /** It stands for the hosts that a limit on the work has left out. */
-  | { readonly kind: 'over limit' }
+  /** It stands for the hosts that a limit on the work has left out. For a gate, `gate` says whether it has seen them. */
+  | { readonly kind: 'over limit'; readonly gate?: 'checked' | 'gave up' | undefined }
   | UnreadPart;
 
 /** It looks the same, but has a part that was not read. */

@@ -3,7 +3,7 @@ import { oncePerObject } from '../base/data/memo.js';
 import type { Comparison, Doubt, InventoryEntry, Remainder } from './comparison.js';
 import type { UncomparedFile } from './model.js';
 import type { FileChange } from './file-changes.js';
-import type { Outcome } from './task-changes.js';
+import { findUncertainty, type Outcome } from './task-changes.js';
 
 /**
  * What a doubt does to the verdict, from most to least:
@@ -21,7 +21,7 @@ export type GateLevel = 'failure' | 'warning';
 export interface Verdict {
   /** With `noteworthy`, nothing differs, but there is more to show than "no differences". */
   readonly outcome: 'different' | 'noteworthy' | 'equal';
-  /** It is 2 if the hosts are not known, and the user has not accepted that. */
+  /** It is 2 if the hosts are not known, and the user has not accepted that, or if the change is too large for the gate. */
   readonly exitCode: 0 | 1 | 2;
   /** Set with `failOn`: whether there is a new failure, or at that level a warning. It then decides between 0 and 1. */
   readonly gate?: 'passes' | 'fails' | undefined;
@@ -100,9 +100,10 @@ export function judge(comparison: Remainder & Findings): Verdict {
   const quiet = isNoteworthy ? 'noteworthy' : 'equal';
   const unknownHosts = findUnknownHosts(doubts);
   const ofDifferences = isDifferent ? 1 : 0;
+  const givesUp = tasks.some((task) => findUncertainty(task, 'over limit')?.gate === 'gave up');
   return {
     outcome: isDifferent ? 'different' : quiet,
-    exitCode: unknownHosts?.isAccepted === false ? 2 : ofDifferences,
+    exitCode: givesUp || unknownHosts?.isAccepted === false ? 2 : ofDifferences,
     areHostsKnown: unknownHosts === undefined,
     restsOnAssumption: weights.has('assumption'),
     isExhaustive,

@@ -23,23 +23,23 @@ describe('diff past its limit on the work', function () {
     expect(stdout).to.match(/too many tasks to compare.* on web\[1\d\d:210\]/);
   });
 
-  it('counts what a few calls read, and says in the line of the gate how many hosts it has not seen', async () => {
+  it('counts what a few calls read, and lets the gate check the hosts that it does not show', async () => {
     const users = (first: number) =>
       `users: [${Array.from({ length: 10_000 }, (_, index) => first + index).join()}]`;
     const project = {
       'inventory.yaml': inventory(1),
       'users.yml': users(0),
       'site.yml':
-        '- {hosts: all, vars_files: [users.yml], tasks: [command: "{{ inventory_hostname }} {{ users[ansible_user_uid] }}"]}',
+        '- {hosts: all, vars_files: [users.yml], tasks: [command: "{{ inventory_hostname }} {{ users[ansible_user_uid] }}"]}\n' +
+        '- {hosts: db1, vars_files: [users.yml], tasks: [command: "serve {{ users[9999] }}"]}',
     };
-    const { stdout } = await diffFolders(project, { 'users.yml': users(1) }, [
+    const { stdout, exitCode } = await diffFolders(project, { 'users.yml': users(1).replace(',10000', '') }, [
       '--tasks',
       '--fail-on',
       'failure',
     ]);
-    expect(stdout).to.match(
-      /^The gate passes: no new failure was found, but \d+ hosts were not compared in full\./,
-    );
+    expect(stdout).to.match(/^Fails on 1 of 211 hosts\./).and.include('too many tasks to show');
+    expect(exitCode).to.equal(1);
   });
 
   it('stops within one host, shows what it has found, and calls no later edit harmless', async () => {

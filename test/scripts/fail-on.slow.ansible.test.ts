@@ -89,6 +89,35 @@ describe('a CI job with `fail-on`', function () {
     });
   }
 
+  describe('by default', () => {
+    const unset = { 'fail-on': '' };
+
+    for (const [name, run] of Object.entries({ GitHub: runOnGithub, GitLab: runOnGitlab }))
+      it(`stops a failure on ${name}, unless it is turned off`, async () => {
+        openRequest(breaking);
+        expect(await expectExit(run(unset), 1)).to.include('site.yml:1');
+        await expectExit(run({ 'fail-on': 'none' }), 0);
+      });
+
+    it('only warns if the base is missing', async () => {
+      openRequest(breaking);
+      repository.git('update-ref', '-d', 'refs/remotes/origin/main');
+      expect(await expectExit(runOnGithub(unset), 0)).to.include('was not checked for new failures');
+    });
+
+    it('checks what it can without the hosts', async () => {
+      openRequest({ 'a.j2': 'b\n' }, { 'inventory/cloud.yml': 'plugin: acme.cloud.servers\n' });
+      await expectExit(runOnGithub(unset), 0);
+      repository.commit({ 'a.j2': '{% if %}\n' });
+      await expectExit(runOnGithub(unset), 1);
+    });
+
+    it('only warns of an inventory that was broken before', async () => {
+      openRequest(harmless, { 'inventory/hosts.ini': '[web\n' });
+      expect(await expectExit(runOnGithub(unset), 0)).to.include('not every inventory could be checked');
+    });
+  });
+
   it('compares nothing outside a request', async () => {
     openRequest(breaking);
     await expectExit(runOnGitlab({}, false), 0);

@@ -25,11 +25,21 @@ export function isAlwaysSkippable(member: Member): boolean {
 }
 
 /** `open` is asked also for an environment that no change affects. */
-export async function canReadNamed<Item extends { readonly member: Member }>(
+export function canReadNamed<Item extends { readonly member: Member }>(
   all: readonly Item[],
   open: (item: Item) => Promise<OpenInventory | undefined>,
 ): Promise<boolean> {
-  for (const item of all.filter(({ member }) => isNamed(member))) {
+  return canReadAny(
+    all.filter(({ member }) => isNamed(member)),
+    open,
+  );
+}
+
+export async function canReadAny<Item>(
+  all: readonly Item[],
+  open: (item: Item) => Promise<OpenInventory | undefined>,
+): Promise<boolean> {
+  for (const item of all) {
     const inventory = await open(item);
     if (inventory !== undefined && wasRead(inventory)) return true;
   }

@@ -2,13 +2,27 @@
  * Whether the `.gitignore` files of a project cover a path. Git is not asked, so a copy without `.git` gives the same answer.
  * Loads late: only a missing or untracked file raises the question.
  */
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
 import type { Files } from '../../ansible/files/files.js';
-import { relativePath } from '../../base/source/relative-path.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import type { Project } from './model.js';
 
 /** The library throws if a line is too long for a regular expression. */
 const maxLineLength = 1000;
+
+/** Whether Git would ignore the file `name` in one of the folders `bases`. It may then exist where Ansible runs. */
+export function mayBeIgnored(
+  { files, root }: Project,
+  bases: readonly string[],
+  name: string,
+): boolean {
+  const top = workTreeOf(files.system, root) ?? root;
+  return bases
+    .map((base) => resolve(base, name))
+    .some((path) => isWithin(top, path) && isIgnoredByGit(files.all, top, path));
+}
 
 /** `file` is in `root`, and need not exist. */
 export function isIgnoredByGit(files: Files, root: string, file: string): boolean {

@@ -29,6 +29,8 @@ export interface ProjectRequest {
   readonly services?: readonly ServicePlay[];
   /** The folder of the project, if it is not to be found by the usual rules. */
   readonly root?: string | undefined;
+  /** If set, only the playbooks that the search finds in this folder count. */
+  readonly within?: string | undefined;
   /** The real paths of more folders that may be read. */
   readonly otherRoots?: readonly string[];
 }
@@ -43,6 +45,7 @@ export function openProject(all: Files, { services = [], ...request }: ProjectRe
     playbooks.length > 0 || inventoryFiles,
     root,
     otherRoots,
+    request.within,
   ];
   return withServices(
     all.keep(openProject, JSON.stringify(key), () => readProject(all, request)),
@@ -92,7 +95,7 @@ function readProject(all: Files, request: ProjectRequest): Project {
           ownFolders: ownFolders.map((folder) => system.realPath(folder)),
           otherFiles: new Set(request.inventoryFiles),
           openFolder,
-        });
+        }).filter((path) => isWithin(system.realPath(request.within ?? '/'), path));
   const inRun = runFolderOpener();
   const readPlays = playReader(files, (path, run) => {
     const folder = inRun(openFolder(dirname(path)), run);

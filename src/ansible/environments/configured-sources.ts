@@ -3,7 +3,7 @@
  * others Ansible reads together with an inventory.
  * Loads late: most runs name their inventory, or have it in the working directory.
  */
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import {
   type Setting,
   readAnsibleConfig,
@@ -42,6 +42,20 @@ export function listTypedSources(system: System, sources: readonly string[]): re
   return [...new Set(files)].filter(
     (file) => system.kindOf(file) === 'file' && recognizeFile(system, file) === 'marked',
   );
+}
+
+/**
+ * Puts the inventory that the link of `init --link` serves in the place of that link. Git usually ignores the link,
+ * so a revision or a fresh clone lacks it.
+ */
+export function throughProgramLink(system: System, environment: Environment): Environment {
+  const follow = (source: string): string => {
+    if (basename(system.realPath(source)) !== 'inventory-script') return source;
+    if (system.kindOf(source) === 'folder') return source;
+    const beside = inventoryNames.map((name) => join(dirname(source), name));
+    return beside.find((path) => system.kindOf(path) === 'file') ?? source;
+  };
+  return { ...environment, sources: [...new Set(environment.sources.map(follow))] };
 }
 
 /** The first source of Ansible's `inventory` setting that does not exist, with the origin of the setting. */

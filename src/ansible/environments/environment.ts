@@ -13,6 +13,8 @@ export interface Environment {
   readonly config: string | undefined;
   /** True if a search has found it, and it has only scripts and files of plugins. */
   readonly isOnlyDynamic?: boolean;
+  /** Set for a nested project that borrows these sources: its folder. Only the playbooks in there count. */
+  readonly borrower?: string | undefined;
 }
 
 /** Such as `inventories/staging/hosts`, or `hosts.ini, cloud.yml`. */

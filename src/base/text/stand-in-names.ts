@@ -35,3 +35,6 @@ export function readStandInName(name: string): StandInName {
 export function withoutStandIn(path: string): string {
   return path.replace(/^hostvars(?:\.|\[["'])⟦[^⟧]*⟧(?:["']\])?\.?(?=.)/, '');
 }
+
+/** The name of the missing source of a project that names none. */
+export const noInventory = '⟦no inventory⟧';

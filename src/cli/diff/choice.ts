@@ -3,6 +3,7 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import type { CompareSettings } from '../../diff/review-change.js';
 import type { InventoryPair, PairOptions } from '../../diff/sides/pair-inventories.js';
 import type { Origins } from '../../diff/sides/side-environments.js';
@@ -36,10 +37,21 @@ export interface OneInventory {
 export interface SeveralInventories {
   readonly kind: 'several';
   readonly pairs: readonly InventoryPair[];
-  /** The ordinary sources that the command line or the settings in use name, if none is typed. */
+  /** The sources that the command line or the settings in use name. With `--recursive`, only if none is typed. */
   readonly mainSources: readonly string[] | undefined;
   /** True if the user has not asked for several. Each must then be read, and an entry that they share is printed once. */
   readonly isImplied: boolean;
+}
+
+/** Whether it is the inventory that a command reads without `--recursive`. */
+export function isMain(
+  { member: { environment } }: InventoryPair,
+  { mainSources = [] }: Pick<SeveralInventories, 'mainSources'>,
+): boolean {
+  return (
+    environment.borrower === undefined &&
+    environment.sources.some((source) => mainSources.some((main) => isWithin(main, source)))
+  );
 }
 
 export interface FailedChoice {

@@ -22,12 +22,16 @@ import { explainUnfetched } from '../../diff/sides/absent-submodules.js';
 import { withPrivateSources } from '../../diff/sides/private-sources.js';
 import { followFolders, isAbsent } from '../../diff/sides/side-environments.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
-import { noInventory } from '../../diff/stand-ins/replaceable-sources.js';
-import { findOrdinarySources } from '../../ansible/environments/find-environment.js';
+import { noInventory } from '../../base/text/stand-in-names.js';
+import {
+  findEnvironment,
+  findOrdinarySources,
+  listNamed,
+} from '../../ansible/environments/find-environment.js';
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../diff/stand-ins/no-inventory.js';
-import { isPublished, type Choice, type DiffRequest } from './choice.js';
+import { isMain, isPublished, type Choice, type DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
 import { findLostInventory } from './lost-inventory.js';
 import { findProjectSides, nameSide, startInProject } from './project-sides.js';
@@ -45,7 +49,11 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
   if (areProjects) return await chooseProjects(machine, request, sorted);
   const inProject = startInProject(machine.system, request, sorted);
   if (inProject !== undefined) return inProject;
-  if (!sorted.areSeveral) return await chooseOne(machine, request, options);
+  if (!sorted.areSeveral)
+    return (
+      (await chooseForGate(machine, request, sorted)) ??
+      (await chooseOne(machine, request, options))
+    );
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;
   const named = { ...request.command, files, hasPassword, isRecursive };
@@ -56,6 +64,31 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
   if ('kind' in pairs) return pairs;
   const mainSources = main?.filter(isAbsolute).map((path) => followFolders(machine.system, path));
   return { kind: 'several', pairs, mainSources, isImplied: false };
+}
+
+/** A gate that names no inventory covers all of the project. Undefined if it has no default one, or only that. */
+async function chooseForGate(
+  machine: Machine,
+  request: DiffRequest,
+  sorted: SortedOperands,
+): Promise<Choice | undefined> {
+  const { system } = machine;
+  const { command, options } = request;
+  const namesInventory =
+    listNamed(system, [...options.files, ...sorted.paths]).length > 0 ||
+    sorted.revisions.some((revision) => revision.includes(':'));
+  if (options.play.failOn === undefined || namesInventory || forbidsSearch(request))
+    return undefined;
+  const usual = findEnvironment(system, { ...command, ...options });
+  if (!usual.ok) return undefined;
+  const recursive = { ...request, options: { ...options, recursive: true } };
+  const pairs = await findPairs(machine, recursive, sorted, request);
+  if ('kind' in pairs || pairs.length < 2) return undefined;
+  const mainSources = [...usual.value.sources, ...usual.value.typed]
+    .filter(isAbsolute)
+    .map((path) => followFolders(system, path));
+  const choice = { kind: 'several', pairs, mainSources, isImplied: false } as const;
+  return pairs.some((pair) => isMain(pair, choice)) ? choice : undefined;
 }
 
 /** Compares the inventory that a command reads in each folder. If there is no such one, both folders are searched. */

@@ -9,7 +9,7 @@ import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
 import { withPrivateSources } from '../../diff/sides/private-sources.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
 import type { SideOrigin } from '../../diff/sides/side.js';
-import { noInventory } from '../../diff/stand-ins/replaceable-sources.js';
+import { noInventory } from '../../base/text/stand-in-names.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
 import { mapBoth } from '../../diff/both.js';
 import { narrowEnvironment } from '../../analysis/discover/member.js';

@@ -1,6 +1,7 @@
 /** `diff` for several environments. One that cannot be compared does not stop the others. */
 import { resolve } from 'node:path';
 import { findAnsible } from '../../ansible/ask/start-driver.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { once } from '../../base/data/memo.js';
 import { ok, type Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
@@ -15,11 +16,7 @@ import { failureText } from '../../diff/sides/revision-range.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
 import { hasUnreadSources, listRefusals, loadSide } from '../../diff/sides/side.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
-import {
-  canReadNamed,
-  findSkipReason,
-  isAlwaysSkippable,
-} from '../../analysis/discover/skip-unread.js';
+import { canReadAny, canReadNamed } from '../../analysis/discover/skip-unread.js';
 import { accountForChange, type Claimant } from '../../diff/account-for-change.js';
 import {
   compare,
@@ -29,7 +26,7 @@ import {
 } from '../../diff/review-change.js';
 import type { SideOutcome } from '../../diff/sides/load-sides.js';
 import { judge } from '../../diff/verdict.js';
-import type { DiffOptions, SeveralInventories } from './choice.js';
+import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
 import {
   dropEmptyFolders,
   lacksHosts,
@@ -39,6 +36,13 @@ import {
 import { listFilesOfOtherHosts } from './files-of-other-hosts.js';
 import { warnOfLostInventory } from './lost-inventory.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
+import {
+  acceptStandIns,
+  explainRefusal,
+  mustBeRead,
+  type Obstacle,
+  type OtherEnvironments,
+} from './unread-environments.js';
 import { enterUnrun, listLoneEdits, mayBeUnrun } from './unrun-folders.js';
 
 export interface SeveralSettings
@@ -91,12 +95,12 @@ async function compareEntries(
 ): Promise<Result<ReadonlyMap<InventoryPair, ComparedEntry>, GitFailure>> {
   const { system } = machine;
   const main = pairs.find((pair) => settings.format === 'json' && isMain(pair, settings));
-  const maySkip = once(() =>
-    canReadNamed(
-      pairs,
-      async (pair) => (await loadSide(system, pair.new, withoutRunning(pair, settings))).inventory,
-    ),
-  );
+  const open = async (pair: InventoryPair): Promise<OpenInventory | undefined> =>
+    (await loadSide(system, pair.new, withoutRunning(pair, settings))).inventory;
+  const others = {
+    canReadNamed: once(() => canReadNamed(pairs, open)),
+    canReadAny: once(() => canReadAny(pairs, open)),
+  };
   const entries = new Map<InventoryPair, ComparedEntry>();
   const unrun = new Set(pairs.filter((pair) => mayBeUnrun(machine, pair)));
   const silent = { counted: [], advisory: [] };
@@ -114,8 +118,9 @@ async function compareEntries(
       entries.set(pair, { ...silent, inventory: enterUnrun(system, pair) });
       continue;
     }
-    const chosen = chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, settings);
-    const entry = await compareEntry(machine, chosen, settings, { isMain: pair === main, maySkip });
+    const ofPair = unrun.has(pair) ? settings : acceptStandIns(pair, settings);
+    const chosen = chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, ofPair);
+    const entry = await compareEntry(machine, chosen, ofPair, { isMain: pair === main, others });
     if (!entry.ok) return entry;
     entries.set(pair, entry.value);
   }
@@ -175,12 +180,13 @@ async function compareEntry(
   machine: Machine,
   pair: InventoryPair,
   settings: SeveralSettings,
-  context: { readonly isMain: boolean; readonly maySkip: () => Promise<boolean> },
+  context: { readonly isMain: boolean; readonly others: OtherEnvironments },
 ): Promise<Result<ComparedEntry, GitFailure>> {
   const isCompared = context.isMain || mayBeAffected(machine, pair, settings);
-  const isReached = !isCompared && reachesEnvironment(machine.system, pair, pair.changed);
-  const entry = { file: pair.file, causes: pair.causes ?? [], isReached, isMain: context.isMain };
   const standIns = settings.standIns === 'accepted' ? 'accepted' : 'none';
+  const whole = standIns === 'none' ? pair : withMissingSources(pair);
+  const isReached = !isCompared && reachesEnvironment(machine.system, whole, pair.changed);
+  const entry = { file: pair.file, causes: pair.causes ?? [], isReached, isMain: context.isMain };
   const compared =
     isCompared || isReached
       ? await comparePair(machine, pair, { ...settings, standIns })
@@ -205,7 +211,7 @@ async function compareEntry(
       advisory: [],
     });
   }
-  const obstacle = await explainRefusal(pair, sides, settings, context.maySkip);
+  const obstacle = await explainRefusal(pair, sides, settings, context.others);
   return ok(await enterUnread(machine, pair, settings, { entry, sides, ...obstacle }));
 }
 
@@ -274,7 +280,9 @@ function mayBeAffected(machine: Machine, pair: InventoryPair, settings: SeveralS
   // No list of causes covers sources that the sides lack.
   const isCompleted =
     pair.new.privateSources !== undefined ||
-    (isAbsent(pair) && settings.standIns === 'accepted' && mustBeRead(pair, settings));
+    (isAbsent(pair) &&
+      settings.standIns === 'accepted' &&
+      (mustBeRead(pair, settings) || pair.isUntouched === false));
   return pair.causes !== undefined || isCompleted || mayBeUnread(machine, pair, settings);
 }
 
@@ -297,63 +305,10 @@ function claimCauses({ system }: Machine, pair: InventoryPair): Claimant {
   };
 }
 
-interface Obstacle {
-  /** Why the inventory cannot be read; undefined if a side has errors. */
-  readonly reason: string | undefined;
-  /** True if the command fails because of that. */
-  readonly isFailure: boolean;
-}
-
-async function explainRefusal(
-  pair: InventoryPair,
-  sides: readonly SideOutcome[],
-  settings: SeveralSettings,
-  maySkip: () => Promise<boolean>,
-): Promise<Obstacle> {
-  const diagnostics = sides.flatMap((side) => side.diagnostics);
-  const skipReason = findSkipReason(pair.member, diagnostics);
-  if (
-    skipReason !== undefined &&
-    !settings.isImplied &&
-    (isAlwaysSkippable(pair.member) || (await maySkip()))
-  )
-    return { reason: skipReason, isFailure: false };
-  const reason = isAbsent(pair) ? 'its sources do not exist' : findReason(sides);
-  const hasErrors = reason === undefined && pair.member.isOptional !== true;
-  return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
-}
-
-function isMain({ member }: InventoryPair, { mainSources = [] }: SeveralSettings): boolean {
-  return member.environment.sources.some((source) =>
-    mainSources.some((main) => isWithin(main, source)),
-  );
-}
-
-/**
- * Whether the command fails without this environment. A project may rely on a comparison that
- * passes as long as its typed inventories, or else those that it names, can be read.
- */
-function mustBeRead(pair: InventoryPair, settings: SeveralSettings): boolean {
-  const { path, environment, isBesideTyped, isOptional } = pair.member;
-  if (settings.isImplied) return true;
-  if (isOptional === true) return false;
-  if (path !== undefined || environment.origin === 'named') return true;
-  return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
-}
-
 /** Whether an environment that no change affects has to be named as not compared. Ansible is not asked. */
 function mayBeUnread({ system }: Machine, pair: InventoryPair, settings: SeveralSettings): boolean {
   if (pair.new.environment?.typed.length !== 0) return false;
   if (listRefusals(pair.new, settings.open).length > 0) return true;
   if (!mustBeRead(pair, settings)) return false;
   return hasUnreadSources(pair.new, settings.open) || findAnsible(system) === undefined;
-}
-
-/** Undefined if the files themselves have errors. */
-function findReason(sides: readonly SideOutcome[]): string | undefined {
-  const errors = sides.flatMap(({ diagnostics, unreadSources }) => [
-    ...unreadSources.filter(({ severity }) => severity === 'error'),
-    ...diagnostics.filter(({ code }) => code === 'import/no-ansible'),
-  ]);
-  return errors[0]?.message;
 }

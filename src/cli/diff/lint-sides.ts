@@ -1,6 +1,6 @@
 /**
  * Runs `lint` on the sides of a comparison, with the files and inventories that they have loaded.
- * Loads late: only `diff --fail-on warning` needs it.
+ * Loads late: only the gate needs it.
  */
 import type { OpenOptions } from '../../analysis/questions/analysis.js';
 import { isMixed } from '../../ansible/environments/environment.js';
@@ -228,9 +228,16 @@ function toLintFinding(
   finding: RuleFinding,
   isSecret: (span: Span) => boolean,
 ): LintFinding {
-  const { code, span, forGate } = finding.diagnostic;
+  const { code, span, forGate, severity } = finding.diagnostic;
   const { source } = span;
   const name = source.path === '' ? source.name : displayName(inventory.files.system, source.path);
   const place = source.name.endsWith(`:${name}`) ? { ...span, source: { ...source, name } } : span;
-  return { code, span: place, description: forGate?.cause, ...nameFinding(finding, isSecret) };
+  const isError = severity === 'error';
+  return {
+    code,
+    span: place,
+    isError,
+    description: forGate?.cause,
+    ...nameFinding(finding, isSecret),
+  };
 }

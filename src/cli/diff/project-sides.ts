@@ -8,7 +8,7 @@ import { mapBoth, type Both } from '../../diff/both.js';
 import { dropMissingSources, type Origins } from '../../diff/sides/side-environments.js';
 import type { SideOrigin } from '../../diff/sides/side.js';
 import { inProject, snapshotOfDisk, type Machine } from '../../diff/sides/snapshots.js';
-import { noInventory } from '../../diff/stand-ins/replaceable-sources.js';
+import { noInventory } from '../../base/text/stand-in-names.js';
 import { isProjectFolder } from '../../analysis/discover/project-folder.js';
 import type { SortedOperands } from '../../diff/sides/pair-inventories.js';
 import type { Choice, DiffRequest } from './choice.js';

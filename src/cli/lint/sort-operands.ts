@@ -26,6 +26,8 @@ export interface Linted {
   readonly lacksInventory?: boolean;
   /** True if nobody has asked for `targets`: the project has no default, so all its inventories are checked. */
   readonly isImplied?: boolean;
+  /** True if nobody has named the inventory, so that the other environments of its project are checked too. */
+  readonly coversProject?: boolean;
 }
 
 type Options = TargetOptions & OrdinaryFlagValues & { readonly fix: boolean };
@@ -80,8 +82,12 @@ export function sortOperands(given: Context, options: Options): Linted {
 function findInventories(named: Context, parts: readonly ProjectPart[], options: Options): Linted {
   const context = detectOrdinary(named, { ...options, searches: !options.fix });
   const { project } = context;
+  const coversProject =
+    !options.fix &&
+    !options['run-sources'] &&
+    listNamed(context.system, context.files).length === 0;
   if (project === undefined || findMissingSource(context.system))
-    return { context, targets: undefined, parts };
+    return { context, targets: undefined, parts, coversProject };
   const { system, environments } = project;
   if (system.project !== undefined && parts.length === 0)
     notify(system, `using the project in \`${displayName(system, system.project)}\``);

@@ -60,10 +60,10 @@ function reachesOnSide(
 export function locateProject(
   system: System,
   files: Files,
-  { sources, config }: Environment,
+  { sources, config, borrower: within }: Environment,
 ): { readonly root: string; readonly open: () => Project } {
   const configured = files.withConfig(config);
   const folder = system.realPath(findSourceFolders(files.system, sources)[0] ?? system.cwd);
   const root = findRoot(system, folder, configured.config());
-  return { root, open: () => openProject(configured, { inventories: sources, root }) };
+  return { root, open: () => openProject(configured, { inventories: sources, root, within }) };
 }

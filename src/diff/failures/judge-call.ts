@@ -7,7 +7,7 @@ import type { OpenCondition } from '../../analysis/questions/host-files/model.js
 import { asksFor } from '../../analysis/questions/names/expectations.js';
 import { isGuest } from '../../analysis/questions/plays/steps.js';
 import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 import type { Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
@@ -46,11 +46,12 @@ export function judgeCall(
     unasked.find(({ name }) => old?.fault?.missingNames.includes(name) !== true) ??
     unasked[0] ??
     names[0];
+  const isOld = once(() => failedBefore(sides.old, faulty, unasked));
   const isNew =
     !fault.isCaught &&
     (findsWarnings || !fault.isConditional) &&
     missingName?.isExpected !== true &&
-    !failedBefore(sides.old, faulty, unasked);
+    !isOld();
   const isNewFailure = isNew && !fault.isConditional;
   return {
     reason:
@@ -58,7 +59,7 @@ export function judgeCall(
     missingName,
     isNewFailure,
     isNewIfReached: isNew && fault.isConditional && isOnRealHost,
-    isShown: isEvident(faulty) || (isNewFailure && isOnRealHost),
+    isShown: (isEvident(faulty) && !isOld()) || (isNewFailure && isOnRealHost),
   };
 }
 
@@ -87,6 +88,9 @@ function counts({ fault, old }: FaultyCall): boolean {
     );
   }
   if (fault.kind !== 'missing source') return fault.isCertain;
+  // Of a source that Git ignores, only the deletion of a committed copy is known.
+  if (fault.ignoredName !== undefined)
+    return old?.files[0]?.source?.endsWith(`/${fault.ignoredName}`) === true;
   const before = old?.files[0]?.content.kind;
   return before === undefined ? fault.isCertain : before !== 'missing' && before !== 'not rendered';
 }

@@ -1,10 +1,11 @@
 /** Finds the files and roles that Ansible can no longer load, because they cannot be parsed or are gone. */
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import { otherHost } from '../../analysis/questions/plays/steps.js';
 import { listMissing } from '../../analysis/questions/project-gaps.js';
 import { listRoleUses } from '../../analysis/questions/role-uses.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
+import { mayBeIgnored } from '../../analysis/playbooks/ignore-files.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import {
@@ -175,7 +176,12 @@ function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
     const isInGit = sides.new.plays().project.files.isOwn(path) && !sides.new.isInstalled(path);
     return isInGit && !isTemplated(gap.name) && !lacksEntryPoint(old, name, gap.name);
   }
-  if (step.task?.action.endsWith('_tasks') === true)
+  const mayBeKeptOut = mayBeIgnored(
+    sides.new.plays().project,
+    [dirname(gap.span.source.path)],
+    gap.name,
+  );
+  if (step.task?.action.endsWith('_tasks') === true && !mayBeKeptOut)
     return !listMissing(old).some(({ name }) => name === gap.name);
   return listNamedFiles(old).some(({ text, paths }) => text === gap.name && paths.length > 0);
 }

@@ -63,7 +63,10 @@ export function describeVerdict(pool: Pool, verdict: Verdict, unknowns: number):
 /** Empty unless a limit on the work has stopped the comparison. */
 function describeUnseenHosts(pool: Pool): string {
   const count = countHosts(pool, ({ tasks }) =>
-    unite(tasks, (task) => (findUncertainty(task, 'over limit') ? task.hosts : [])),
+    unite(tasks, (task) => {
+      const limit = findUncertainty(task, 'over limit');
+      return limit && limit.gate !== 'checked' ? task.hosts : [];
+    }),
   );
   const nouns = pool.areHostsKnown
     ? (['host was', 'hosts were'] as const)

@@ -30,10 +30,11 @@ export function openLoadedSides(
 
 function openSide(
   { side, inventory, unreadSources: unread, replacedFiles = [] }: LoadedSide,
-  { tree, isInstalled, repository, privateSources, analysis }: SideOrigin,
+  { tree, isInstalled, repository, privateSources, analysis, environment }: SideOrigin,
 ): OpenSide | undefined {
   const unreadSources = [...unread.map(({ span }) => span.source.path), ...replacedFiles];
   const isOutside = privateSources && repository && !isWithin(repository.root, side.folder);
   const home = isOutside === true ? runFolder(analysis.files.system) : undefined;
-  return inventory && { side, inventory, tree, isInstalled, unreadSources, home };
+  const borrower = environment?.borrower;
+  return inventory && { side, inventory, tree, isInstalled, unreadSources, home, borrower };
 }

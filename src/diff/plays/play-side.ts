@@ -26,6 +26,8 @@ export interface OpenSide {
   readonly unreadSources: readonly string[];
   /** Where its project is looked for, if the inventory is not in it. */
   readonly home?: string | undefined;
+  /** The folder of the nested project that has borrowed the inventory. */
+  readonly borrower?: string | undefined;
 }
 
 export interface PlaySide extends OpenSide {
@@ -50,9 +52,7 @@ export function openPlaySides(
   renamedPlaybooks: readonly Both<string>[] = [],
 ): Both<PlaySide> {
   const roots = findRoots(system, sides);
-  const named = playbooks
-    .map((path) => resolve(system.cwd, path))
-    .map((path) => join(system.realPath(dirname(path)), basename(path)));
+  const named = playbooks.map((path) => locatePlaybook(system, path));
   return mapBoth(sides, (open, key) => {
     const { inventory, side } = open;
     const root = roots[key];
@@ -80,10 +80,9 @@ export function openPlaySides(
       const latest = renamed ? toThisRoot(renamed.new) : path;
       return isWithin(root, latest) ? relativePath(root, latest) : latest;
     };
+    const request = { root, within: open.borrower };
     const opener = (paths: readonly string[]): (() => Plays) =>
-      once(() =>
-        openPlays(openProjectOf(inventory, { root, playbooks: paths }), inventory, side.resolved),
-      );
+      once(() => openPlays(openProjectOf(inventory, { ...request, playbooks: paths }), inventory, side.resolved));
     const plays = opener(namedOnSide);
     const isCompared = (folder: string): boolean =>
       namedOnSide.length === 0 ||
@@ -99,6 +98,11 @@ export function openPlaySides(
       renamedPlaybooks,
     };
   });
+}
+
+function locatePlaybook(system: System, written: string): string {
+  const path = resolve(system.cwd, written);
+  return join(system.realPath(dirname(path)), basename(path));
 }
 
 export const readInventory = oncePerObject(({ side }: PlaySide) => readBack(side.resolved));

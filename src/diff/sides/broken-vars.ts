@@ -1,6 +1,6 @@
 /**
- * Finds the files of `group_vars` and `host_vars` that a change breaks or mends. Ansible gives up on an ordinary inventory
- * with such a file, so the gate lets it read the side without them, and reports them like any file that does not load.
+ * Finds the damaged files of `group_vars` and `host_vars`. Ansible gives up on an ordinary inventory with such a file, so
+ * `diff` may let it read a side without them.
  */
 import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import { readSettings } from '../../ansible/ordinary/ask-ansible.js';
@@ -12,17 +12,23 @@ import type { LoadOptions, SideOrigin } from './side.js';
 /** The end of a path, which is the same in two copies of a project. */
 const belowVarsFolder = /[/\\](?:group|host)_vars[/\\].*/s;
 
-/** The paths of the files that are broken on one side alone. Empty unless both sides have the inventory. */
-export function listBrokenOnOneSide(
+interface BrokenFile {
+  readonly path: string;
+  /** False if the change breaks or mends it. */
+  readonly isOnBothSides: boolean;
+}
+
+/** Empty unless both sides have the inventory. */
+export function listBrokenFiles(
   origins: Both<SideOrigin>,
   options: LoadOptions,
-): Both<readonly string[]> {
+): Both<readonly BrokenFile[]> {
   if (!origins.old.environment || !origins.new.environment) return { old: [], new: [] };
   const broken = mapBoth(origins, (origin) => listBroken(origin, options));
   const endOf = (path: string): string | undefined => belowVarsFolder.exec(path)?.[0];
   return mapBoth(broken, (paths, key) => {
     const onOtherSide = new Set(broken[otherOf(key)].map(endOf));
-    return paths.filter((path) => !onOtherSide.has(endOf(path)));
+    return paths.map((path) => ({ path, isOnBothSides: onOtherSide.has(endOf(path)) }));
   });
 }
 

@@ -1,4 +1,5 @@
 /** Lists the inventories that the operands of a `diff` of several stand for on one side. */
+import { dirname, join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import type { Files } from '../../ansible/files/files.js';
@@ -7,6 +8,9 @@ import type { GitFailure } from '../../base/git/repository.js';
 import { expandOperands, type Operands } from '../../analysis/discover/expand-operands.js';
 import { locateQuietly } from '../../analysis/discover/locate-quietly.js';
 import { ordinaryMember, type Member } from '../../analysis/discover/member.js';
+import { listNestedProjects } from '../../analysis/discover/nested-projects.js';
+import { displayName } from '../../base/source/display-name.js';
+import { noInventory } from '../../base/text/stand-in-names.js';
 import { awaitBoth, type Both } from '../both.js';
 import { describeAmbiguity } from './side-environments.js';
 import type { Machine, Snapshot } from './snapshots.js';
@@ -14,6 +18,8 @@ import type { Machine, Snapshot } from './snapshots.js';
 export interface Search extends Omit<Operands, 'locate'> {
   /** Gives the environments of a folder in which the search finds none. */
   readonly assume?: ((files: Files, folder: string) => readonly Environment[]) | undefined;
+  /** True to add a member for each nested project that has no inventory of its own. */
+  readonly addsNested?: boolean;
 }
 
 /** `isEmpty` is true if an operand leads to no inventory. */
@@ -41,9 +47,29 @@ export async function listMembers(
   const isEmptyFolder =
     expanded.value.length === 0 && other === undefined && system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
-  const all = [...expanded.value, ...assumed.map((each) => ordinaryMember(system, each))];
+  const listed = [...expanded.value, ...assumed.map((each) => ordinaryMember(system, each))];
+  const all = [...listed, ...(await listNested(files, search, listed))];
   const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);
   return { members, isComplete: expanded.diagnostics.length === 0 || assumed.length > 0, failure };
+}
+
+/** A nested project that can borrow no inventory gets a missing source, for which there are stand-ins. */
+async function listNested(
+  files: Files,
+  { operands, isRecursive, addsNested }: Search,
+  listed: readonly Member[],
+): Promise<readonly Member[]> {
+  if (addsNested !== true || !isRecursive || listed.length === 0) return [];
+  const folders = operands.filter((path) => files.system.kindOf(path) === 'folder');
+  const nested = await Promise.all(folders.map((root) => listNestedProjects(files, root, listed)));
+  return nested.flat().flatMap(({ config, members }): readonly Member[] => {
+    if (members.length > 0) return members;
+    const borrower = dirname(config);
+    const sources = [join(borrower, noInventory)];
+    const environment = { sources, typed: [], origin: 'found', config, borrower } as const;
+    const name = `no inventory (for ${displayName(files.system, borrower)})`;
+    return [{ ...ordinaryMember(files.system, environment), name }];
+  });
 }
 
 /** A value of `-i` that Git ignores is looked up on this machine, where it is one inventory and is not searched. */

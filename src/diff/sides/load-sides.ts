@@ -4,10 +4,10 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import { startOf } from '../../base/source/source.js';
-import { awaitBoth, type Both } from '../both.js';
+import { awaitBoth, mapBoth, type Both } from '../both.js';
 import type { Doubt } from '../comparison.js';
 import type { SideKey } from '../model.js';
-import { listBrokenOnOneSide } from './broken-vars.js';
+import { listBrokenFiles } from './broken-vars.js';
 import type { Origins } from './side-environments.js';
 import { loadSide, type LoadedSide, type LoadOptions, type SideOrigin } from './side.js';
 
@@ -33,21 +33,44 @@ export async function loadSides(
   return { ...sides, old: { ...empty, diagnostics: warnings, unreadSources: warnings } };
 }
 
-/** For the gate, a file of variables that only one side cannot load is a finding of the review, and no error of that side. */
+/**
+ * A file of variables that stops Ansible on the old side, and is still damaged on the new one, counts as unread. For the
+ * gate, so does one that only one side cannot load, which is then a finding of the review.
+ */
 async function loadBoth(
   system: System,
   origins: Both<SideOrigin>,
   options: LoadOptions,
 ): Promise<Both<LoadedSide>> {
   const sides = await awaitBoth(origins, (origin) => loadSide(system, origin, options));
-  if (options.play.failOn === undefined || (sides.old.valid && sides.new.valid)) return sides;
-  const broken = listBrokenOnOneSide(origins, options);
+  if (sides.old.valid && (sides.new.valid || options.play.failOn === undefined)) return sides;
+  const broken = mapBoth(listBrokenFiles(origins, options), (files) =>
+    files
+      .filter(({ isOnBothSides }) =>
+        isOnBothSides ? !sides.old.valid : options.play.failOn !== undefined,
+      )
+      .map(({ path }) => path),
+  );
   const loadAgain = async (key: SideKey): Promise<LoadedSide> => {
     if (sides[key].valid || broken[key].length === 0) return sides[key];
     const open = { ...options.open, emptiedFiles: broken[key] };
     return await loadSide(system, origins[key], { ...options, open });
   };
   return await awaitBoth<SideKey, LoadedSide>({ old: 'old', new: 'new' }, loadAgain);
+}
+
+/** The errors in the files of a side. A source that is missing, encrypted or not run is no such error, and neither is the lack of Ansible. */
+export function listStoppingErrors({
+  diagnostics,
+  unreadSources,
+}: SideOutcome): readonly Diagnostic[] {
+  const unread = new Set(unreadSources.map(({ message }) => message));
+  return diagnostics.filter(
+    ({ severity, code, message }) =>
+      severity === 'error' &&
+      !unread.has(message) &&
+      !['import/no-ansible', 'import/encrypted-file', 'import/needs-running'].includes(code),
+  );
 }
 
 /** Gives each warning once, even if both sides are affected. */

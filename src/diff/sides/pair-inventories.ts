@@ -149,7 +149,15 @@ export async function pairInventories(
   const snapshots = await openSnapshots(machine, repository, range.value);
   if (!snapshots.ok) return snapshots;
   const operands = resolveSources(system, words).map((path) => followFolders(system, path));
-  const search = { operands, flagCount: files.length, isRecursive, hasPassword, assume };
+  const addsNested = playbooks.length === 0;
+  const search = {
+    operands,
+    flagCount: files.length,
+    isRecursive,
+    hasPassword,
+    assume,
+    addsNested,
+  };
   const listed = await awaitBoth(snapshots.value, (snapshot) =>
     listWithIgnored(machine, snapshot, search),
   );
@@ -223,7 +231,13 @@ async function pairFolders(
     snapshotOfDisk(areProjects ? inProject(machine, roots[key]) : machine, 'path', folder),
   );
   const members = await awaitBoth(snapshots, async (snapshot, key) => {
-    const search = { operands: [roots[key]], isRecursive: true, hasPassword, assume };
+    const search = {
+      operands: [roots[key]],
+      isRecursive: true,
+      hasPassword,
+      assume,
+      addsNested: true,
+    };
     return (await listMembers(snapshot, search)).members;
   });
   if (members.old.length + members.new.length === 0)
@@ -268,14 +282,16 @@ function openPairs(
       return { ...snapshot, target: wanted.typed[0] ?? wanted.sources[0] ?? '', environment };
     });
     const { path, environment } = member;
-    const file = describeEnvironment(viewpoints[home], path ? { sources: [path] } : environment);
+    const file = environment.borrower
+      ? member.name
+      : describeEnvironment(viewpoints[home], path ? { sources: [path] } : environment);
     pairs.push({ ...dropMissingSources(origins), file, member, expected, causes: [], changed: [] });
   }
   return pairs.sort((left, right) => byCodePoint(left.new.target, right.new.target));
 }
 
 function move(environment: Environment, from: string, to: string): Environment {
-  const { sources, typed, config } = environment;
+  const { sources, typed, config, borrower } = environment;
   const moved = (path: string): string =>
     isAbsolute(path) && isWithin(from, path) ? join(to, relativePath(from, path)) : path;
   return {
@@ -283,6 +299,7 @@ function move(environment: Environment, from: string, to: string): Environment {
     sources: sources.map(moved),
     typed: typed.map(moved),
     config: config && moved(config),
+    borrower: borrower && moved(borrower),
   };
 }
 

@@ -11,6 +11,7 @@ interface Placed {
   readonly sources: readonly string[];
   /** The `ansible.cfg` that names it. */
   readonly namedBy: string | undefined;
+  readonly borrower: string | undefined;
 }
 
 /** Two typed inventories are only paired by their path. */
@@ -38,9 +39,7 @@ export function pairMembers(
   for (const areRelated of relations)
     for (const [current, counterpart] of counterparts) {
       if (counterpart !== undefined) continue;
-      const old = [...unpaired].find(
-        (each) => !(each.member.path && current.member.path) && areRelated(each, current),
-      );
+      const old = [...unpaired].find((each) => mayPair(each, current) && areRelated(each, current));
       counterparts.set(current, old);
       if (old !== undefined) unpaired.delete(old);
     }
@@ -50,16 +49,24 @@ export function pairMembers(
   ];
 }
 
+function mayPair(old: Placed, current: Placed): boolean {
+  return old.borrower === current.borrower && !(old.member.path && current.member.path);
+}
+
 function place(member: Member, root: string): Placed {
   const { path, environment } = member;
   const fromRoot = (source: string): string =>
     isAbsolute(source) ? relativePath(root, source) : source;
   const sources = environment.sources.map(fromRoot);
-  const { origin, config } = environment;
+  const { origin, config, borrower } = environment;
   return {
     member,
-    name: path === undefined ? sources.join('\n') : fromRoot(path),
+    name: [
+      ...(path === undefined ? sources : [fromRoot(path)]),
+      ...(borrower ? [fromRoot(borrower)] : []),
+    ].join('\n'),
     sources,
+    borrower: borrower && fromRoot(borrower),
     namedBy: origin === 'configured' ? fromRoot(config ?? '') : undefined,
   };
 }

@@ -6,6 +6,7 @@
 import { dirname, isAbsolute, join, sep } from 'node:path';
 import { createAnalysis } from '../../analysis/questions/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
+import { throughProgramLink } from '../../ansible/environments/configured-sources.js';
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import { findFormat, isProgramLink } from '../../ansible/environments/source-format.js';
 import type { Files } from '../../ansible/files/files.js';
@@ -40,7 +41,7 @@ export function withPrivateSources<Sides extends Origins>(
   const follow = (path: string): string => followFolders(files.system, path);
   const onDisk = environment && {
     ...environment,
-    sources: environment.sources.map(follow),
+    sources: throughProgramLink(files.system, environment).sources.map(follow),
     typed: environment.typed.map(follow),
   };
   const listPrivate = (each: Environment | undefined): readonly string[] =>

@@ -1,6 +1,7 @@
 /** Finds what an inventory is on each side of `diff`, where it may have other sources or another format. */
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
+import { throughProgramLink } from '../../ansible/environments/configured-sources.js';
 import { findFormat } from '../../ansible/environments/source-format.js';
 import type { Files } from '../../ansible/files/files.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
@@ -76,7 +77,12 @@ export function borrowEnvironment({ system }: Files, other: Environment): Enviro
  * Drops the sources that a side lacks, because they were added or removed. One that the command line
  * names beside others, and that neither side has, stays and is an error.
  */
-export function dropMissingSources(origins: Both<SideOrigin>): Origins {
+export function dropMissingSources(written: Both<SideOrigin>): Origins {
+  const origins = mapBoth(written, (origin) => ({
+    ...origin,
+    environment:
+      origin.environment && throughProgramLink(origin.analysis.files.system, origin.environment),
+  }));
   const all = [origins.old, origins.new].flatMap(({ environment }) => environment?.sources ?? []);
   const lacking = mapBoth(
     origins,

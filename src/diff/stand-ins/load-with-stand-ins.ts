@@ -10,6 +10,7 @@ import type { Result } from '../../base/data/result.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
+import { noInventory } from '../../base/text/stand-in-names.js';
 import { mapBoth, type Both } from '../both.js';
 import type { Doubt, UnreadSource } from '../comparison.js';
 import type { SideName } from '../model.js';
@@ -18,12 +19,7 @@ import { findSourceSubmodule } from '../sides/absent-submodules.js';
 import { loadSides } from '../sides/load-sides.js';
 import type { LoadedSide, LoadOptions, SideOrigin } from '../sides/side.js';
 import { planStandIns } from './plan-stand-ins.js';
-import {
-  findReplaceable,
-  listNamedBySources,
-  noInventory,
-  type Replaceable,
-} from './replaceable-sources.js';
+import { findReplaceable, listNamedBySources, type Replaceable } from './replaceable-sources.js';
 
 export interface StandInSettings {
   /**

@@ -5,7 +5,7 @@ import type { Files } from '../../ansible/files/files.js';
 import { openProject } from '../../analysis/playbooks/project.js';
 import { outlineProject } from '../../analysis/playbooks/project-walk.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { noInventory } from './replaceable-sources.js';
+import { noInventory } from '../../base/text/stand-in-names.js';
 
 /** A source that does not exist, so that stand-ins take its place. Nothing if the folder has no playbook. */
 export function assumeInventory(files: Files, folder: string): readonly Environment[] {

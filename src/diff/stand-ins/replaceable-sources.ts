@@ -14,9 +14,6 @@ import type { Both } from '../both.js';
 import type { UnreadSource } from '../comparison.js';
 import { listWithheld, type SideOrigin } from '../sides/side.js';
 
-/** The name of the missing source of a project that names none. */
-export const noInventory = '⟦no inventory⟧';
-
 interface ReplaceableSource extends Pick<UnreadSource, 'cause'> {
   readonly path: string;
 }

@@ -51,6 +51,7 @@ export interface WorkRequest {
   /** False to evaluate every call. The output is the same. */
   readonly skips: boolean;
   readonly work: ReviewWork;
+  readonly mayStopGate: CatalogDiff['mayStopGate'];
 }
 
 interface Job extends PlaybookPair, Reach {
@@ -71,7 +72,7 @@ interface Job extends PlaybookPair, Reach {
 export function compareCatalogs(
   sides: Both<PlaySide>,
   edits: Edits,
-  { skips, work }: WorkRequest,
+  { skips, work, mayStopGate }: WorkRequest,
 ): CatalogDiff {
   const catalogs = openCatalogs(sides);
   const digests = createDigests({
@@ -93,12 +94,12 @@ export function compareCatalogs(
     idleHandlers: new Map(),
     playbooks: [],
     work: createWorkCounter([catalogs.old.plays.project, catalogs.new.plays.project], work),
+    mayStopGate,
     leftOut: new Map(),
     lookupReaders: new Map(),
     hiddenCauses: new Set(),
   };
-  const compared: ComparedRows[] = [];
-  const mayEvaluate = startWork(result);
+  const [compared, mayEvaluate] = [new Array<ComparedRows>(), startWork(result)];
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
     const alignment = align(pair.stops);
     const { rows } = alignment;
@@ -145,7 +146,12 @@ function comparePlaybook(job: Job): void {
     const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);
     const limit = result.work.findExceeded(step, host);
     if (limit === undefined) pushAll(result.differences, compare(host, rowsOfHost));
-    else leaveOut(result, limit, step, host);
+    else if (limit === 'guests' || !result.mayStopGate) leaveOut(result, limit, step, host);
+    else if (job.mayEvaluate(step, host)) {
+      leaveOut(result, 'shown', step, host);
+      const all = compareHost(job, host, chooseRows(job, host, rowsOfHost));
+      pushAll(result.differences, all.filter(result.mayStopGate));
+    }
   }
   const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
   if (edits.extent === 'tasks') pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));

@@ -109,6 +109,8 @@ export interface CatalogDiff {
   readonly playbooks: PlaybookPair[];
   readonly isEdited: CallComparer['isEdited'];
   readonly work: WorkCounter;
+  /** Set for a gate. Past the limit on calls, only the differences that pass this test are kept. */
+  readonly mayStopGate: ((difference: Difference) => boolean) | undefined;
   /** For each limit that the work has exceeded: the hosts that were left out, and a step of the first such playbook. */
   readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
   /** The hosts with tasks that were not evaluated, because only a lookup reaches them. Each has a step of its playbook. */
@@ -120,6 +122,8 @@ export interface CatalogDiff {
 /** Why hosts were left out of the comparison, and what the user can do about it. */
 export const limitReasons: Readonly<Record<WorkLimit, string>> = {
   calls: 'the change reaches too many tasks to compare; --playbook compares fewer',
+  shown: 'the change reaches too many tasks to show, but the gate has checked them',
+  gate: 'the change reaches too many tasks for the gate; run it for each playbook with --playbook, or split the change',
   guests:
     'too many groups and hosts may be in too many plays to compare; give the real hosts with -i or --run-sources, or split the change',
 };
@@ -137,12 +141,13 @@ export function leaveOut(
 /** False if the limit on the work keeps a step from being evaluated for a host. That host is then noted as left out. */
 export type MayEvaluate = (step: Step, host: string) => boolean;
 
-/** Starts a stage of the work, which has a reserve of its own. */
+/** Starts a stage of the work, which has a reserve of its own. For a gate, it goes on up to the gate's limit. */
 export function startWork(compared: CatalogDiff): MayEvaluate {
-  const isSpent = compared.work.startStage();
+  const { work, mayStopGate } = compared;
+  const isSpent = mayStopGate ? work.isPastGate : work.startStage();
   return (step, host) => {
     if (!isSpent()) return true;
-    leaveOut(compared, 'calls', step, host);
+    leaveOut(compared, mayStopGate ? 'gate' : 'calls', step, host);
     return false;
   };
 }

@@ -71,10 +71,12 @@ function listUnreadPlaybookChanges(
 const lookupReason =
   'more tasks depend on a lookup that only Ansible can run, and that may read what changed';
 
+const ofGate = { calls: undefined, guests: undefined, shown: 'checked', gate: 'gave up' } as const;
+
 function listLimits({ leftOut, lookupReaders }: CatalogDiff): readonly CallChange[] {
   const ofWork = Array.from(leftOut, ([limit, { step, hosts }]) =>
     toEntry(
-      { kind: 'unread', status: 'may change', why: { kind: 'over limit' } },
+      { kind: 'unread', status: 'may change', why: { kind: 'over limit', gate: ofGate[limit] } },
       { span: step.node, name: undefined, reason: limitReasons[limit], hosts: [...hosts] },
     ),
   );

@@ -7,14 +7,17 @@ import { isGuest, type Step } from '../../analysis/questions/plays/steps.js';
 import { effortOf } from '../../analysis/questions/host-files/effort.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 
-/** `calls` limits the work for all hosts, and `guests` that for the stand-ins of groups and hosts which no play names. */
-export type WorkLimit = 'calls' | 'guests';
+/**
+ * `calls` limits the work for all hosts, and `guests` that for the stand-ins of groups and hosts which no play names.
+ * A gate has two in place of `calls`: past `shown` it keeps only what may stop it, and past `gate` it gives up.
+ */
+export type WorkLimit = 'calls' | 'guests' | 'shown' | 'gate';
 
 /**
  * The unit of work is one simple call. Guests have a lower limit, because each joins every play that reads its
  * variables, so that their work grows with guests times plays.
  */
-const maxWork: Readonly<Record<WorkLimit, number>> = { calls: 200_000, guests: 10_000 };
+const maxWork = { calls: 200_000, guests: 10_000, gate: 2_000_000 };
 
 /** The inventories of a review share the limit on calls, but each gets at least this much, so that it shows something. */
 const minOfInventory = 20_000;
@@ -38,6 +41,8 @@ export interface WorkCounter {
   readonly countSkip: () => void;
   /** The limit that keeps a host from being compared in the playbook of a step, if there is one. */
   readonly findExceeded: (step: Step, host: string) => WorkLimit | undefined;
+  /** Whether even a gate must stop. */
+  readonly isPastGate: () => boolean;
   /** Starts a stage, such as the search for the other writers of a file. The result says whether that has spent its reserve. */
   readonly startStage: () => () => boolean;
   /** Runs a search for the doubts about equal calls. Undefined if such searches have spent their share. */
@@ -78,6 +83,7 @@ export function createWorkCounter(projects: readonly Project[], ofReview: Review
       if (work.guests > maxWork.guests && isGuest(step, host)) return 'guests';
       return total() > limit ? 'calls' : undefined;
     },
+    isPastGate: () => total() > maxWork.gate,
     searchDoubts(search) {
       if (work.doubts > limit * shareOfDoubts) return undefined;
       const before = total();

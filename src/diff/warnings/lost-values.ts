@@ -47,7 +47,7 @@ export function listLostValues(
 }
 
 /** The names without a visible value that a call reads without a guard, if no other open condition may skip it. */
-const listNeededNames = oncePerObject((call: Call): readonly string[] => {
+export const listNeededNames = oncePerObject((call: Call): readonly string[] => {
   if (hasNeverTag(call)) return [];
   return listUnset(listOpenInputs(call)).filter(
     (name) =>

@@ -12,7 +12,7 @@ import type { WritePair } from '../files/pair-files.js';
 import type { GateWarning } from '../gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ShowPath } from '../publish/rendered-secrets.js';
-import { chooseSyntax, type FindFault } from './syntax-faults.js';
+import { chooseSyntax } from './syntax-faults.js';
 
 /** One warning for each template, or for each task that has none. */
 export function listUnparsableFiles(
@@ -25,13 +25,12 @@ export function listUnparsableFiles(
   const checked = new Map<FileWrite, Set<FileWrite>>();
   for (const { writes } of pairs) {
     const { old, new: current } = writes;
-    const findFault = current && chooseSyntax(current.path);
-    if (!old || !current || !findFault) continue;
+    if (!old || !current) continue;
     const origin = current.source ?? `${current.span.source.path}:${current.span.start}`;
     const partners = memo(checked, current, () => new Set());
     if (warnings.has(origin) || partners.has(old)) continue;
     partners.add(old);
-    if (!isNewlyBroken(old, current, findFault)) continue;
+    if (!breaksFile(old, current)) continue;
     const span = locate(sides.new, current);
     warnings.set(origin, { code: 'lint/unparsable-output', span, subject: showPath(current) });
   }
@@ -53,7 +52,9 @@ const fillings = ['0', '', '"a"'];
 /** The marks of a template that another program renders before it parses the file. */
 const foreignTemplate = /\{\{|\{%|<%/;
 
-function isNewlyBroken(old: FileWrite, current: FileWrite, findFault: FindFault): boolean {
+export function breaksFile(old: FileWrite, current: FileWrite): boolean {
+  const findFault = chooseSyntax(current.path);
+  if (findFault === undefined) return false;
   const before = sketch(old);
   const after = sketch(current);
   if (before === undefined || after === undefined) return false;

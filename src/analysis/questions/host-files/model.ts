@@ -49,6 +49,8 @@ export type Content =
       readonly segments: readonly Segment[];
       /** Sentences about why a play may write something else. */
       readonly notes?: readonly string[];
+      /** The name of its source, if that is absent and Git ignores it. */
+      readonly ignoredName?: string;
     }
   | {
       readonly kind: 'fails' | 'missing';
@@ -95,7 +97,11 @@ export function toHole(written: string, unknown: Unknown, inputs: Inputs): Segme
 }
 
 /** `unread` says what it may read beside its inputs. */
-export function notRendered(reason: string, inputs: Inputs, unread = anything): Content {
+export function notRendered(
+  reason: string,
+  inputs: Inputs,
+  unread = anything,
+): Extract<Content, { segments: unknown }> {
   return {
     kind: 'not rendered',
     segments: [toHole(reason, unknownFor('unsupported', reason), [inputs, unread])],

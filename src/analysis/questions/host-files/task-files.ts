@@ -10,6 +10,7 @@ import {
   isTemplateOption,
 } from '../../../formats/jinja/template-files.js';
 import { textOf } from '../../playbooks/fields.js';
+import { mayBeIgnored } from '../../playbooks/ignore-files.js';
 import { listBases, locate } from '../../playbooks/locate-files.js';
 import { hasFixedText, mayNamePath, toPattern } from '../../playbooks/name-pattern.js';
 import { findNearPath } from '../../playbooks/near-paths.js';
@@ -183,12 +184,7 @@ function listOrigins(
     const reason = isKnown ? notReadable : 'only a run knows its source';
     const read = (): Content =>
       isMissing
-        ? {
-            kind: 'missing',
-            message: `\`${name}\` does not exist`,
-            meant: findMeantSource(step, name),
-            inputs: [],
-          }
+        ? describeAbsent(step, name)
         : notRendered(reason, inputsOf(src), isTemplate ? anything : anyPlainFile);
     return [{ path: inFolder(nameOf(src)), read }];
   }
@@ -214,6 +210,16 @@ function listOrigins(
       read: () => copyFile(job, file),
     }));
   });
+}
+
+/** A source that Git ignores is unknown, and not missing. */
+function describeAbsent(step: TaskStep, name: string): Content {
+  const place = placeOf(step);
+  const meant = findMeantSource(step, name);
+  if (!mayBeIgnored(place.project, listBases(place, subfolderOf(step), name), name))
+    return { kind: 'missing', message: `\`${name}\` does not exist`, meant, inputs: [] };
+  const unread = step.task.action === 'template' ? anything : anyPlainFile;
+  return { ...notRendered(`Git ignores \`${name}\``, [], unread), ignoredName: name };
 }
 
 /** The file that `src` names, or its candidates. `name` is its text, with a template for each hole. */

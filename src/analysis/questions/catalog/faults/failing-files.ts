@@ -15,8 +15,15 @@ export function findFailingFile(
   controller?: Controller,
 ): Fault | undefined {
   const content = files[0]?.content;
-  if (content === undefined || 'segments' in content) return undefined;
+  if (content === undefined) return undefined;
   const givesResult = controller !== undefined && givesResultForFiles(controller);
+  if ('segments' in content) {
+    const { ignoredName } = content;
+    if (ignoredName === undefined) return undefined;
+    const message = `\`${ignoredName}\` is not in Git`;
+    const cause = { kind: 'missing source', message, meant: undefined, ignoredName } as const;
+    return toFault(cause, span, { isCertain: false, givesResult });
+  }
   if (content.kind === 'missing') {
     // A build or an earlier task often creates what `copy` sends, but hardly ever a template.
     const isTemplate = module !== 'copy';

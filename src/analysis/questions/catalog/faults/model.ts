@@ -20,6 +20,8 @@ export type Cause =
       readonly kind: 'missing source';
       readonly message: string;
       readonly meant: string | undefined;
+      /** Set if Git ignores the source, which may then exist where Ansible runs. */
+      readonly ignoredName?: string;
     }
   /** The conditions of `assert` that are false, as they are written. */
   | { readonly kind: 'false assertion'; readonly assertions: readonly string[] }

@@ -1,0 +1,95 @@
+/** Decides what it means for a `diff` of several environments that one of them cannot be read. */
+import { findSkipReason, isAlwaysSkippable } from '../../analysis/discover/skip-unread.js';
+import { listStoppingErrors, type SideOutcome } from '../../diff/sides/load-sides.js';
+import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
+import { isAbsent } from '../../diff/sides/side-environments.js';
+import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
+
+type Settings = DiffOptions & Pick<SeveralInventories, 'mainSources' | 'isImplied'>;
+
+export interface Obstacle {
+  /** Why the inventory cannot be read; undefined if a side has errors. */
+  readonly reason: string | undefined;
+  /** True if the command fails because of that. */
+  readonly isFailure: boolean;
+}
+
+/** What the other environments allow. A command never passes without having read any. */
+export interface OtherEnvironments {
+  /** Whether one that `-i` or an `ansible.cfg` names can be read. */
+  readonly canReadNamed: () => Promise<boolean>;
+  readonly canReadAny: () => Promise<boolean>;
+}
+
+export async function explainRefusal(
+  pair: InventoryPair,
+  sides: readonly SideOutcome[],
+  settings: Settings,
+  others: OtherEnvironments,
+): Promise<Obstacle> {
+  const diagnostics = sides.flatMap((side) => side.diagnostics);
+  const skipReason = findSkipReason(pair.member, diagnostics);
+  if (
+    skipReason !== undefined &&
+    !settings.isImplied &&
+    (isAlwaysSkippable(pair.member) || (await others.canReadNamed()))
+  )
+    return { reason: skipReason, isFailure: false };
+  if (isOldFault(pair, sides, settings) && (await others.canReadAny()))
+    return { reason: 'it has errors before and after the change', isFailure: false };
+  const reason = isAbsent(pair) ? 'its sources do not exist' : findReason(sides);
+  const hasErrors = reason === undefined && pair.member.isOptional !== true;
+  return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
+}
+
+/** The gate judges the change, so an environment that was broken before stops it only if it is the default, or named. */
+function isOldFault(
+  pair: InventoryPair,
+  sides: readonly SideOutcome[],
+  settings: Settings,
+): boolean {
+  return (
+    settings.play.failOn !== undefined &&
+    pair.member.isRequired !== true &&
+    !isMain(pair, settings) &&
+    sides.length > 0 &&
+    sides.every((side) => listStoppingErrors(side).length > 0)
+  );
+}
+
+/**
+ * Whether the command fails without this environment. A project may rely on a comparison that
+ * passes as long as its typed inventories, or else those that it names, can be read.
+ */
+export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
+  const { path, environment, isBesideTyped, isOptional } = pair.member;
+  if (settings.isImplied) return true;
+  if (isOptional === true || environment.borrower !== undefined) return false;
+  if (path !== undefined || environment.origin === 'named') return true;
+  if (settings.play.failOn !== undefined && isMain(pair, settings)) return true;
+  return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
+}
+
+/**
+ * Where the command could pass without the hosts of an environment, stand-ins take their place: always for a nested
+ * project, whose playbooks nothing else reads, and for any environment in a gate.
+ */
+export function acceptStandIns<Given extends Settings>(
+  pair: InventoryPair,
+  settings: Given,
+): Given {
+  const { environment, isOptional } = pair.member;
+  const isCovered = environment.borrower !== undefined || settings.play.failOn !== undefined;
+  return isCovered && !isOptional && !settings.open.runsSources && !mustBeRead(pair, settings)
+    ? { ...settings, standIns: 'accepted' }
+    : settings;
+}
+
+/** Undefined if the files themselves have errors. */
+function findReason(sides: readonly SideOutcome[]): string | undefined {
+  const errors = sides.flatMap(({ diagnostics, unreadSources }) => [
+    ...unreadSources.filter(({ severity }) => severity === 'error'),
+    ...diagnostics.filter(({ code }) => code === 'import/no-ansible'),
+  ]);
+  return errors[0]?.message;
+}

@@ -1,0 +1,100 @@
+/**
+ * Widens `lint` from the default inventory to all environments of its project, and to its nested projects.
+ * Loads late: `lint -i` does not need it.
+ */
+import { dirname } from 'node:path';
+import type { Inventories } from '../../analysis/discover/choose-inventories.js';
+import type { Member } from '../../analysis/discover/member.js';
+import { listNestedProjects, type NestedProject } from '../../analysis/discover/nested-projects.js';
+import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
+import type { Environment } from '../../ansible/environments/environment.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { lintOrdinary, lintWithoutHosts } from '../../lint/lint-project.js';
+import { resolveOrdinary } from '../inventory/with-inventory.js';
+import type { CheckReport } from '../terminal/check-result.js';
+import { applyStrict, distinctFindings, summarize } from './lint-report.js';
+import { lintTyped, type TypedSettings } from './lint-typed.js';
+
+/** Makes the default inventory as binding as it is alone. Undefined if the search has not found it. */
+export function requireDefault(
+  inventories: Inventories,
+  { sources, typed }: Environment,
+): Inventories | undefined {
+  const { system } = inventories.files;
+  const isDefault = ({ environment }: Member): boolean =>
+    environment.sources.some((source) =>
+      [...sources, ...typed].some((own) => isWithin(system.realPath(own), system.realPath(source))),
+    );
+  const members = inventories.members.map((member) =>
+    isDefault(member) ? { ...member, isRequired: true, isBesideTyped: false } : member,
+  );
+  return members.some(isDefault) ? { ...inventories, members, allMembers: members } : undefined;
+}
+
+/** `folders` are those that were searched. With `--affected`, a change that reaches no inventory reaches none of these either. */
+export async function findNestedProjects(
+  { files, members, allMembers }: Inventories,
+  folders: readonly string[],
+): Promise<readonly NestedProject[]> {
+  if (members.length === 0 && allMembers.length > 0) return [];
+  const nested = folders.map((folder) => listNestedProjects(files, folder, allMembers));
+  return (await Promise.all(nested)).flat();
+}
+
+/** Each nested project gets a line after those of the inventories. */
+export async function addNestedFindings(
+  report: CheckReport,
+  {
+    inventories,
+    nested,
+  }: { readonly inventories: Inventories; readonly nested: readonly NestedProject[] },
+  settings: TypedSettings,
+): Promise<CheckReport> {
+  const reports = [report];
+  for (const project of nested)
+    reports.push(await lintNestedProject(inventories, project, settings));
+  if (nested.length === 0) return report;
+  return {
+    ...report,
+    diagnostics: distinctFindings(reports.flatMap(({ diagnostics }) => diagnostics)),
+    lines: reports.flatMap(({ lines }) => lines),
+  };
+}
+
+/** Has only the findings in the project's folder. The other files are linted with their own settings. */
+async function lintNestedProject(
+  inventories: Inventories,
+  { config, members }: NestedProject,
+  settings: TypedSettings,
+): Promise<CheckReport> {
+  const files = inventories.files.withConfig(config);
+  const folder = dirname(config);
+  const ofMembers: (readonly Diagnostic[])[] = [];
+  for (const member of members) {
+    const findings = await lintBorrowed(inventories, member, settings);
+    if (findings !== undefined) ofMembers.push(findings);
+  }
+  const all = ofMembers.length > 0 ? ofMembers.flat() : lintWithoutHosts(files, folder, settings);
+  const own = distinctFindings(all.filter(({ span }) => isWithin(folder, span.source.path)));
+  const diagnostics = applyStrict(own, settings.strict);
+  const name = displayName(files.system, folder);
+  return { diagnostics, lines: [`the project in ${name}: ${summarize(true, diagnostics)}`] };
+}
+
+/** Undefined if the inventory cannot be read, which its own report says. */
+async function lintBorrowed(
+  { analysis, files }: Inventories,
+  { path, environment }: Member,
+  settings: TypedSettings,
+): Promise<readonly Diagnostic[] | undefined> {
+  if (path !== undefined) {
+    const own = files.withConfig(environment.config);
+    return (await lintTyped(files.system, own, path, { ...settings, environment })).diagnostics;
+  }
+  const playbookDir = settings.reading.playbookDir ?? findPlaybookFolder(files, environment);
+  const opened = await analysis.open(environment, { ...settings.reading, playbookDir });
+  if (!opened.value.isSound) return undefined;
+  return lintOrdinary(resolveOrdinary(opened), environment.sources, settings);
+}
