@@ -93,6 +93,7 @@ describe('a subfolder with an ansible.cfg', () => {
       { title: `${name} is linted`, files, edit: task('{command: join, notify: Restart}'), line: 'lint -r --strict', exitCode: 1, says: ['lint/missing-handler'] },
     ]);
   check([
+    { title: 'is no project if it is a role', files: { ...single, ...setting('hosts\nroles_path = vendor'), ...below('vendor', nested('')) }, line: 'lint', exitCode: 0, says: ['hosts: '], omits: 'the project in' },
     { title: 'leaves the outer playbooks to the outer settings', files: { ...layouts['that names none'], ...setting('hosts\nroles_path = own'), 'own/app/tasks/main.yml': '- command: a\n' }, edit: { 'site.yml': '- {hosts: web, roles: [app]}\n' }, exitCode: 0, says: ['The gate passes'], omits: 'Not known' },
   ]);
 });

@@ -9,6 +9,7 @@ import type { Files } from '../../ansible/files/files.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { settings } from '../../formats/ansible-config/settings.js';
+import { listRolesPaths } from '../playbooks/locations.js';
 import { openProject } from '../playbooks/project.js';
 import type { Member } from './member.js';
 
@@ -25,8 +26,11 @@ export async function listNestedProjects(
   members: readonly Member[],
 ): Promise<readonly NestedProject[]> {
   const configs = pickNestedConfigs(files, root, await listUnignored(files, root));
+  const rolesPaths = listRolesPaths(files.system, files.config());
   return configs.flatMap((config) => {
     const folder = dirname(config);
+    // A role may bring settings for its own tests.
+    if (rolesPaths.includes(dirname(folder))) return [];
     if (members.some(({ environment }) => environment.config === config)) return [];
     const own = openProject(files.withConfig(config), { inventories: [folder], within: folder });
     if (own.playbooks.length === 0) return [];

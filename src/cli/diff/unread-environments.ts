@@ -63,8 +63,9 @@ function isOldFault(
  */
 export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
   const { path, environment, isBesideTyped, isOptional } = pair.member;
+  if (environment.borrower !== undefined) return false;
   if (settings.isImplied) return true;
-  if (isOptional === true || environment.borrower !== undefined) return false;
+  if (isOptional === true) return false;
   if (path !== undefined || environment.origin === 'named') return true;
   if (settings.play.failOn !== undefined && isMain(pair, settings)) return true;
   return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
