@@ -36,7 +36,10 @@ export async function judgeRepair(
 ): Promise<Claimant & { readonly comparison: Comparison }> {
   const { origins, loaded, inGit } = repair;
   const { side, inventory } = loaded.new;
-  const path = listStoppingErrors(loaded.old).map(({ span }) => span.source.path).find(Boolean) ?? origins.old.target;
+  const path =
+    listStoppingErrors(loaded.old)
+      .map(({ span }) => span.source.path)
+      .find(Boolean) ?? origins.old.target;
   const name = displayName(system, path);
   const reason = `the old side has an error in \`${name}\`, so nothing is compared; the gate has only looked for errors in the edited files`;
   const span = startOf({ path, name, text: '' });

@@ -33,12 +33,14 @@ describe('diff past its limit on the work', function () {
         '- {hosts: all, vars_files: [users.yml], tasks: [command: "{{ inventory_hostname }} {{ users[ansible_user_uid] }}"]}\n' +
         '- {hosts: db1, vars_files: [users.yml], tasks: [command: "serve {{ users[9999] }}"]}',
     };
-    const { stdout, exitCode } = await diffFolders(project, { 'users.yml': users(1).replace(',10000', '') }, [
-      '--tasks',
-      '--fail-on',
-      'failure',
-    ]);
-    expect(stdout).to.match(/^Fails on 1 of 211 hosts\./).and.include('too many tasks to show');
+    const { stdout, exitCode } = await diffFolders(
+      project,
+      { 'users.yml': users(1).replace(',10000', '') },
+      ['--tasks', '--fail-on', 'failure'],
+    );
+    expect(stdout)
+      .to.match(/^Fails on 1 of 211 hosts\./)
+      .and.include('too many tasks to show');
     expect(exitCode).to.equal(1);
   });
 

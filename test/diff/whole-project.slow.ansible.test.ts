@@ -61,15 +61,72 @@ describe('a project with several environments', () => {
   const unlisted = { ...below('lab', { ...setting('hosts'), ...site('command: date') }) };
 
   check([
-    { title: 'stops the gate for one that is not the default', files, edit: rename, exitCode: 1, says: ['http_port', 'live1'] },
-    { title: 'judges only the one of -i', files, edit: rename, line: `${gate} -i inventories/staging`, exitCode: 0, says: ['The gate passes'] },
-    { title: 'names one that was broken before', files: { ...files, ...environment('old', broken) }, edit: sound, exitCode: 0, says: ['inventories/old/hosts: not compared: it has errors before and after'] },
-    { title: 'does not pass if the default was broken before', files: { ...files, ...environment('staging', broken) }, edit: sound, exitCode: 2, says: ['has errors'] },
-    { title: 'does not pass if the change breaks another', files, edit: environment('live', broken), exitCode: 2, says: ['has errors'] },
-    { title: 'lints one that is not the default', files, edit: invalid, line: 'lint', exitCode: 1, says: ['live/group_vars/web.yml'] },
-    { title: 'lints only the one of -i', files, edit: invalid, line: 'lint -i inventories/staging', exitCode: 0, says: [] },
-    { title: 'lints one whose hosts are not in Git without failing', files: { ...files, ...unlisted }, line: 'lint', exitCode: 0, says: ['lab/hosts'] },
-    { title: 'gates one whose hosts are not in Git', files: { ...files, ...unlisted, '.gitignore': 'lab/hosts\n' }, edit: below('lab', site('template: {src: gone.j2, dest: /a}')), exitCode: 1, says: ['gone.j2'] },
+    {
+      title: 'stops the gate for one that is not the default',
+      files,
+      edit: rename,
+      exitCode: 1,
+      says: ['http_port', 'live1'],
+    },
+    {
+      title: 'judges only the one of -i',
+      files,
+      edit: rename,
+      line: `${gate} -i inventories/staging`,
+      exitCode: 0,
+      says: ['The gate passes'],
+    },
+    {
+      title: 'names one that was broken before',
+      files: { ...files, ...environment('old', broken) },
+      edit: sound,
+      exitCode: 0,
+      says: ['inventories/old/hosts: not compared: it has errors before and after'],
+    },
+    {
+      title: 'does not pass if the default was broken before',
+      files: { ...files, ...environment('staging', broken) },
+      edit: sound,
+      exitCode: 2,
+      says: ['has errors'],
+    },
+    {
+      title: 'does not pass if the change breaks another',
+      files,
+      edit: environment('live', broken),
+      exitCode: 2,
+      says: ['has errors'],
+    },
+    {
+      title: 'lints one that is not the default',
+      files,
+      edit: invalid,
+      line: 'lint',
+      exitCode: 1,
+      says: ['live/group_vars/web.yml'],
+    },
+    {
+      title: 'lints only the one of -i',
+      files,
+      edit: invalid,
+      line: 'lint -i inventories/staging',
+      exitCode: 0,
+      says: [],
+    },
+    {
+      title: 'lints one whose hosts are not in Git without failing',
+      files: { ...files, ...unlisted },
+      line: 'lint',
+      exitCode: 0,
+      says: ['lab/hosts'],
+    },
+    {
+      title: 'gates one whose hosts are not in Git',
+      files: { ...files, ...unlisted, '.gitignore': 'lab/hosts\n' },
+      edit: below('lab', site('template: {src: gone.j2, dest: /a}')),
+      exitCode: 1,
+      says: ['gone.j2'],
+    },
   ]);
 });
 
@@ -89,12 +146,48 @@ describe('a subfolder with an ansible.cfg', () => {
   };
   for (const [name, files] of Object.entries(layouts))
     check([
-      { title: `${name} is gated with its settings`, files, edit: task('template: {src: gone.j2, dest: /a}'), line: `${gate} -r`, exitCode: 1, says: ['`gone.j2` does not exist'] },
-      { title: `${name} is linted`, files, edit: task('{command: join, notify: Restart}'), line: 'lint -r --strict', exitCode: 1, says: ['lint/missing-handler'] },
+      {
+        title: `${name} is gated with its settings`,
+        files,
+        edit: task('template: {src: gone.j2, dest: /a}'),
+        line: `${gate} -r`,
+        exitCode: 1,
+        says: ['`gone.j2` does not exist'],
+      },
+      {
+        title: `${name} is linted`,
+        files,
+        edit: task('{command: join, notify: Restart}'),
+        line: 'lint -r --strict',
+        exitCode: 1,
+        says: ['lint/missing-handler'],
+      },
     ]);
   check([
-    { title: 'is no project if it is a role', files: { ...single, ...setting('hosts\nroles_path = vendor'), ...below('vendor', nested('')) }, line: 'lint', exitCode: 0, says: ['hosts: '], omits: 'the project in' },
-    { title: 'leaves the outer playbooks to the outer settings', files: { ...layouts['that names none'], ...setting('hosts\nroles_path = own'), 'own/app/tasks/main.yml': '- command: a\n' }, edit: { 'site.yml': '- {hosts: web, roles: [app]}\n' }, exitCode: 0, says: ['The gate passes'], omits: 'Not known' },
+    {
+      title: 'is no project if it is a role',
+      files: {
+        ...single,
+        ...setting('hosts\nroles_path = vendor'),
+        ...below('vendor', nested('')),
+      },
+      line: 'lint',
+      exitCode: 0,
+      says: ['hosts: '],
+      omits: 'the project in',
+    },
+    {
+      title: 'leaves the outer playbooks to the outer settings',
+      files: {
+        ...layouts['that names none'],
+        ...setting('hosts\nroles_path = own'),
+        'own/app/tasks/main.yml': '- command: a\n',
+      },
+      edit: { 'site.yml': '- {hosts: web, roles: [app]}\n' },
+      exitCode: 0,
+      says: ['The gate passes'],
+      omits: 'Not known',
+    },
   ]);
 });
 
@@ -106,13 +199,62 @@ describe('a project with an old fault', () => {
   const refused = { ...single, ...site('{command: a, shell: b}') };
 
   check([
-    { title: 'lets the repair pass', files: conflict, edit: repair, exitCode: 0, says: ['The gate passes', 'the old side has an error in `hosts`'] },
-    { title: 'stops a repair that breaks another file', files: conflict, edit: { ...repair, ...site('a: b\n   c: d') }, line: 'diff --tasks --fail-on failure', exitCode: 1, says: ['`site.yml` has an error in line'], omits: 'rotate.yml' },
-    { title: 'gives no review of a repair without the gate', files: conflict, edit: repair, line: 'diff', exitCode: 2, says: ['has errors'] },
-    { title: 'compares all else beside a damaged vault', files: damaged, edit: site('command: date'), line: 'diff --tasks', exitCode: 1, says: ['uptime → date', 'group_vars/web/vault.yml'], omits: 'Fails' },
-    { title: 'passes the gate beside a damaged vault', files: damaged, edit: site('command: date'), exitCode: 0, says: ['uptime → date'] },
-    { title: 'does not list an old failure for a new host', files: failing, edit: { hosts: '[web]\nweb1\nweb2\n' }, exitCode: 0, says: ['The gate passes'], omits: 'Fails' },
-    { title: 'does not list a playbook that Ansible refused before', files: refused, edit: site('{command: c, shell: b}'), exitCode: 0, says: ['The gate passes'], omits: 'Fails' },
+    {
+      title: 'lets the repair pass',
+      files: conflict,
+      edit: repair,
+      exitCode: 0,
+      says: ['The gate passes', 'the old side has an error in `hosts`'],
+    },
+    {
+      title: 'stops a repair that breaks another file',
+      files: conflict,
+      edit: { ...repair, ...site('a: b\n   c: d') },
+      line: 'diff --tasks --fail-on failure',
+      exitCode: 1,
+      says: ['`site.yml` has an error in line'],
+      omits: 'rotate.yml',
+    },
+    {
+      title: 'gives no review of a repair without the gate',
+      files: conflict,
+      edit: repair,
+      line: 'diff',
+      exitCode: 2,
+      says: ['has errors'],
+    },
+    {
+      title: 'compares all else beside a damaged vault',
+      files: damaged,
+      edit: site('command: date'),
+      line: 'diff --tasks',
+      exitCode: 1,
+      says: ['uptime → date', 'group_vars/web/vault.yml'],
+      omits: 'Fails',
+    },
+    {
+      title: 'passes the gate beside a damaged vault',
+      files: damaged,
+      edit: site('command: date'),
+      exitCode: 0,
+      says: ['uptime → date'],
+    },
+    {
+      title: 'does not list an old failure for a new host',
+      files: failing,
+      edit: { hosts: '[web]\nweb1\nweb2\n' },
+      exitCode: 0,
+      says: ['The gate passes'],
+      omits: 'Fails',
+    },
+    {
+      title: 'does not list a playbook that Ansible refused before',
+      files: refused,
+      edit: site('{command: c, shell: b}'),
+      exitCode: 0,
+      says: ['The gate passes'],
+      omits: 'Fails',
+    },
   ]);
 });
 
@@ -124,9 +266,32 @@ describe('a source that Git ignores', () => {
   const failure = 'diff --tasks --fail-on failure';
 
   check([
-    { title: 'is no missing file', files: { ...files, ...site('copy: {content: a, dest: /etc/app}') }, edit: { ...copies, 'files/app.key': 'Kp3private\n' }, line: failure, exitCode: 0, says: ['/etc/app'], omits: 'Kp3private' },
-    { title: 'is no missing template', files, edit: site('template: {src: app.key, dest: /etc/app}'), line: failure, exitCode: 0, says: ['/etc/app'], omits: 'does not exist' },
-    { title: 'is no missing file of tasks', files, edit: site('include_tasks: local.yml'), line: failure, exitCode: 0, says: ['The gate passes'] },
+    {
+      title: 'is no missing file',
+      files: { ...files, ...site('copy: {content: a, dest: /etc/app}') },
+      edit: { ...copies, 'files/app.key': 'Kp3private\n' },
+      line: failure,
+      exitCode: 0,
+      says: ['/etc/app'],
+      omits: 'Kp3private',
+    },
+    {
+      title: 'is no missing template',
+      files,
+      edit: site('template: {src: app.key, dest: /etc/app}'),
+      line: failure,
+      exitCode: 0,
+      says: ['/etc/app'],
+      omits: 'does not exist',
+    },
+    {
+      title: 'is no missing file of tasks',
+      files,
+      edit: site('include_tasks: local.yml'),
+      line: failure,
+      exitCode: 0,
+      says: ['The gate passes'],
+    },
     ...['diff', 'diff -r', 'diff --markdown'].flatMap((line) =>
       [link, {}].map((onDisk) => ({
         title: `removes no host in ${line} if it is the link to the program, which ${onDisk === link ? 'exists' : 'is absent'}`,

@@ -102,7 +102,9 @@ describe('a CI job with `fail-on`', function () {
     it('only warns if the base is missing', async () => {
       openRequest(breaking);
       repository.git('update-ref', '-d', 'refs/remotes/origin/main');
-      expect(await expectExit(runOnGithub(unset), 0)).to.include('was not checked for new failures');
+      expect(await expectExit(runOnGithub(unset), 0)).to.include(
+        'was not checked for new failures',
+      );
     });
 
     it('checks what it can without the hosts', async () => {
@@ -114,7 +116,9 @@ describe('a CI job with `fail-on`', function () {
 
     it('only warns of an inventory that was broken before', async () => {
       openRequest(harmless, { 'inventory/hosts.ini': '[web\n' });
-      expect(await expectExit(runOnGithub(unset), 0)).to.include('not every inventory could be checked');
+      expect(await expectExit(runOnGithub(unset), 0)).to.include(
+        'not every inventory could be checked',
+      );
     });
   });
 

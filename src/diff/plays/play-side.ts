@@ -82,7 +82,13 @@ export function openPlaySides(
     };
     const request = { root, within: open.borrower };
     const opener = (paths: readonly string[]): (() => Plays) =>
-      once(() => openPlays(openProjectOf(inventory, { ...request, playbooks: paths }), inventory, side.resolved));
+      once(() =>
+        openPlays(
+          openProjectOf(inventory, { ...request, playbooks: paths }),
+          inventory,
+          side.resolved,
+        ),
+      );
     const plays = opener(namedOnSide);
     const isCompared = (folder: string): boolean =>
       namedOnSide.length === 0 ||
