@@ -116,15 +116,13 @@ export async function compare(
   if (!inGit.ok) return inGit;
   const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
-  const { openLinter, play, work = [] } = settings;
+  const { play, work = [] } = settings;
   const playOptions = { ...play, inGit: inGit.value };
   const projects = openLoadedSides(system, loaded, origins, playOptions);
   const completed = addUntrackedFiles(system, projects, origins, playOptions);
   if (completed) return await compare({ system, analysis }, completed, given, changed);
-  const forWarnings =
-    openLinter && play.failOn === 'warning'
-      ? { openLinter, machine: analysis.files, origins, loaded }
-      : undefined;
+  const openLinter = chooseLinterOfWarnings(settings);
+  const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
   const change = { listed: diff, names, inGit: inGit.value, forWarnings, work };
   const compareAlone = (): Findings =>
     compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.depth);
@@ -148,6 +146,10 @@ export async function compare(
     loaded.new.inventory,
   );
   return ok({ compared: { ...value, comparison, origins, hosts }, sides });
+}
+
+function chooseLinterOfWarnings({ openLinter, play }: CompareSettings): OpenLinter | undefined {
+  return play.failOn === 'warning' ? openLinter : undefined;
 }
 
 /** If a side has errors, only the gate on a repair has a result. */
