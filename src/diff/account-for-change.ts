@@ -1,6 +1,6 @@
 /**
  * The last step of a comparison, which all its inventories share: every changed file is compared, listed as not
- * compared, or counted, and with `--tasks` every edit gets a fate.
+ * compared, or counted, and if tasks are compared, every edit gets a fate.
  */
 import { listMissing } from '../analysis/questions/project-gaps.js';
 import type { Project } from '../analysis/playbooks/model.js';
@@ -17,7 +17,6 @@ import { mapBoth, type Both } from './both.js';
 import {
   doubtUncompared,
   type Comparison,
-  type Depth,
   type Doubt,
   type Edit,
   type Remainder,
@@ -46,11 +45,11 @@ export interface Claimant {
 export function accountForChange(
   system: System,
   claimants: readonly Claimant[],
-  depth: Depth,
+  comparesTasks: boolean,
   hosts: readonly string[],
 ): Remainder {
   const [first] = claimants;
-  if (first === undefined) return { depth, comparesPlays: false, doubts: [], idleEdits: [] };
+  if (first === undefined) return { comparesTasks, doubts: [], idleEdits: [] };
   const files = mapBoth(first.origins, ({ analysis }) => analysis.files);
   const listProjects = once(() => openProjects(system, claimants));
   const claimed = new Set(claimants.flatMap(({ claims }) => [...claims.claimed]));
@@ -74,17 +73,17 @@ export function accountForChange(
   const names = new Set(uncompared.map(({ file }) => file));
   const rest = unclaimed.filter((file) => !names.has(displayName(files.new.system, file.new)));
   const findDoubt =
-    depth === 'values' ? () => undefined : openDoubts(files.new, claimants, listProjects);
+ openDoubts(files.new, claimants, listProjects);
   const ofRest = accountForRest(rest, { files, hosts, findDoubt, openProjects: listProjects });
   const ofFiles = [...doubtUncompared(uncompared), ...ofRest];
   // What the projects lack may read a file that nothing else uses.
   const missing =
-    depth !== 'values' && hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
+    hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
   const doubts = [
     ...ofFiles,
     ...missing.map(({ name }): Doubt => ({ kind: 'missing-code', name })),
   ];
-  if (depth !== 'tasks') return { depth, comparesPlays: false, doubts, idleEdits: [] };
+  if (!comparesTasks) return { comparesTasks, doubts, idleEdits: [] };
   const ledger = accountForEdits({
     files,
     changed,
@@ -97,8 +96,7 @@ export function accountForChange(
     listProjects: listFollowed,
   });
   return {
-    depth,
-    comparesPlays: false,
+    comparesTasks,
     doubts: [...doubts, ...ledger.unexplained.map(doubtEdit)],
     idleEdits: withoutNoticed(ledger.idle, claimants),
   };

@@ -1,29 +1,25 @@
 /**
- * What the comparison of the catalogs finds: the tasks, the files on hosts, and their shorter views.
- * Loads late: only `--tasks`, `--files`, and a change that other hosts may read, need it.
+ * What the comparison of the catalogs finds: the tasks, and the files on hosts.
+ * Loads late: a change of only the inventory does not need it.
  */
-import type { FileWrite } from '../analysis/questions/host-files/model.js';
 import { withoutCovered } from './account/covered-files.js';
 import { splitUnpicked } from './account/unpicked-files.js';
 import { listAssumptions } from './account/assumptions.js';
 import { listRetaggedFiles } from './account/retagged-tasks.js';
 import type { Both } from './both.js';
-import { doubtUncompared, type Comparison, type Doubt, type LineHiding } from './comparison.js';
+import { doubtUncompared, type Comparison, type LineHiding } from './comparison.js';
 import type { Evidence } from './evidence.js';
 import type { Diff, UncomparedFile } from './model.js';
 import type { ChangedFile } from './plays/changed-files.js';
 import type { PlaySide } from './plays/play-side.js';
-import { openPublicity } from './publish/publicity.js';
 import { createPathPrinter } from './publish/rendered-secrets.js';
 import { nameGuests } from './stand-ins/name-guests.js';
-import { describeWrites, listDoubtfulWrites, listSecretsOfFiles } from './tasks/changed-writes.js';
+import { describeWrites } from './tasks/changed-writes.js';
 import { compareCatalogs, type WorkRequest } from './tasks/compare-catalogs.js';
 import { describeRenames } from './tasks/describe-renames.js';
-import { listWrites, type CatalogDiff } from './tasks/differences.js';
 import { findEditedValues } from './tasks/edited-values.js';
 import { findEdits, type EditedFile, type EditRequest } from './tasks/edits.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
-import { listLeftOut, listOtherTasks, listReaders } from './tasks/list-briefly.js';
 import { listCallChanges, listTaskNotices } from './tasks/list-changes.js';
 import { listUnreadChanges } from './tasks/unread-changes.js';
 import { listRefusedChanges } from './failures/refused-changes.js';
@@ -52,14 +48,14 @@ export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 
   readonly uncompared: readonly UncomparedFile[];
   readonly bumps: readonly Bump[];
   /** True for `--fail-on warning`. */
-  readonly findsWarnings?: boolean;
+  readonly findsWarnings: boolean;
 }
 
 export interface CallFindings extends Pick<
   Comparison,
-  'files' | 'tasks' | 'loadFailures' | 'taskNotices' | 'readers' | 'doubts' | 'secrets'
+  'files' | 'tasks' | 'loadFailures' | 'taskNotices' | 'doubts' | 'secrets'
 > {
-  /** Set with `--tasks`. */
+  /** Undefined if tasks were not compared. */
   readonly evidence: Evidence | undefined;
   /** The changed files that only fit a computed name, and that no host picks. */
   readonly unpicked?: readonly EditedFile[];
@@ -76,78 +72,41 @@ interface ComparedChange extends FoundChange {
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
   const edits = findEdits(sides, request);
   const compared = compareCatalogs(sides, edits, request);
-  if (request.extent === 'readers') return findReaders(sides, request, compared);
-  const judged = addFailures(sides, compared, request);
+  const judged = addFailures(sides, compared, request.findsWarnings);
   const writes = pairChangedWrites(sides, judged);
   const editedValues =
-    request.extent === 'tasks' ? findEditedValues(sides, edits, judged, request.diff.changes) : [];
+    findEditedValues(sides, edits, judged, request.diff.changes);
   return findFilesAndTasks(sides, { request, edits, compared: judged, writes, editedValues });
 }
 
-function findReaders(
-  sides: Both<PlaySide>,
-  { diff, secrets, uncompared }: CallRequest,
-  compared: CatalogDiff,
-): CallFindings {
-  const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
-  const ofOthers = compared.differences.filter(({ host }) => !touched.has(host));
-  const writes = ofOthers.flatMap(listWrites).filter(hasComputedPath);
-  const inPaths = secrets && [...secrets, ...listSecretsOfFiles(writes)];
-  const showPath = createPathPrinter(openPublicity(sides, { diff, secrets: inPaths }, []), false);
-  const readers = [...listReaders(sides, ofOthers, showPath), ...listLeftOut(sides, compared)];
-  return {
-    files: [],
-    tasks: [],
-    loadFailures: [],
-    taskNotices: [],
-    readers,
-    doubts: doubtUncompared(uncompared),
-    secrets,
-    evidence: undefined,
-  };
-}
-
-function hasComputedPath({ dest = [] }: FileWrite): boolean {
-  return dest.some(({ kind }) => kind === 'value');
-}
-
 function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallFindings {
-  const { request, edits, compared } = change;
+  const { request, edits, compared, writes: pairs } = change;
   const { differences, digests } = compared;
-  const hasTasks = request.extent === 'tasks';
-  const pairs = [
-    ...change.writes,
-    ...(hasTasks ? [] : differences.flatMap((difference) => listDoubtfulWrites(sides, difference))),
-  ];
   const { secrets, replacedTexts, noted, ...ofCalls } = openPresentation(sides, change, pairs);
   const { publicity, details } = ofCalls;
-  const showPath = createPathPrinter(publicity, hasTasks);
+  const showPath = createPathPrinter(publicity);
   const { files, shownFailures } = describeWrites(
     sides,
     pairs,
     { ...publicity, digests, showPath },
     { details, differences },
   );
-  const skipped = hasTasks ? describeSkippedTasks(sides, compared, publicity) : undefined;
-  const refused = hasTasks ? listRefusedChanges(sides, edits, compared) : undefined;
-  const tasks =
-    skipped && refused
-      ? [
-          ...refused.changes,
-          ...describeRenames(sides),
-          ...listCallChanges(sides, compared, { ...ofCalls, shownFailures }),
-          ...listEditedFacts(sides, compared, edits.origins, publicity),
-          ...skipped.changes,
-          ...listUnreadChanges(sides, edits, compared),
-        ]
-      : [];
-  const others = [...listOtherTasks(sides, differences, showPath), ...listLeftOut(sides, compared)];
+  const skipped = describeSkippedTasks(sides, compared, publicity);
+  const refused = listRefusedChanges(sides, edits, compared);
+  const tasks = [
+    ...refused.changes,
+    ...describeRenames(sides),
+    ...listCallChanges(sides, compared, { ...ofCalls, shownFailures }),
+    ...listEditedFacts(sides, compared, edits.origins, publicity),
+    ...skipped.changes,
+    ...listUnreadChanges(sides, edits, compared),
+  ];
   const entries = doubtBumped({ files, tasks }, differences, request.bumps, edits.origins);
   return {
     files: nameGuests(entries.files, differences),
     tasks: nameGuests(entries.tasks, differences),
-    loadFailures: hasTasks ? listLoadFailures(sides, edits, differences) : [],
-    taskNotices: skipped ? [...listTaskNotices(compared), ...skipped.notices] : [],
+    loadFailures: listLoadFailures(sides, edits, differences),
+    taskNotices: [...listTaskNotices(compared), ...skipped.notices],
     warnings: request.findsWarnings
       ? [
           ...listConditionalFailures(differences),
@@ -155,18 +114,16 @@ function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallF
           ...listUnparsableFiles(sides, pairs, showPath),
         ]
       : [],
-    readers: [],
-    ...listDoubts(sides, change, others, tasks),
+    ...listDoubts(sides, change, tasks),
     secrets,
     hiding: { replacedTexts, hiddenSides: [...noted], describeWith: describeAgain(sides, change) },
     evidence:
-      skipped &&
       gatherEvidence(sides, {
         ...request,
         ...change,
         entries: { files, tasks },
         doubtful: skipped.doubtful,
-        refused: refused?.files ?? [],
+        refused: refused.files,
       }),
   };
 }
@@ -184,7 +141,6 @@ function describeAgain(sides: Both<PlaySide>, change: ComparedChange): LineHidin
 function listDoubts(
   sides: Both<PlaySide>,
   { request, edits, compared }: ComparedChange,
-  others: CallFindings['readers'],
   tasks: CallFindings['tasks'],
 ): Pick<CallFindings, 'doubts' | 'unpicked'> {
   const uncovered = withoutCovered(request.uncompared, edits, compared);
@@ -195,7 +151,6 @@ function listDoubts(
   );
   const doubts = [
     ...doubtUncompared([...uncompared, ...retagged]),
-    ...others.map((task): Doubt => ({ kind: 'other-task', ...task })),
     ...listAssumptions(sides, edits, compared, new Set(tasks.flatMap(({ hosts }) => hosts))),
   ];
   return { doubts, unpicked };

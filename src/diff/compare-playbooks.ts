@@ -1,8 +1,8 @@
 /**
- * What `diff` learns about variables, plays and changed files from the playbooks. Without a flag, they are read
- * only if the change can matter to them: a file beside the inventory's own, a group, or a lost variable.
+ * What `diff` learns about variables, plays and changed files from the playbooks, and whether it compares the tasks.
+ * The playbooks are read only if the change can matter to them: a file beside the inventory's own, a group, or a lost variable.
  */
-import { listServices } from '../analysis/playbooks/service-plays.js';
+import { findVarsParent } from '../ansible/files/path-kind.js';
 import type { PlaybookOptions } from '../analysis/questions/plays/named-plays.js';
 import type { Outcome } from '../base/diagnostics/diagnostic.js';
 import type { System } from '../base/platform/system.js';
@@ -27,21 +27,19 @@ import {
   type PlaybookFindings,
 } from './account/unreadable-files.js';
 import { mapBoth, type Both } from './both.js';
-import type { Audience, Depth } from './comparison.js';
+import type { Audience } from './comparison.js';
 import type { Change, Diff } from './model.js';
 import { findChangedOwners } from './plays/changed-folders.js';
 import { findDirectUse, listLoadedPaths } from '../analysis/questions/loaded-places.js';
 import { listEditedTags } from './plays/inline-variables.js';
 import { comparePlays, type PlayChanges } from './plays/compare-plays.js';
-import { targetsLocalhost, type PlaySide } from './plays/play-side.js';
-import type { Extent } from './tasks/edits.js';
+import type { PlaySide } from './plays/play-side.js';
 import type { GateLevel } from './verdict.js';
 import { listSourcesOfFilledGroups } from './account/filled-groups.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
-  /** True for `--all-playbooks`. */
-  readonly takesAll: boolean;
-  readonly depth: Depth;
+  /** True for `--tasks`, `--files` and a gate. Otherwise, the change decides whether tasks are compared. */
+  readonly asksForTasks: boolean;
   readonly audience: Audience;
   /** Set if the comparison is a gate. */
   readonly failOn?: GateLevel | undefined;
@@ -51,6 +49,7 @@ export interface ComparedPlaybooks extends PlaybookFindings {
   /** `sources` are the changed files that the comparison of the inventories has covered, apart from the `owners`. */
   readonly changed: ChangedFiles & { readonly sources: readonly ChangedFile[] };
   readonly claims: Claims;
+  readonly comparesTasks: boolean;
 }
 
 /** `listed` is the diff of the inventories, and `inGit` has the paths that Git shows as changed. */
@@ -72,6 +71,8 @@ export async function comparePlaybooks(
     sides.new,
     listUnreadable(sides, differing),
   );
+  const claims = findClaims(sides, changed, inPlays?.files);
+  const comparesTasks = options.asksForTasks || mayBeReadByPlays(sides, changed, claims);
   const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
   const hosts = {
     ...diff.hosts,
@@ -83,13 +84,14 @@ export async function comparePlaybooks(
       notices,
       uncompared: [
         ...listLonePlaybooks(system, sides),
-        ...listSourcesOfFilledGroups(sides, options.depth),
+        ...listSourcesOfFilledGroups(sides, comparesTasks),
         ...(diff.reordered.length === 0
           ? uncompared
           : addReorderedFiles(sides.new, diff.reordered, uncompared)),
       ],
       changed,
-      claims: findClaims(sides, changed, () => inPlays?.coverage()),
+      claims,
+      comparesTasks,
     },
     diagnostics: inPlays?.warnings ?? [],
   };
@@ -113,33 +115,30 @@ export async function decryptVariables(
   }
 }
 
-/** Without a flag, calls are compared only if hosts or groups have changed, and other hosts may read them. */
-export function findExtent(
-  sides: Both<PlaySide>,
-  { hosts, changes }: Diff,
-  depth: Depth,
-): Extent | undefined {
-  if (depth !== 'values') return depth;
-  const movesHosts = changes.some(changesGroups);
-  const hasOthers = hosts.touched < hosts.new && changes.some((change) => change.hosts?.length);
-  if (!hasOthers && !movesHosts) return undefined;
-  const { plays } = sides.new.plays().project;
-  const hasReaders = hosts.touched < hosts.new ? plays.length > 0 : plays.some(targetsLocalhost);
-  return hasReaders ? 'readers' : undefined;
+/**
+ * Whether the change edits a file that plays may read, apart from the inventory and its variables files. Those of
+ * another inventory do not count either.
+ */
+function mayBeReadByPlays(
+  { new: side }: Both<PlaySide>,
+  { reachable }: ChangedFiles,
+  { claimed }: Claims,
+): boolean {
+  return reachable.some(
+    (file) =>
+      claimed.has(file.new) ||
+      (findVarsParent(side.inventory, file.new) === undefined &&
+        side.plays().project.plays.length > 0),
+  );
 }
 
 async function compareWithPlays(
   sides: Both<PlaySide>,
   { owners, reachable: files }: ChangedFiles,
   listed: Diff,
-  { playbooks, takesAll, openKeyring }: DiffPlayOptions,
+  { openKeyring }: DiffPlayOptions,
 ): Promise<PlaybookFindings & { readonly inPlays?: PlayChanges | undefined }> {
-  const isWhole = takesAll || playbooks.length > 0;
-  const hasServices = [sides.old, sides.new].some(
-    ({ inventory }) => listServices(inventory).length > 0,
-  );
-  const comparesValues =
-    isWhole || hasServices || owners.length > 0 || listEditedTags(sides).length > 0;
+  const comparesValues = owners.length > 0 || listEditedTags(sides).length > 0;
   const movesHosts = listed.changes.some(changesGroups);
   const isNeeded = comparesValues || movesHosts || files.length > 0;
   if (!isNeeded && listRemovedNames(sides, listed, []).length === 0)
@@ -147,28 +146,25 @@ async function compareWithPlays(
   const compare = (): Promise<PlayChanges> =>
     sides.new
       .plays()
-      .withDecrypted(openKeyring, () => comparePlays(sides, { owners, files }, isWhole));
+      .withDecrypted(openKeyring, () => comparePlays(sides, owners));
   const inPlays = comparesValues
     ? await sides.old.plays().withDecrypted(openKeyring, compare)
     : undefined;
   const amended = inPlays?.amend(listed) ?? listed;
-  const uncompared = files.length === 0 ? [] : listNotCompared(sides, files, inPlays?.coverage());
+  const uncompared = files.length === 0 ? [] : listNotCompared(sides, files, inPlays?.files);
   const mayMove =
-    isWhole ||
     movesHosts ||
     uncompared.some(({ kind }) => kind === 'playbook') ||
     files.some((file) => createsGroups(sides, file));
   const ofPlays = mayMove ? comparePlayHosts(sides) : [];
-  // The hosts of a play are a difference only for those who have asked to compare plays.
-  const counts = ({ isUncertain }: Change): boolean => isWhole && isUncertain !== true;
   const ofOwners = owners.flatMap(({ paths }) =>
     paths.old.map((old) => ({ old, new: paths.new.includes(old) ? old : '' })),
   );
   const lost = findLost(sides, listRemovedNames(sides, amended, [...files, ...ofOwners]));
   const unread = findLostReaders(sides, files);
   return {
-    diff: { ...amended, changes: [...amended.changes, ...ofPlays.filter(counts)] },
-    notices: [...ofPlays.filter((change) => !counts(change)), ...lost, ...unread],
+    diff: amended,
+    notices: [...ofPlays, ...lost, ...unread],
     uncompared,
     inPlays,
   };

@@ -2,7 +2,7 @@
 import type { NeededSetting } from '../analysis/playbooks/model.js';
 import type { Span } from '../base/source/source.js';
 import type { Both } from './both.js';
-import type { FileChange, TaskChange } from './file-changes.js';
+import type { FileChange } from './file-changes.js';
 import type { DescribedWarning } from './gate-warning.js';
 import type { Change, Diff, OtherFile, SideName, UncomparedFile } from './model.js';
 import type { SecretPath } from './secret-paths.js';
@@ -12,14 +12,10 @@ import type { VersionChange } from './version-changes.js';
 /** Text and Markdown are for people, and tend to be published. JSON is for programs, and has unencrypted secrets. */
 export type Audience = 'people' | 'programs';
 
-/** What was asked for: only the inventory and its variables, also `--files`, or also `--tasks`. */
-export type Depth = 'values' | 'files' | 'tasks';
-
 /** What is left to say beside the differences. With `-r`, the files that no inventory uses have their own. */
 export interface Remainder {
-  readonly depth: Depth;
-  /** True if the variables of plays and roles were compared. */
-  readonly comparesPlays: boolean;
+  /** False if only the inventories and their variables were compared. */
+  readonly comparesTasks: boolean;
   readonly doubts: readonly Doubt[];
   /** The edits that reach no host, for a known reason. */
   readonly idleEdits: readonly Edit[];
@@ -37,11 +33,9 @@ export interface Comparison extends Diff, Remainder {
   readonly taskNotices: readonly TaskNotice[];
   /** Only `--fail-on warning` looks for them. */
   readonly warnings?: readonly DescribedWarning[] | undefined;
-  /** Without `--files`: what changes on the hosts that only read other hosts. */
-  readonly readers: readonly TaskChange[];
   /** The variables that templates use as secrets. Undefined if they were not looked for, which only programs may see. */
   readonly secrets: readonly SecretPath[] | undefined;
-  /** Set if files or tasks were compared. */
+  /** Set if tasks were compared. */
   readonly hiding?: LineHiding | undefined;
 }
 
@@ -55,8 +49,6 @@ export type Doubt =
   | ({ readonly kind: 'other-file' } & OtherFile)
   /** One of those that is a playbook, and is taken to run only with the inventory of its own folder. */
   | { readonly kind: 'other-playbook'; readonly name: string }
-  /** A task that writes no file of its own, and was edited or reads a changed value. */
-  | ({ readonly kind: 'other-task' } & TaskChange)
   /** An edit for which the ledger has found neither an effect nor a reason. */
   | ({ readonly kind: 'unexplained-edit' } & Edit)
   /** A role that Ansible's search path lacks on both sides, and that was guessed. */
@@ -144,11 +136,10 @@ export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
     tasks: [],
     loadFailures: [],
     taskNotices: [],
-    readers: [],
     doubts: [],
     idleEdits: [],
   };
-  return { ...diff, ...nothing, names, depth: 'values', comparesPlays: false, secrets: [] };
+  return { ...diff, ...nothing, names, comparesTasks: false, secrets: [] };
 }
 
 /** One of several inventories. `Result` is its comparison, or its review. */

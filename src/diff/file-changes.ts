@@ -37,10 +37,3 @@ export interface FileChange {
   /** A heading has a space as its sign, and a line that changes in a hidden part has `~`. */
   readonly lines: readonly ChangeLine[];
 }
-
-/** A task that writes no file of its own, and was edited or reads a changed value. */
-export interface TaskChange {
-  readonly name: string | undefined;
-  readonly span: Span;
-  readonly hosts: readonly string[];
-}

@@ -157,8 +157,6 @@ export interface Change<Value = ComparedValue> {
   readonly new: Aspect<Value> | undefined;
   /** The affected hosts, in the order of the newer side; undefined if the change does not affect hosts directly. */
   readonly hosts: readonly string[] | undefined;
-  /** Those that only may run a task which sees the change. It can have more than `hosts`. */
-  readonly possibleHosts?: readonly string[];
   readonly cause: Cause | undefined;
   /** Set if the keys of a map have `moved`: of the one at the path, or of one inside it. The values are lists of keys. */
   readonly reorders?: 'keys' | 'inside' | undefined;
@@ -296,8 +294,8 @@ export interface UncomparedFile {
   /** The display name of the folder of its role. */
   readonly role: string | undefined;
   readonly hosts: readonly string[];
-  /** True if it was compared for some of the plays or tasks that use it, or if it has bumps among other edits. */
-  readonly isPartlyCompared?: boolean;
+  /** True for a file of requirements that has bumps among other edits. */
+  readonly hasOtherEdits?: boolean;
   /** True for a file of requirements in which only versions change. The review lists those in its place. */
   readonly hasOnlyBumps?: boolean;
   /** True for a removed variables file that a play still names, without an alternative. */
@@ -328,15 +326,6 @@ export interface Diff {
   readonly replacedTexts: readonly ReplacedText[];
   /** The number of affected hosts on the newer side, and the number of hosts on each side. */
   readonly hosts: { readonly touched: number; readonly old: number; readonly new: number };
-}
-
-/** The hosts of a change that only may get it. */
-export function listPossibleHosts({
-  hosts = [],
-  possibleHosts,
-}: Pick<Change, 'hosts' | 'possibleHosts'>): readonly string[] {
-  const possible = new Set(possibleHosts);
-  return possible.size === 0 ? [] : hosts.filter((host) => possible.has(host));
 }
 
 /** The name of a side. */

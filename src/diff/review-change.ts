@@ -23,7 +23,6 @@ import { compareInventories } from './compare.js';
 import {
   comparePlaybooks,
   decryptVariables,
-  findExtent,
   type DiffPlayOptions,
 } from './compare-playbooks.js';
 import {
@@ -55,11 +54,10 @@ import { hasUnreadSources, type LoadOptions } from './sides/side.js';
 import { foldStandIns } from './stand-ins/fold-hosts.js';
 import {
   loadWithStandIns,
-  type SidesWithStandIns,
   type StandInSettings,
 } from './stand-ins/load-with-stand-ins.js';
 import type { Machine } from './sides/snapshots.js';
-import type { ReviewWork } from './tasks/work-limit.js';
+import { startReviewWork, type ReviewWork } from './tasks/work-limit.js';
 import { findBumps } from './versions/find-bumps.js';
 import { withGate } from './gate.js';
 import { listWarnings, type WarningRequest } from './list-warnings.js';
@@ -114,17 +112,17 @@ export async function compare(
   if (!inGit.ok) return inGit;
   const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
-  const { openLinter, play, work = [] } = settings;
+  const { openLinter, play, work = startReviewWork(play.asksForTasks) } = settings;
   const playOptions = { ...play, inGit: inGit.value };
   const projects = openLoadedSides(system, loaded, origins, playOptions);
-  const completed = addUntrackedFiles(system, projects, origins, playOptions);
+  const completed = addUntrackedFiles(system, projects, origins, inGit.value);
   if (completed) return await compare({ system, analysis }, completed, given, changed);
   const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
   const change = { listed: diff, names, inGit: inGit.value, forWarnings, work };
   const compareAlone = (): Findings =>
-    compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.depth);
+    compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.asksForTasks);
   const { value, diagnostics } = projects
-    ? await compareProjects(system, projects, change, showEditedVariables(play, withStandIns))
+    ? await compareProjects(system, projects, change, play)
     : { value: compareAlone(), diagnostics: [] };
   const warnings = [
     ...diagnostics,
@@ -135,7 +133,7 @@ export async function compare(
     outcomeOf(loaded.new),
     { name: loaded.new.name, valid: true, diagnostics: warnings, unreadSources: [] },
   ];
-  const unread = listUnread(system, { origins, projects }, sides, settings.play);
+  const unread = listUnread(system, { origins, projects }, sides, value.comparison);
   const doubts = [...value.comparison.doubts, ...unread, ...(withStandIns?.doubts ?? [])];
   const loadFailures = [...listNewMistakes(loaded), ...value.comparison.loadFailures];
   const { comparison, hosts } = listHosts(
@@ -143,15 +141,6 @@ export async function compare(
     loaded.new.inventory,
   );
   return ok({ compared: { ...value, comparison, origins, hosts }, sides });
-}
-
-/** Without hosts, no task may show the effect of a variable, so `--tasks` also compares those of plays and roles. */
-function showEditedVariables(
-  options: DiffPlayOptions,
-  sides: SidesWithStandIns | undefined,
-): DiffPlayOptions {
-  const isNeeded = options.depth === 'tasks' && sides?.editsPlayVariables === true;
-  return isNeeded && options.playbooks.length === 0 ? { ...options, takesAll: true } : options;
 }
 
 /** Adds the hosts of the new side. Stand-ins are shortened to what they say about the unknown ones. */
@@ -175,7 +164,7 @@ function listHosts(
   return { comparison: fold({ hiding: folded }), hosts: [anyHost] };
 }
 
-/** The warnings of the sides as doubts. With `--tasks`, an encrypted file is an assumption. */
+/** The warnings of the sides as doubts. If tasks are compared, an encrypted file is an assumption. */
 function listUnread(
   system: System,
   {
@@ -183,10 +172,10 @@ function listUnread(
     projects,
   }: { readonly origins: Origins; readonly projects: Both<PlaySide> | undefined },
   all: readonly SideOutcome[],
-  { depth }: DiffPlayOptions,
+  { comparesTasks }: Comparison,
 ): readonly Doubt[] {
   const listLocked = (warning: Diagnostic): readonly Doubt[] =>
-    depth === 'tasks' ? listLockedFiles(origins.new.analysis.files.system, warning, projects) : [];
+    comparesTasks ? listLockedFiles(origins.new.analysis.files.system, warning, projects) : [];
   const ofSources = new Set(
     all.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
   );
@@ -202,7 +191,7 @@ function listUnread(
   ];
 }
 
-const noEntries = { files: [], tasks: [], loadFailures: [], taskNotices: [], readers: [] };
+const noEntries = { files: [], tasks: [], loadFailures: [], taskNotices: [] };
 
 interface ProjectChange {
   /** The diff of the inventories. */
@@ -223,22 +212,20 @@ async function compareProjects(
   options: DiffPlayOptions,
 ): Promise<Outcome<Findings>> {
   const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
-  const { diff, notices, changed, claims } = value;
+  const { diff, notices, changed, claims, comparesTasks } = value;
   const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
   const secrets =
     options.audience === 'people'
       ? findLabelledVariables(diff.changes, () => listTemplates(sides, changed.all))
       : undefined;
-  if (options.depth === 'tasks') await decryptVariables(sides, options.openKeyring);
-  const extent = findExtent(sides, diff, options.depth);
-  const { evidence, doubts, unpicked, ...onHosts }: CallFindings = extent
+  if (comparesTasks) await decryptVariables(sides, options.openKeyring);
+  const { evidence, doubts, unpicked, ...onHosts }: CallFindings = comparesTasks
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,
         changes: [...listed.changes, ...listed.reordered],
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         work,
-        extent,
         findsWarnings: forWarnings !== undefined,
         diff,
         uncompared,
@@ -247,22 +234,19 @@ async function compareProjects(
       })
     : { ...noEntries, doubts: doubtUncompared(uncompared), secrets, evidence: undefined };
   const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
-  const comparesPlays = options.takesAll || options.playbooks.length > 0;
-  const readsRoles = comparesPlays || options.depth !== 'values' || changed.reachable.length > 0;
   const comparison: Comparison = {
     ...diff,
     ...onHosts,
     warnings: undefined,
     replacedTexts: (onHosts.hiding ?? diff).replacedTexts,
     names,
-    depth: options.depth,
-    comparesPlays,
+    comparesTasks,
     notices,
     mayReachCreatedHosts:
-      options.depth !== 'values' && mayReachCreatedHosts(sides.new, diff.changes),
+      comparesTasks && mayReachCreatedHosts(sides.new, diff.changes),
     doubts: [
       ...doubts,
-      ...(readsRoles ? compareSearchPaths(sides) : []),
+      ...(comparesTasks || changed.reachable.length > 0 ? compareSearchPaths(sides) : []),
       ...bumps.map(({ change }): Doubt => ({ kind: 'version-change', ...change })),
       ...lookups.map((name): Doubt => ({ kind: 'own-lookup', name })),
     ],
@@ -278,11 +262,11 @@ async function compareProjects(
 export function review<Reader extends Audience>(
   system: System,
   compared: NonNullable<ComparedSides['compared']>,
-  { depth, failOn }: DiffPlayOptions,
+  { failOn }: DiffPlayOptions,
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
   const { comparison, hosts } = compared;
-  const { doubts, idleEdits } = accountForChange(system, [compared], depth, hosts);
+  const { doubts, idleEdits } = accountForChange(system, [compared], comparison.comparesTasks, hosts);
   const shown = publish(
     { ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits },
     audience,

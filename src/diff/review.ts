@@ -4,8 +4,8 @@
  */
 import type { UpstreamJson } from '../query/explain/explain-json.js';
 import type { Both } from './both.js';
-import type { Depth, Doubt, Edit, InventoryEntry } from './comparison.js';
-import type { FileChange, TaskChange } from './file-changes.js';
+import type { Doubt, Edit, InventoryEntry } from './comparison.js';
+import type { FileChange } from './file-changes.js';
 import type { DescribedWarning } from './gate-warning.js';
 import type { Cause, Change, Diff, SideKey, SideName } from './model.js';
 import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
@@ -44,14 +44,12 @@ export type Placed<Entry> = Entry extends { readonly span: unknown }
 export type ShownFile = Placed<FileChange>;
 export type ShownTask = Placed<CallChange>;
 export type ShownNotice = Placed<TaskNotice>;
-export type NamedTask = Placed<TaskChange>;
 export type ShownWarning = Placed<DescribedWarning>;
 export type ShownEdit = Placed<Edit>;
 export type ShownDoubt = Placed<Doubt> & { readonly weight: Weight };
 
 export interface ShownRemainder {
-  readonly depth: Depth;
-  readonly comparesPlays: boolean;
+  readonly comparesTasks: boolean;
   readonly verdict: Verdict;
   readonly doubts: readonly ShownDoubt[];
   readonly idleEdits: readonly ShownEdit[];
@@ -67,7 +65,8 @@ export interface Review<Changes = ChangesForPeople>
   readonly loadFailures: readonly Placed<LoadFailure>[];
   readonly warnings: readonly ShownWarning[];
   readonly taskNotices: readonly ShownNotice[];
-  readonly readers: readonly NamedTask[];
+  /** True if arguments of tasks or lines of files are left out, which `--tasks` would show. */
+  readonly omitsLines: boolean;
   /** The hosts of `files` and `tasks` that neither inventory has, such as the target of a `delegate_to`. */
   readonly outsideHosts: readonly string[];
   /** The sides on which values are hidden because the other side has a secret of its own. */
@@ -125,8 +124,6 @@ export interface ChangesForPeople {
 /** Changes of variables with the same hosts and the same cause. */
 export interface HostGroup<Entry> {
   readonly hosts: readonly string[];
-  /** Those of them that only may get the changes. */
-  readonly possibleHosts: readonly string[];
   readonly cause: Cause | undefined;
   readonly changes: readonly Entry[];
   /** How the other hosts differ from the first one, whose `changes` are shown: in their places only, or in values too. */
@@ -189,7 +186,6 @@ export interface ChangesForPrograms {
 }
 
 export interface ListedChange extends ChangeHead {
-  readonly possibleHosts: readonly string[];
   readonly origins: readonly UpstreamJson[] | undefined;
   readonly derived: readonly ListedDerived[] | undefined;
 }

@@ -1,19 +1,17 @@
 /** Judges a comparison. The exit code, the field `equal` and the first line all come from here. */
 import { oncePerObject } from '../base/data/memo.js';
 import type { Comparison, Doubt, InventoryEntry, Remainder } from './comparison.js';
-import type { UncomparedFile } from './model.js';
 import type { FileChange } from './file-changes.js';
 import type { Outcome } from './task-changes.js';
 
 /**
  * What a doubt does to the verdict, from most to least:
  * - `difference`: it gives the exit code 1.
- * - `news`: the first line mentions it, in place of "no differences".
  * - `assumption`: the first line becomes "no differences in what could be read".
  * - `caveat`: no line says that nothing else changes, such as "no file on a host changes".
  * - `remark`: it is only printed.
  */
-export type Weight = 'difference' | 'news' | 'assumption' | 'caveat' | 'remark';
+export type Weight = 'difference' | 'assumption' | 'caveat' | 'remark';
 
 /** The values of `--fail-on` that make a gate. */
 export type GateLevel = 'failure' | 'warning';
@@ -31,12 +29,11 @@ export interface Verdict {
   readonly restsOnAssumption: boolean;
   /** False if a run may change in a way that the differences do not show. */
   readonly isExhaustive: boolean;
-  /** True if it is certain that no file on a host changes. */
-  readonly sparesFiles: boolean;
 }
 
 /** The kinds whose weight does not depend on the rest of the comparison. */
 const fixedWeights = {
+  'uncompared-file': 'difference',
   'unexplained-edit': 'difference',
   'lost-role': 'difference',
   'regained-role': 'difference',
@@ -55,31 +52,16 @@ const fixedWeights = {
   'unread-vault': 'remark',
 } as const;
 
-export function weigh(doubt: Doubt, { depth, doubts }: Remainder, hasChanges: boolean): Weight {
-  const isOfTasks = depth === 'tasks';
+export function weigh(doubt: Doubt, { comparesTasks, doubts }: Remainder): Weight {
   switch (doubt.kind) {
-    case 'uncompared-file':
-      return isOfTasks || isUnreadSource(doubt.uncompared, doubts) ? 'difference' : 'news';
-    // With `--tasks`, the tasks that these two may affect are among the differences.
-    case 'other-task':
-      return isOfTasks ? 'remark' : 'news';
+    // The tasks that it may affect are among the differences.
     case 'unread-values':
-      return isOfTasks ? 'remark' : 'caveat';
+      return comparesTasks ? 'remark' : 'caveat';
     case 'missing-code':
-      return weighMissingCode(doubts, hasChanges && !isOfTasks);
+      return hasUnclaimedContent(doubts) ? 'assumption' : 'remark';
     default:
       return fixedWeights[doubt.kind];
   }
-}
-
-function weighMissingCode(doubts: readonly Doubt[], mayReadChange: boolean): Weight {
-  if (hasUnclaimedContent(doubts)) return 'assumption';
-  return mayReadChange ? 'caveat' : 'remark';
-}
-
-/** Stand-ins are the same on both sides, whatever their source says, so its edit must not pass. */
-function isUnreadSource({ kind }: UncomparedFile, doubts: readonly Doubt[]): boolean {
-  return kind === 'source' && findUnknownHosts(doubts) !== undefined;
 }
 
 type Findings = Pick<
@@ -88,14 +70,14 @@ type Findings = Pick<
 >;
 
 export function judge(comparison: Remainder & Findings): Verdict {
-  const { depth, doubts, changes, notices, files, tasks, taskNotices } = comparison;
-  const weights = new Set(doubts.map((doubt) => weigh(doubt, comparison, changes.length > 0)));
+  const { comparesTasks, doubts, changes, notices, files, tasks, taskNotices } = comparison;
+  const weights = new Set(doubts.map((doubt) => weigh(doubt, comparison)));
   const isDifferent = weights.has('difference') || changes.length + files.length + tasks.length > 0;
-  const isNoteworthy = weights.has('news') || notices.length + taskNotices.length > 0;
-  // With `--tasks`, what a notice is about has been followed to the tasks.
+  const isNoteworthy = notices.length + taskNotices.length > 0;
+  // If tasks are compared, what a notice is about has been followed to the tasks.
   const isExhaustive =
     [...weights].every((weight) => weight === 'remark') &&
-    (depth === 'tasks' || notices.length === 0) &&
+    (comparesTasks || notices.length === 0) &&
     comparison.mayReachCreatedHosts !== true;
   const quiet = isNoteworthy ? 'noteworthy' : 'equal';
   const unknownHosts = findUnknownHosts(doubts);
@@ -106,12 +88,6 @@ export function judge(comparison: Remainder & Findings): Verdict {
     areHostsKnown: unknownHosts === undefined,
     restsOnAssumption: weights.has('assumption'),
     isExhaustive,
-    // Any task can change a file, as `lineinfile` does, and so can a new host, play or service.
-    sparesFiles:
-      depth === 'files' &&
-      files.length === 0 &&
-      isExhaustive &&
-      changes.every(({ subject }) => subject === 'variable'),
   };
 }
 
@@ -137,7 +113,7 @@ export const hasUnclaimedContent = oncePerObject((doubts: readonly Doubt[]): boo
   }),
 );
 
-/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes, or with `--tasks` may have. */
+/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes, or may have. */
 export function judgeSeveral(
   entries: readonly InventoryEntry<Comparison>[],
   rest: Remainder,
@@ -145,11 +121,8 @@ export function judgeSeveral(
   const codes = entries.map(({ outcome, causes, isReached }) => {
     if (outcome.status === 'compared') return judge(outcome.result).exitCode;
     if (outcome.status === 'errors') return 2;
-    return outcome.status === 'not_compared' &&
-      rest.depth === 'tasks' &&
-      (causes.length > 0 || isReached)
-      ? 1
-      : 0;
+    const mayChange = isReached || (rest.comparesTasks && causes.length > 0);
+    return outcome.status === 'not_compared' && mayChange ? 1 : 0;
   });
   return ([2, 1] as const).find((code) => codes.includes(code)) ?? judgeRemainder(rest).exitCode;
 }

@@ -28,9 +28,10 @@ export async function reviewEdit(files: Readonly<Record<string, string>>): Promi
     open: { playbookDir: undefined, runsSources: false, vault: [] },
     format: 'text',
     isUnfolded: false,
+    shownLines: 'all',
     standIns: 'none',
     openOrdinaryKeyring: play.openKeyring,
-    play: { ...play, takesAll: false, depth: 'tasks', audience: 'people' },
+    play: { ...play, asksForTasks: true, audience: 'people' },
     consumers: undefined,
   };
   const machine = { system, analysis: openAnalysis(system) };

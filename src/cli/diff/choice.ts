@@ -3,6 +3,7 @@ import type { Environment } from '../../ansible/environments/environment.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
+import type { ShownLines } from '../../diff/publish/select-lines.js';
 import type { CompareSettings } from '../../diff/review-change.js';
 import type { InventoryPair, PairOptions } from '../../diff/sides/pair-inventories.js';
 import type { Origins } from '../../diff/sides/side-environments.js';
@@ -12,6 +13,7 @@ export interface DiffOptions extends PairOptions, CompareSettings {
   readonly format: 'text' | 'json' | 'markdown';
   /** True if text and Markdown are to list each task and each edit. */
   readonly isUnfolded: boolean;
+  readonly shownLines: ShownLines;
 }
 
 /** Markdown tends to end up in a comment, so it must show nothing of a private source. */

@@ -15,7 +15,7 @@ import {
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import type { Depth, Remainder } from '../../diff/comparison.js';
+import type { Remainder } from '../../diff/comparison.js';
 import type { DiffOperand } from '../../diff/sides/operands.js';
 import { commitsOf } from '../../diff/sides/revision-range.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
@@ -24,15 +24,15 @@ import { isPublished, type DiffOptions } from './choice.js';
 
 /** What the review is to be about, and who reads it. */
 export interface Purpose {
-  readonly depth: Depth;
+  readonly asksForTasks: boolean;
   /** The values of `--playbook`. */
   readonly playbooks: readonly string[];
   readonly isPublished: boolean;
 }
 
 export function purposeOf(options: DiffOptions): Purpose {
-  const { depth, playbooks } = options.play;
-  return { depth, playbooks, isPublished: isPublished(options) };
+  const { asksForTasks, playbooks } = options.play;
+  return { asksForTasks, playbooks, isPublished: isPublished(options) };
 }
 
 interface Request extends Purpose {
@@ -85,7 +85,7 @@ async function chooseBetween(
   if (isAboutProject && (!isSubmodule || (await isShallow(project)))) return ok(project);
   // Even the names of its changed files, such as those in `host_vars`, are private.
   if (!isSubmodule && request.isPublished)
-    return hasPath || request.depth !== 'values'
+    return hasPath || request.asksForTasks
       ? fail(refuseToPublish(system, ofInventory))
       : ok(project);
   if (hasPath) return ok(ofInventory);
@@ -100,9 +100,9 @@ function comparesPlaysOf(
   { system, analysis: { files } }: Machine,
   project: Repository,
   ofInventory: Repository,
-  { depth, playbooks, isNamed }: Request,
+  { asksForTasks, playbooks, isNamed }: Request,
 ): boolean {
-  if (depth === 'values') return false;
+  if (!asksForTasks) return false;
   const isInProject = (playbook: string): boolean => {
     const path = system.realPath(resolve(system.cwd, playbook));
     const isInInner = isWithin(project.root, ofInventory.root) && isWithin(ofInventory.root, path);

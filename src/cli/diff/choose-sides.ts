@@ -135,7 +135,7 @@ function mayComplete(
 ): boolean {
   if (areSidesNamed) return false;
   if (!isAbsent(origins)) return true;
-  if (hasPaths) return options.play.depth !== 'values';
+  if (hasPaths) return options.play.asksForTasks;
   const { files } = origins.new.analysis;
   return isNamed || hasPlaybooks(files, files.system.realPath(runFolder(files.system)));
 }

@@ -68,6 +68,7 @@ export async function diffSeveral(
   const notes = inOrder.flatMap(({ note }) => note ?? []);
   const claimants = inOrder.flatMap(({ claimant }) => claimant ?? []);
   const comparisons = claimants.flatMap(({ comparison }) => comparison ?? []);
+  const comparesTasks = settings.play.asksForTasks || comparisons.some((comparison) => comparison.comparesTasks);
   const messages = (['counted', 'advisory'] as const).map((kind) =>
     sideMessages(
       system,
@@ -77,7 +78,7 @@ export async function diffSeveral(
   );
   return ok({
     inventories: inOrder.map(({ inventory }) => inventory),
-    rest: accountForChange(system, claimants, settings.play.depth, []),
+    rest: accountForChange(system, claimants, comparesTasks, []),
     stderr: [...notes, ...messages].join(''),
     ignoredPassword: explainIgnoredPassword(system, comparisons, settings),
   });
@@ -278,9 +279,9 @@ function mayBeAffected(machine: Machine, pair: InventoryPair, settings: SeveralS
   return pair.causes !== undefined || isCompleted || mayBeUnread(machine, pair, settings);
 }
 
-/** An inventory that only the files of plays reach fails the command only if those files are compared, or gated. */
+/** An inventory that only the files of plays reach fails the command only in a gate, or if it was chosen unasked. */
 function mayFail(isReached: boolean, { play, isImplied }: SeveralSettings): boolean {
-  return !isReached || play.takesAll || play.failOn !== undefined || isImplied;
+  return !isReached || play.failOn !== undefined || isImplied;
 }
 
 /** The line of an inventory that is not compared names the files that affect it. */

@@ -1,4 +1,4 @@
-/** What a comparison of tasks or files takes for granted about the parts that it could not read. */
+/** What a comparison of tasks takes for granted about the parts that it could not read. */
 import {
   assumesUndefined,
   isAssumedSkipped,
@@ -31,8 +31,7 @@ export function listAssumptions(
   compared: CatalogDiff,
   named: ReadonlySet<string>,
 ): readonly Doubt[] {
-  const hasTasks = edits.extent === 'tasks';
-  const namesAll = hasTasks && sides.new.inventory.listHosts().every((host) => named.has(host));
+  const namesAll = sides.new.inventory.listHosts().every((host) => named.has(host));
   const names = [
     ['unread-reader', namesAll ? [] : listUnreadReaders(sides.new, edits)],
     ['assumed-undefined', listAssumingTasks(sides, compared, named)],
@@ -42,10 +41,10 @@ export function listAssumptions(
     ...distinctGaps(listMissing(project)).map((gap): Doubt => ({
       kind: 'missing-code',
       name: gap.name,
-      requirements: hasTasks ? findRequirements(project, gap) : undefined,
+      requirements: findRequirements(project, gap),
     })),
     ...names.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name }))),
-    ...(hasTasks ? listAssumedVaults(sides.new, compared) : []),
+    ...listAssumedVaults(sides.new, compared),
   ];
 }
 

@@ -3,7 +3,6 @@ import type { Call } from '../../analysis/questions/catalog/model.js';
 import { isOurs } from '../../analysis/questions/catalog/unknown.js';
 import { wordOfPath } from '../../analysis/questions/catalog/words.js';
 import { writesFiles } from '../../analysis/questions/host-files/task-files.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import type { UncomparedFile } from '../model.js';
 import { inputsOfArguments } from '../tasks/describe-calls.js';
@@ -23,7 +22,7 @@ export function withoutCovered(
   const uses = once(() => listUses(compared));
   return listed.flatMap((one) => {
     const file = byName.get(one.file);
-    if (one.reordered !== undefined && edits.extent === 'tasks') return [];
+    if (one.reordered !== undefined) return [];
     if (
       file === undefined ||
       one.reason !== undefined ||
@@ -33,26 +32,13 @@ export function withoutCovered(
       return one;
     const has = (paths: ReadonlySet<string>): boolean =>
       paths.has(file.paths.old) || paths.has(file.paths.new);
-    if (edits.extent === 'tasks') return isCovered(file, uses(), has) ? [] : one;
-    if (file.kind !== 'content' || !has(uses().written)) return one;
-    return has(uses().inPart) || uses().openRoles.has(file.role) || mayHideBranch(compared)
-      ? { ...one, isPartlyCompared: true }
-      : [];
+    return isCovered(file, uses(), has) ? [] : one;
   });
-}
-
-/** Without hosts, a template that renders the same may differ in a branch that only the unseen inventory takes. */
-function mayHideBranch({ catalogs, differences }: CatalogDiff): boolean {
-  return catalogs.new.plays.inventory.unknownHosts !== undefined && differences.length === 0;
 }
 
 /** All are real paths. */
 interface Uses {
-  /** The files that were rendered or copied whole. */
-  readonly written: Set<string>;
-  /** Those that another call has read, or a template that was not rendered. */
-  readonly inPart: Set<string>;
-  /** Those that a step loads, or names without a template. */
+  /** The files that a call writes or reads, and those that a step loads, or names without a template. */
   readonly traced: Set<string>;
   /** The roles with a task that may use any file. Undefined stands for the files outside roles. */
   readonly openRoles: Set<string | undefined>;
@@ -80,8 +66,6 @@ function isCovered(
   if (
     hidden !== undefined ||
     kind === 'playbook' ||
-    has(uses.written) ||
-    has(uses.inPart) ||
     has(uses.traced)
   )
     return true;
@@ -93,8 +77,6 @@ function isCovered(
 
 function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): Uses {
   const uses: Uses = {
-    written: new Set(),
-    inPart: new Set(),
     traced: new Set(),
     openRoles: new Set(),
     broken: new Set(),
@@ -150,17 +132,12 @@ function addCalls(
   add: (into: Set<string>, paths: Iterable<string>) => void,
 ): void {
   const writes = calls.flatMap(({ files }) => files);
-  for (const [isWhole, own] of groupedBy(
-    writes,
-    ({ content }) => content.kind === 'text' || content.kind === 'copy',
-  ))
-    for (const used of new Set(own.map((write) => write.used)))
-      add(isWhole ? uses.written : uses.inPart, used);
+  for (const used of new Set(writes.map((write) => write.used))) add(uses.traced, used);
   if (writes.some(({ content, source }) => content.kind === 'not rendered' && source === undefined))
     uses.openRoles.add(calls[0]?.step.use?.role.path).add(undefined);
   const read = listInputs(calls.map(inputsOfArguments)).flatMap(({ kind, name }) =>
     kind === 'file' ? name : [],
   );
   for (const paths of new Set([read, ...calls.map(({ used }) => used)]))
-    add(writes.length === 0 ? uses.inPart : uses.traced, paths);
+    add(uses.traced, paths);
 }

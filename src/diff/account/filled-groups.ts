@@ -1,15 +1,14 @@
 /** Lists a source as not compared if it edits a section such as `[launched:vars]`, and only a play gives that group hosts. */
 import { displayName } from '../../base/source/display-name.js';
 import type { Both } from '../both.js';
-import type { Depth } from '../comparison.js';
 import type { UncomparedFile } from '../model.js';
 import { listEditedGroups } from '../plays/inline-variables.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 
-/** `--tasks` follows the hosts of `group_by`, but those that `add_host` creates have no known values. Stand-ins cover both. */
+/** The comparison of tasks follows the hosts of `group_by`, but those that `add_host` creates have no known values. Stand-ins cover both. */
 export function listSourcesOfFilledGroups(
   sides: Both<PlaySide>,
-  depth: Depth,
+  comparesTasks: boolean,
 ): readonly UncomparedFile[] {
   const { files, unknownHosts } = sides.new.inventory;
   const isEmpty = (group: string): boolean =>
@@ -18,7 +17,7 @@ export function listSourcesOfFilledGroups(
   for (const { group, path, isTyped, listFillers } of unknownHosts ? [] : listEditedGroups(sides)) {
     // The comparison of the inventories shows the values on the groups of tags.
     if (isTyped || group === 'all' || sources.has(path) || !isEmpty(group)) continue;
-    const filler = listFillers().find(({ how }) => how === 'add_host' || depth === 'values');
+    const filler = listFillers().find(({ how }) => how === 'add_host' || !comparesTasks);
     if (filler === undefined) continue;
     const file = displayName(files.system, path);
     const reason = `the variables of the group ${group} change, and ${filler.how} may put hosts into it`;

@@ -1,7 +1,7 @@
 /** An inventory that only one side has is compared without its plays. */
 import { startOf } from '../../base/source/source.js';
 import type { Both } from '../both.js';
-import type { Comparison, Depth } from '../comparison.js';
+import type { Comparison } from '../comparison.js';
 import { onBothSides } from '../plays/changed-files.js';
 import type { LoadedSide } from '../sides/side.js';
 import { toUnreadChange, type CallChange } from '../task-changes.js';
@@ -12,7 +12,7 @@ export function compareLoneInventory(
   ofInventories: Comparison,
   sides: Both<LoadedSide>,
   changed: readonly string[],
-  depth: Depth,
+  comparesTasks: boolean,
 ): { readonly comparison: Comparison; readonly claims: Claims; readonly evidence: undefined } {
   const claimed = new Set(
     [sides.old, sides.new].flatMap(({ side, inventory }) => [
@@ -24,8 +24,8 @@ export function compareLoneInventory(
   const all = changed.map(onBothSides);
   return {
     comparison:
-      depth === 'tasks'
-        ? { ...ofInventories, depth, tasks: listUncomparedTasks(sides) }
+      comparesTasks
+        ? { ...ofInventories, comparesTasks, tasks: listUncomparedTasks(sides) }
         : ofInventories,
     claims: { all, claimed, unclaimed: all },
     evidence: undefined,

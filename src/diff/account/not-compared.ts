@@ -1,7 +1,5 @@
 /** Finds the changed files that a play or the inventory reaches, and that `diff` has not compared. */
-import { basename, dirname } from 'node:path';
 import { isPlay, type FileUser } from '../../analysis/questions/file-users.js';
-import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { narrowToRenderers } from '../../analysis/questions/plays/named-files.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -9,17 +7,17 @@ import { displayName } from '../../base/source/display-name.js';
 import { mapBoth, type Both } from '../both.js';
 import { actionOf, type UncomparedFile } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { ChangedFile, Coverage } from '../plays/changed-files.js';
-import { showsAllOfPatterns } from './play-hosts.js';
-import { haveSameMeaning, omitPlayVars, omitRoleParameters } from './same-meaning.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import { haveSameMeaning } from './same-meaning.js';
 import { findReaches, listReachedHosts, sortHosts, type SideUsers } from '../plays/side-users.js';
 import { listStillNamed } from './still-named.js';
 import { explainNamesake } from './unfound-roles.js';
 
+/** `compared` has the real paths of the files of variables that were compared as a whole. */
 export function listNotCompared(
   sides: Both<PlaySide>,
   files: readonly ChangedFile[],
-  coverage: Coverage = { plays: new Map(), files: new Set(), doubtful: new Set() },
+  compared: ReadonlySet<string> = new Set(),
 ): readonly UncomparedFile[] {
   const { system } = sides.new.inventory.files;
   const stillNamed = once(() => listStillNamed(sides));
@@ -43,7 +41,12 @@ export function listNotCompared(
         key === 'old' &&
         first.kind === 'variables' &&
         stillNamed().has(sides.old.inventory.files.system.realPath(file.old));
-      const isCovered = isStillNamed ? () => false : coverageTest(sides, file, coverage);
+      const isCovered = ({ key: own, kind }: SideUsers, user: FileUser): boolean => {
+        const path = sides[own].inventory.files.system.realPath(file[own]);
+        const isOfInventory = !isPlay(user) || user.service !== undefined;
+        if (isOfInventory && listServiceFiles(sides[own]).has(path)) return !isStillNamed;
+        return kind === 'variables' && compared.has(path) && !isStillNamed;
+      };
       const open = reaches.flatMap((reach) =>
         reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
       );
@@ -62,7 +65,6 @@ export function listNotCompared(
         role: first.role && displayName(system, first.role),
         hosts: sortHosts(sides.new, hosts),
         isStillNamed,
-        isPartlyCompared: isPartlyCovered && first.kind === 'variables',
       };
     })
     .sort((left, right) => byCodePoint(left.file, right.file));
@@ -76,39 +78,6 @@ function listUsingHosts(
 ): readonly string[] {
   const hosts = listReachedHosts(side, plays, user);
   return kind === 'content' && isPlay(user) ? narrowToRenderers(plays, user, hosts, path) : hosts;
-}
-
-function coverageTest(
-  sides: Both<PlaySide>,
-  file: ChangedFile,
-  coverage: Coverage,
-): (reach: SideUsers, user: FileUser) => boolean {
-  const isMeta = basename(dirname(file.new)) === 'meta';
-  const omitsHosts = once(() => showsAllOfPatterns(sides, file));
-  const onlyPlayVars = once(() =>
-    haveSameMeaning(sides, file, (root) => omitPlayVars(root, omitsHosts())),
-  );
-  const onlyValues = once(() =>
-    haveSameMeaning(sides, file, (root) => omitRoleParameters(omitPlayVars(root, omitsHosts()))),
-  );
-  const isDoubtful = (['old', 'new'] as const).some((key) =>
-    coverage.doubtful.has(sides[key].inventory.files.system.realPath(file[key])),
-  );
-  return ({ key, kind, plays: { project } }, user) => {
-    const path = project.files.system.realPath(file[key]);
-    const isOfInventory = !isPlay(user) || user.service !== undefined;
-    if (isOfInventory && listServiceFiles(sides[key]).has(path)) return true;
-    if (kind === 'variables' && coverage.files.has(path)) return true;
-    const layers = isPlay(user) ? coverage.plays.get(user) : undefined;
-    if (layers === undefined || isDoubtful || !isPlay(user)) return false;
-    if (kind === 'variables') return layers.has(path);
-    if (kind === 'playbook' && onlyPlayVars()) return true;
-    return (
-      (kind === 'playbook' || (kind === 'tasks' && isMeta)) &&
-      contentsOf(project, user).gaps.length === 0 &&
-      onlyValues()
-    );
-  };
 }
 
 /** The templates, roles and task files that are compared as parts of a service. */

@@ -1,19 +1,12 @@
 /** Finds the plays that gain or lose hosts, also because they were added or removed. */
-import { couplesHosts } from '../../analysis/questions/plays/steps.js';
-import { matchHosts as selectHosts } from '../../ansible/output/host-pattern.js';
-import { splitPattern } from '../../inventory/hosts/patterns/split-pattern.js';
-import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import { describePlay, type Play } from '../../analysis/playbooks/model.js';
-import { listCreated } from '../../analysis/playbooks/run-time.js';
 import type { Verdict } from '../../analysis/playbooks/value.js';
-import { nowhere, spanOf } from '../../base/source/source.js';
-import { nodeAt } from '../../formats/yaml/look-up.js';
+import { spanOf } from '../../base/source/source.js';
 import { mapBoth, type Both } from '../both.js';
 import { matchHosts } from '../inventory/match-hosts.js';
 import type { Change } from '../model.js';
 import { pairPlays } from '../plays/pair-plays.js';
-import { readInventory, targetsLocalhost, type PlaySide } from '../plays/play-side.js';
-import type { ChangedFile } from '../plays/changed-files.js';
+import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
 
 const ranks: Readonly<Record<Verdict, number>> = { no: 0, may: 1, yes: 2 };
 
@@ -57,43 +50,6 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   const keyOf = ({ name, action, isUncertain, hosts: own }: Change): string =>
     JSON.stringify([name, action, isUncertain, own]);
   return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
-}
-
-/**
- * False if a pattern in the file may put its hosts in another order, or select others that `add_host` creates, or if
- * the hosts that it gains or loses may change the play for others, as with `run_once`.
- */
-export function showsAllOfPatterns(sides: Both<PlaySide>, file: ChangedFile): boolean {
-  const addsHosts = [sides.old, sides.new].some((side) =>
-    listCreated(side.plays().project).some(({ how }) => how === 'add_host'),
-  );
-  const select = (play: Play): ReadonlySet<string> => {
-    const parts = stringsIn(itemsOf(nodeAt(play.node, 'hosts'))).flatMap((value) =>
-      splitPattern({ value, span: nowhere }),
-    );
-    return new Set(selectHosts(readInventory(sides.new), parts).value);
-  };
-  const listShared = (own: ReadonlySet<string>, other: ReadonlySet<string>): string =>
-    [...own].filter((host) => other.has(host)).join();
-  const isCoupled = (side: PlaySide, play: Play): boolean =>
-    side
-      .plays()
-      .listPlanned(play)
-      .some((planned) => couplesHosts(planned.run()));
-  const isInFile = ({ node }: Play): boolean => [file.old, file.new].includes(node.source.path);
-  return (
-    !addsHosts &&
-    pairPlays(sides, isInFile).every(({ old, new: current }) => {
-      if (old === undefined || current === undefined) return true;
-      const [before, after] = [select(old), select(current)];
-      if ([...before].join() === [...after].join()) return true;
-      return (
-        listShared(before, after) === listShared(after, before) &&
-        !isCoupled(sides.old, old) &&
-        !isCoupled(sides.new, current)
-      );
-    })
-  );
 }
 
 function describe(plays: Both<Play | undefined>): Omit<Change, 'action' | 'hosts'> {

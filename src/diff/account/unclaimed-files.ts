@@ -5,7 +5,7 @@ import type { Both } from '../both.js';
 import type { Evidence } from '../evidence.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
-import type { ChangedFile, Coverage } from '../plays/changed-files.js';
+import type { ChangedFile } from '../plays/changed-files.js';
 import { findReaches } from '../plays/side-users.js';
 
 /** What one comparison has made of the files that may have changed. */
@@ -25,10 +25,11 @@ export interface ChangedFiles {
   readonly reachable: readonly ChangedFile[];
 }
 
+/** `compared` has the real paths of the files of variables that were compared as a whole. */
 export function findClaims(
   sides: Both<PlaySide>,
   { all, owners, differing, reachable }: ChangedFiles,
-  coverage: () => Coverage | undefined,
+  compared: ReadonlySet<string> = new Set(),
 ): Claims {
   const listUsers = (file: ChangedFile): ReturnType<typeof findReaches> =>
     findReaches(sides, file, sides.new.inventory.files.system.kindOf(file.new) ? 'new' : 'old');
@@ -37,8 +38,8 @@ export function findClaims(
   const reached = new Set(reachable.filter((file) => isSource(file) || listUsers(file).length > 0));
   const unloaded = listUnloaded(sides, owners);
   const isNamedByPlay = (file: ChangedFile): boolean =>
-    coverage()?.files.has(file.old) === true ||
-    coverage()?.files.has(file.new) === true ||
+    compared.has(file.old) ||
+    compared.has(file.new) ||
     listUsers(file).some(({ users }) => users.some(isPlay));
   const unclaimed = new Set([
     ...differing.filter((file) => !reached.has(file)),

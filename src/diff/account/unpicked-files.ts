@@ -38,20 +38,19 @@ export function splitUnpicked(
  */
 function listUnpicked(
   candidates: readonly EditedFile[],
-  { extent, origins }: Edits,
+  { origins }: Edits,
   compared: CatalogDiff,
 ): readonly EditedFile[] {
   const { catalogs, leftOut, lookupReaders, dormant } = compared;
   const { inventory, project } = catalogs.new.plays;
   const isComplete =
-    extent === 'tasks' &&
     leftOut.size + lookupReaders.size === 0 &&
     inventory.unknownHosts === undefined &&
     !project.isNamed;
   return (isComplete ? candidates : []).filter((file) => {
     if (file.kind !== 'content' || !file.computedNamers?.length) return false;
     const causes = origins.select(
-      ({ kind, name }) => kind.endsWith('file') && name.replace(/^\.\//, '') === file.name,
+      ({ kind, name }) => kind.endsWith('file') && name === file.name,
     );
     if (dormant.some((difference) => commonOf(difference.causes, causes) !== noCauses))
       return false;

@@ -31,7 +31,7 @@ import type { Start } from './open-reads.js';
 import { createCollector, type Collector } from './collect.js';
 import { chargingOmitted, createAllowance, type Allowance } from './allowance.js';
 import type { EvaluatedSide } from '../model.js';
-import { findReaders, followReaders, type Readers } from './reach.js';
+import { followReaders, type Readers } from './reach.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import type { ResultNote } from '../../analysis/templates/notes.js';
 
@@ -49,8 +49,6 @@ export interface DerivedRequest {
   readonly notes?: readonly ResultNote[];
   /** Pass the same one to requests that are to share the limit on their results. */
   readonly allowance?: Allowance;
-  /** Set if an earlier request had the same hosts, and the same values of all variables but these. */
-  readonly unseen?: ReadonlySet<string> | undefined;
   readonly parsed?: ParsedTemplates;
 }
 
@@ -79,13 +77,10 @@ export function withDerivedValues(
   ]);
   const roots = followReaders(request.readers, [...changed, 'vars']);
   const edited = new Set([...request.readers.values()].flatMap((names) => [...names]));
-  const isNew = createNoveltyTest(request, changed);
-  const everywhere = [...ofOthers.keys()].filter(isNew).sort(byCodePoint);
+  const everywhere = [...ofOthers.keys()].sort(byCodePoint);
   const ofTouched = [
     ...new Set([...everywhere, ...roots.keys(), ...changed.filter((name) => edited.has(name))]),
-  ]
-    .filter(isNew)
-    .sort(byCodePoint);
+  ].sort(byCodePoint);
   if (ofTouched.length === 0) return changes;
   const interpreter = createFileInterpreter();
   const sides = openSides(request, interpreter);
@@ -119,24 +114,6 @@ export function withDerivedValues(
     }
   }
   return changes.map(collector.attach);
-}
-
-/** Returns a function that says whether a variable can have a result that the earlier request did not find. */
-function createNoveltyTest(
-  { old, new: current, readers, unseen }: DerivedRequest,
-  changed: readonly string[],
-): (name: string) => boolean {
-  if (unseen === undefined) return () => true;
-  const { ansible } = current.resolved.inventory;
-  const names = new Set([...unseen].flatMap((name) => [name, variableName(name, ansible)]));
-  // Through these, a template reads variables that it does not name.
-  const indirect = ['vars', ...(changed.some((name) => names.has(name)) ? ['hostvars'] : [])];
-  const isSetting = (name: string): boolean => name.startsWith('ansible_');
-  const reached = [readers, findReaders(old.resolved)].map((own) => {
-    const aliases = [...names].some(isSetting) ? [...own.keys()].filter(isSetting) : [];
-    return followReaders(own, [...names, ...indirect, ...aliases]);
-  });
-  return (name) => names.has(name) || reached.some((own) => own.has(name));
 }
 
 /** For each host whose variables change: its change, or null if it has several. */

@@ -4,14 +4,13 @@ import { memo } from '../../base/data/memo.js';
 import type { Both } from '../both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { startWork, type CatalogDiff, type Difference } from '../tasks/differences.js';
-import type { Extent } from '../tasks/edits.js';
 import { judgeCall } from './judge-call.js';
 
-/** With `--tasks`, a call that fails gets a difference even if it looks as before, as one does whose `when` fails. */
+/** A call that fails gets a difference even if it looks as before, as one does whose `when` fails. */
 export function addFailures(
   sides: Both<PlaySide>,
   compared: CatalogDiff,
-  { extent, findsWarnings = false }: { readonly extent: Extent; readonly findsWarnings?: boolean },
+  findsWarnings: boolean,
 ): CatalogDiff {
   const byCall = new Map<Call | undefined, Map<string, Difference>>();
   const mayEvaluate = startWork(compared);
@@ -30,7 +29,7 @@ export function addFailures(
     return { ...difference, failure: failing.failure };
   });
   const added = [...unlisted].filter(
-    ({ failure }) => extent === 'tasks' && failure?.isShown === true,
+    ({ failure }) => failure?.isShown === true,
   );
   return { ...compared, differences: [...differences, ...added] };
 }

@@ -16,8 +16,6 @@ export interface WritePair {
   readonly writes: Both<FileWrite | undefined>;
   /** True if both sides write the file, and one has another write that may come after this one. */
   readonly hasRivals: boolean;
-  /** Set if the writes look the same: why they may differ. */
-  readonly doubt?: string;
 }
 
 /** Only those that differ. */

@@ -4,7 +4,7 @@
  * into *leaves*, which are single values. A literal that a change removes or adds must stand on the other side too,
  * under the same key and in the same scope. Otherwise it needs an entry of the review, or a reason from a closed list.
  * The result names keys and places, but never a value.
- * Loads late: only `--tasks` needs it.
+ * Loads late: only the comparison of tasks needs it.
  */
 import { createHash } from 'node:crypto';
 import type { Files } from '../../ansible/files/files.js';

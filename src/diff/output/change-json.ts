@@ -35,7 +35,6 @@ export function changeJson(change: ListedChange, numberOf: SetNumbers = () => 0)
     consumers,
     derived,
     isUncertain,
-    possibleHosts: possible,
   } = change;
   return object([
     ['subject', string(subject)],
@@ -67,7 +66,6 @@ export function changeJson(change: ListedChange, numberOf: SetNumbers = () => 0)
     ),
     ...optional('host_count', hosts, (names) => String(countHosts(names))),
     ...optional('host_set', hosts, (names) => String(numberOf(names))),
-    ...(possible.length === 0 ? [] : [['possible_host_set', String(numberOf(possible))] as const]),
     ...optional(
       'derived',
       derived,

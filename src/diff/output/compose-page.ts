@@ -33,10 +33,10 @@ import {
   type Prose,
   type Section,
 } from './page.js';
-import { gather, openPool, selectDoubts, type Pool } from './pool.js';
+import { openPool, selectDoubts, type Pool } from './pool.js';
 import { listSettingEffects } from './setting-entries.js';
 import { listTaskEffects } from './task-entries.js';
-import { isUnknown, listAssumptions, listUnknowns, nameTasks } from './unknowns.js';
+import { isUnknown, listAssumptions, listUnknowns } from './unknowns.js';
 import { createDefaultTest, listVariables, toVariableEffect } from './variable-entries.js';
 import { listVersionEffects } from './version-entries.js';
 import { listWarningEntries } from './warning-entries.js';
@@ -200,19 +200,14 @@ function describeHosts(pool: Pool): {
       pool.files.filter((file) => !isFailing(file)),
     ),
   ];
-  const variables = pool.depth === 'tasks' ? listVariables(pool) : [];
+  const variables = pool.comparesTasks ? listVariables(pool) : [];
   const isShownDefault = createDefaultTest(results);
   const shown = variables.filter((variable) => pool.isUnfolded || !isShownDefault(variable));
-  const readers = gather(pool.reviews, (review) => review.readers);
-  const ofReaders = [...nameTasks(pool, readers), ...toFindOut('add --files or --tasks')];
   return {
-    sections: [
-      ...listHostSections(pool, [
-        ...results,
-        ...shown.map((variable) => toVariableEffect(pool, variable)),
-      ]),
-      ...section('Hosts that read a changed host or group', readers.length > 0 ? [ofReaders] : []),
-    ],
+    sections: listHostSections(pool, [
+...results,
+...shown.map((variable) => toVariableEffect(pool, variable)),
+]),
     foldedDefaults: variables.length - shown.length,
   };
 }

@@ -92,13 +92,16 @@ function describeFailures(pool: Pool): readonly string[] {
 
 /** What can be said if the review has found no change. */
 function describeCalm(
-  { depth, reviews }: Pool,
-  { outcome, isExhaustive, exitCode }: Verdict,
-): string {
+pool: Pool, { outcome, isExhaustive, exitCode }: Verdict): string {
+  const { reviews } = pool;
   if (outcome === 'different' || exitCode === 2 || (outcome !== 'equal' && reviews.length === 0))
     return 'Cannot tell what changes';
-  if (depth !== 'tasks') return 'The compared values are the same';
+  if (!comparesAllTasks(pool)) return 'The compared values are the same';
   return isExhaustive ? 'No task or file changes' : 'No task is known to change';
+}
+
+function comparesAllTasks({ comparesTasks, reviews }: Pool): boolean {
+  return comparesTasks && reviews.every((review) => review.comparesTasks);
 }
 
 function describeHostMoves({ reviews }: Pool): readonly string[] {
@@ -215,14 +218,13 @@ function describeOtherHosts(plays: readonly ShownTask[]): readonly string[] {
 }
 
 /** Continues a sentence about changes of the inventory that change no task or file. */
-function describeSpared({ depth }: Pool, { sparesFiles, isExhaustive }: Verdict): string {
-  if (sparesFiles) return ', but no file on a host changes';
-  if (depth !== 'tasks') return '';
+function describeSpared(pool: Pool, { isExhaustive }: Verdict): string {
+  if (!comparesAllTasks(pool)) return '';
   return isExhaustive ? ', but no task or file changes' : ', and no task is known to change';
 }
 
 function describeSideEffects(pool: Pool): readonly string[] {
-  const { reviews, depth, areHostsKnown } = pool;
+  const { reviews, comparesTasks } = pool;
   const versions = selectDoubts(pool, 'version-change').map(({ type, name }): Countable => ({
     noun: type,
     key: name,
@@ -230,7 +232,7 @@ function describeSideEffects(pool: Pool): readonly string[] {
   }));
   const regained = unite(selectDoubts(pool, 'regained-role'), ({ name }) => [name]).length;
   const derived =
-    depth === 'tasks'
+    comparesTasks
       ? 0
       : maxOf(
           reviews.map(({ changes }) => changes.derived.count),
@@ -238,12 +240,10 @@ function describeSideEffects(pool: Pool): readonly string[] {
         );
   const connections = unite(reviews, ({ changes }) => changes.derived.connections);
   const among = connections.length === 0 ? '' : `, including ${joinWithAnd(connections)}`;
-  const readers = countHosts(pool, (review) => unite(review.readers, ({ hosts }) => hosts));
   return [
     versions.length > 0 && `${countWithVerb(versions)} version`,
     regained > 0 && `${counted(regained, 'role is', 'roles are')} now found`,
     derived > 0 && `Templates pass it on to ${counted(derived, 'value')}${among}`,
-    readers > 0 && `It reaches ${areHostsKnown ? counted(readers, 'more host') : 'more hosts'}`,
   ].filter((sentence) => sentence !== false);
 }
 

@@ -38,7 +38,6 @@ export function joinVerdicts(several: SeveralReviews): Verdict {
     areHostsKnown: verdicts.every(({ areHostsKnown }) => areHostsKnown),
     restsOnAssumption: verdicts.some(({ restsOnAssumption }) => restsOnAssumption),
     isExhaustive: !lacksOne && verdicts.every(({ isExhaustive }) => isExhaustive),
-    sparesFiles: !lacksOne && verdicts.every(({ sparesFiles }) => sparesFiles),
   };
 }
 

@@ -1,5 +1,5 @@
 /**
- * The sections on the inventory's own changes, such as its hosts, tags and services. Without `--tasks`, its variables
+ * The sections on the inventory's own changes, such as its hosts, tags and services. Unless tasks are compared, its variables
  * stand here too, under rows with the sign `@` that name their hosts and their cause.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -52,7 +52,7 @@ export function listInventorySections(pool: Pool): readonly Section[] {
 }
 
 function listSectionsOn(
-  { reviews, depth, isUnfolded }: Pool,
+  { reviews, comparesTasks, isUnfolded }: Pool,
   subject: Subject,
 ): readonly Section[] {
   const title = titles[subject];
@@ -70,7 +70,7 @@ function listSectionsOn(
     );
   }
   if (subject === 'variable') {
-    const groups = depth === 'tasks' ? [] : gather(reviews, ({ changes }) => changes.variables);
+    const groups = comparesTasks ? [] : gather(reviews, ({ changes }) => changes.variables);
     return byInventories(title, groups, (alike) => {
       const owner = reviews.find(
         ({ inventories }) => inventories.join() === alike[0].inventories.join(),
@@ -260,18 +260,13 @@ function describeVariables(groups: Group<VariableGroup>, hostCount: number | und
   const isNamed = hostCount === undefined && groups.length === 1;
   return [
     row('@', [`${subject}${reason}${example}`]),
-    ...groups.flatMap(({ hosts, possibleHosts, changes }) => {
-      const possible = new Set(possibleHosts);
-      const certain = hosts.filter((host) => !possible.has(host));
-      return [
-        ...(certain.length === 0 || isNamed ? [] : [remark(nameHosts(certain, 6))]),
-        ...(possible.size === 0 ? [] : [remark(`possibly ${nameHosts(possibleHosts, 6)}`)]),
+    ...groups.flatMap(({ hosts, changes }) => [
+...(hosts.length === 0 || isNamed ? [] : [remark(nameHosts(hosts, 6))]),
         ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
           ...valueRows(change, titleOfVariable(change), [placesOf(change)]),
           ...derivedRows(change.derived),
         ]),
-      ];
-    }),
+    ]),
   ];
 }
 

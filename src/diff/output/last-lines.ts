@@ -27,6 +27,9 @@ export function listLastLines(
       ...unite(pool.reviews, ({ changes: { derived } }) =>
         derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [],
       ),
+      pool.reviews.some(({ omitsLines }) => omitsLines)
+ ? `${quote('--tasks')} shows the arguments and lines that are left out`
+ : '',
       folded.length === 0 ? '' : `${quote('-v')} adds ${joinWithAnd(folded)}`,
     ],
   ];

@@ -17,7 +17,9 @@ export type Pooled<Finding> = Finding & { readonly inventories: readonly string[
 
 export type Group<Item> = readonly [Item, ...Item[]];
 
-export interface Pool extends Pick<ShownRemainder, 'depth' | 'comparesPlays' | 'idleEdits'> {
+export interface Pool extends Pick<ShownRemainder, 'idleEdits'> {
+  /** True if those of any inventory were compared. */
+  readonly comparesTasks: boolean;
   readonly reviews: readonly Pooled<Review>[];
   readonly tasks: readonly Pooled<ShownTask>[];
   readonly files: readonly Pooled<ShownFile>[];
@@ -39,8 +41,7 @@ export function openPool(
   const remainders = [...reviews, ...(rest ? [{ ...rest, inventories: [] }] : [])];
   return {
     reviews,
-    depth: remainders[0]?.depth ?? 'values',
-    comparesPlays: remainders.some(({ comparesPlays }) => comparesPlays),
+    comparesTasks: remainders.some(({ comparesTasks }) => comparesTasks),
     idleEdits: remainders.flatMap(({ idleEdits }) => idleEdits),
     tasks: gather(reviews, ({ tasks }) => tasks),
     files: gather(reviews, ({ files }) => files),
@@ -65,7 +66,7 @@ export function gather<Part, Finding extends object>(
   return Array.from(groupedBy(all, keyOf).values(), (copies) => joinCopies(copies));
 }
 
-const unitedLists = new Set(['hosts', 'possibleHosts', 'inventories']);
+const unitedLists = new Set(['hosts', 'inventories']);
 
 /** A finding that shows the values of one host as an example stays alone. */
 function keyOf(finding: object): unknown {

@@ -5,12 +5,12 @@ import {
   isStandInName,
   readStandInName,
 } from '../../base/text/stand-in-names.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
 import { hostSets } from '../host-sets.js';
 import { findMissingName, nameModule, isCertain, isFailingDoubt, isNewFailure } from '../review.js';
 import type {
   ChangesForPrograms,
-  NamedTask,
   Review,
   ShownFile,
   ShownNotice,
@@ -31,7 +31,7 @@ import {
   type SetNumbers,
 } from './change-json.js';
 import { wordAssumptions } from './assumptions.js';
-import { selectDoubts } from './pool.js';
+import { selectDoubts, unite } from './pool.js';
 
 export type JsonReview = Review<ChangesForPrograms>;
 
@@ -46,7 +46,7 @@ export function renderDiffJson(review: JsonReview): string {
 
 /** The fields of the document, each with its JSON. A part of a document on several inventories leaves out what they share. */
 export function listDiffFields(review: JsonReview, isPart = false): Pairs {
-  const { names, hosts, depth } = review;
+  const { names, hosts, comparesTasks } = review;
   const { areHostsKnown } = review.verdict;
   const { changes, notices } = review.changes;
   const setOf = hostSets();
@@ -66,8 +66,6 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
   const uncompared = selectDoubts(review, 'uncompared-file').map((doubt) =>
     uncomparedJson(doubt.uncompared, numberOf),
   );
-  const named = (task: NamedTask): string =>
-    JSON.stringify({ name: task.name, ...locate(task, numberOf) });
   const withHosts = (task: ShownTask): string => taskJson(task, numberOf);
   const lookups = selectDoubts(review, 'own-lookup').map(({ name }) => name);
   return [
@@ -80,17 +78,13 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
     ...(areHostsKnown ? [] : [['hosts_known', 'false'] as const]),
     listField('changes', texts),
     ...(noticeTexts.length === 0 ? [] : [listField('notices', noticeTexts)]),
-    ...(depth === 'values'
-      ? []
-      : [
-          listField(
-            'host_files',
-            review.files.map((file) => fileJson(file, numberOf)),
-          ),
-          listField('other_tasks', selectDoubts(review, 'other-task').map(named)),
-        ]),
-    ...(review.readers.length === 0 ? [] : [listField('readers', review.readers.map(named))]),
-    ...(depth === 'tasks' ? [listField('tasks', review.tasks.map(withHosts))] : []),
+    ...(comparesTasks
+      ? [
+          listField('host_files', review.files.map((file) => fileJson(file, numberOf))),
+          listField('other_tasks', nameTasks(review.tasks, numberOf)),
+          listField('tasks', review.tasks.map(withHosts)),
+        ]
+      : []),
     assumptionsField([review]),
     listField('not_compared', uncompared),
     ...listVersionFields(selectDoubts(review, 'version-change'), numberOf),
@@ -187,15 +181,28 @@ export function listSharedFields(remainder: ShownRemainder): Pairs {
   );
   return [
     listField('other_files', files),
-    ...(remainder.depth === 'tasks' ? [listField('unexplained', edits)] : []),
+    ...(remainder.comparesTasks ? [listField('unexplained', edits)] : []),
   ];
 }
 
 function locate(
-  { place, hosts }: Pick<NamedTask, 'place' | 'hosts'>,
+  { place, hosts }: Pick<ShownTask, 'place' | 'hosts'>,
   numberOf: SetNumbers,
 ): object {
   return { task: place.text, host_count: countHosts(hosts), host_set: numberOf(hosts) };
+}
+
+/** Each task once, with all its hosts. */
+function nameTasks(tasks: readonly ShownTask[], numberOf: SetNumbers): readonly string[] {
+  const byTask = groupedBy(
+    tasks.filter(({ kind }) => kind !== 'play'),
+    ({ place, name = '' }) => `${place.text} ${name}`,
+  );
+  return Array.from(byTask.values(), (entries) => {
+    const [{ name, place }] = entries;
+    const hosts = unite(entries, (entry) => entry.hosts);
+    return JSON.stringify({ name, ...locate({ place, hosts }, numberOf) });
+  });
 }
 
 function fileJson(file: ShownFile, numberOf: SetNumbers): string {

@@ -54,26 +54,18 @@ function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
   return [row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`])];
 }
 
-function advise({ depth, comparesPlays }: Pool, all: readonly File[]): Entry {
+function advise({ comparesTasks }: Pool, all: readonly File[]): Entry {
   const files = all.filter(
     ({ kind, reason, isUncertain }) =>
       !reason && !isUncertain && kind !== 'settings' && kind !== 'source',
   );
-  if (depth === 'tasks' || files.length === 0) return [];
-  const hasVariables = files.some(
-    ({ kind, reordered }) => (kind === 'variables' && !reordered) || kind === 'playbook',
-  );
-  return toFindOut(
-    `add --tasks${hasVariables && !comparesPlays ? ', or --all-playbooks for the variables of plays and roles' : ''}`,
-  );
+  return comparesTasks || files.length === 0 ? [] : toFindOut('add --tasks');
 }
 
 function remarkOn(file: UncomparedFile): string {
-  const { action, kind, reordered, isPartlyCompared, isStillNamed } = file;
+  const { action, reordered, hasOtherEdits, isStillNamed } = file;
   if (reordered !== undefined) return ` (the order of keys in ${nameSome(reordered)})`;
   if (isStillNamed) return ' (removed, but a play may still need it)';
-  if (isPartlyCompared && kind === 'settings') return ' (edits other than those versions)';
-  if (isPartlyCompared)
-    return ` (compared only for ${kind === 'content' ? 'some tasks' : 'other plays'})`;
+  if (hasOtherEdits) return ' (edits other than those versions)';
   return action === 'changed' ? '' : ` (${action})`;
 }

@@ -3,13 +3,11 @@ import { countEncryptedFiles } from '../../analysis/questions/missing-values.js'
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted, plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { findUncertainty, type NamedTask, type ShownDoubt, type ShownTask } from '../review.js';
+import { findUncertainty, type ShownDoubt, type ShownTask } from '../review.js';
 import { describeUnreadSources, wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
 import {
   at,
-  detail,
-  keepFirst,
   nameSome,
   remark,
   row,
@@ -40,7 +38,6 @@ const places: Readonly<
   Record<ShownDoubt['kind'], ((pool: Pool) => readonly Entry[]) | 'assumption' | 'elsewhere'>
 > = {
   'version-change': listUnreadVersions,
-  'other-task': listOtherTasks,
   'uncompared-file': listUncomparedFiles,
   'unexplained-edit': listUnexplainedEdits,
   'left-out-source': (pool) =>
@@ -169,35 +166,6 @@ function adviseToInstall(pool: Pool, roles: readonly Task[]): Entry {
     requirements !== undefined && names.has(name) ? [requirements] : [],
   );
   return files.flatMap((file) => toFindOut(`ansible-galaxy install -r ${file}`));
-}
-
-/** With `--tasks`, they are among the tasks. */
-function listOtherTasks(pool: Pool): readonly Entry[] {
-  const tasks = pool.depth === 'tasks' ? [] : selectDoubts(pool, 'other-task');
-  if (tasks.length === 0) return [];
-  const subject = counted(
-    tasks.length,
-    'other task was edited or reads',
-    'other tasks were edited or read',
-  );
-  return [
-    [
-      row('?', [`${subject} a changed value`]),
-      ...nameTasks(pool, tasks),
-      ...toFindOut('add --tasks'),
-    ],
-  ];
-}
-
-export function nameTasks(pool: Pool, tasks: readonly Pooled<NamedTask>[]): Entry {
-  const entries = tasks.map((task) => [
-    detail(' ', [
-      shorten(task.name ?? 'a task', 70),
-      `on ${describeScope(pool, task)}`,
-      at(task.place),
-    ]),
-  ]);
-  return keepFirst(entries, pool.isUnfolded ? Infinity : 12).flat();
 }
 
 /** The encrypted files that need the same help share an entry. */

@@ -1,4 +1,4 @@
-/** With `--tasks`, the changed variables stand under their hosts, beside the tasks and files that they change. */
+/** If tasks are compared, the changed variables stand under their hosts, beside the tasks and files that they change. */
 import { nameHosts } from '../host-words.js';
 import type { HostGroup, ShownChange } from '../review.js';
 import { causeText, reachText } from './cause-text.js';
@@ -67,7 +67,7 @@ export function titleOfVariable({ name, old, reorders }: ShownChange): string {
 }
 
 function describeReach(variable: Variable, isUnfolded: boolean): Cells {
-  const { cause, change, differ, hosts, possibleHosts } = variable;
+  const { cause, change, differ } = variable;
   // The place says where a value was edited or removed.
   const isPlain =
     cause?.reason === 'edited'
@@ -77,15 +77,10 @@ function describeReach(variable: Variable, isUnfolded: boolean): Cells {
     cause && (isUnfolded || !isPlain)
       ? `because of ${causeText(cause)}${reachText(cause)}`
       : cause?.where;
-  const doubt =
-    possibleHosts.length < hosts.length
-      ? `only possibly on ${nameHosts(possibleHosts)}`
-      : 'possibly';
   return [
     differ === 'values'
       ? `on ${nameHosts(change.hosts?.slice(0, 1) ?? [])}; the others have other values`
       : '',
-    possibleHosts.length > 0 ? doubt : '',
     aside(reason ?? ''),
   ];
 }

@@ -1,5 +1,4 @@
 /** Lists the files that differ between the sides, apart from those that the inventory's comparison covers. */
-import type { Play } from '../../analysis/playbooks/model.js';
 import { listExtraVars } from '../../ansible/vars-files/extra-vars.js';
 import { dirname, join } from 'node:path';
 import {
@@ -175,14 +174,4 @@ export function differs(sides: Both<Files>, file: ChangedFile): boolean {
   if (old === undefined || current === undefined) return old !== current;
   if ('bytes' in old && 'bytes' in current) return Buffer.compare(old.bytes, current.bytes) !== 0;
   return true;
-}
-
-/** What the comparison of plays has covered, on both sides. All paths are real paths. */
-export interface Coverage {
-  /** The plays whose variables were compared for some host, each with the files that gave them. */
-  readonly plays: ReadonlyMap<Play, ReadonlySet<string>>;
-  /** The variables files that were compared as a whole. */
-  readonly files: ReadonlySet<string>;
-  /** The files with a changed variable that only may apply, and is therefore no listed change. */
-  readonly doubtful: ReadonlySet<string>;
 }

@@ -7,7 +7,7 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 
 /** The layers that only one list has; all of them if the others are in another order. */
-export function listUnshared(left: readonly Layer[], right: readonly Layer[]): readonly Layer[] {
+function listUnshared(left: readonly Layer[], right: readonly Layer[]): readonly Layer[] {
   const inLeft = new Set(left.map(({ vars }) => vars));
   const shared = right.map(({ vars }) => vars).filter((vars) => inLeft.has(vars));
   const inBoth = new Set(shared);
@@ -17,7 +17,7 @@ export function listUnshared(left: readonly Layer[], right: readonly Layer[]): r
   return [...left, ...right].filter(({ vars }) => !isInOrder || !inBoth.has(vars));
 }
 
-export function listNames(layers: readonly Layer[]): Set<string> {
+function listNames(layers: readonly Layer[]): Set<string> {
   const names = new Set<string>();
   for (const vars of new Set(layers.map((layer) => layer.vars)))
     for (const { key } of vars.entries) names.add(key);

@@ -28,8 +28,6 @@ export interface ReachedFiles {
   readonly paths: Both<readonly string[]>;
   readonly hosts: readonly string[];
   readonly cause: Cause;
-  /** True if the layers of tasks show for every host whether it loads them. */
-  readonly isDecided?: boolean;
   /**
    * Set for `group_vars` that reach hosts which the inventory does not list in their group: the name of that group.
    * Where the files lack a value, such a host gets the one that the inventory sets on the group.

@@ -4,11 +4,6 @@
  */
 import { hasWrongShape } from '../../analysis/playbooks/project-files.js';
 import { join, dirname, resolve } from 'node:path';
-import type { Files } from '../../ansible/files/files.js';
-import { isTemplated, replaceTemplates } from '../../analysis/playbooks/name-pattern.js';
-import { containsTemplate } from '../../analysis/templates/convert-value.js';
-import { findExtraValue } from '../../ansible/vars-files/extra-vars.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { listLoadedFiles } from '../../analysis/playbooks/loaded-files.js';
 import { describePlay, lineOf, type Play } from '../../analysis/playbooks/model.js';
 import { canCreate, listCreated, type Created } from '../../analysis/playbooks/run-time.js';
@@ -18,9 +13,6 @@ import { mapBoth, type Both } from '../both.js';
 import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import type { Layer } from '../../inventory/resolve/layer.js';
-import { appliesTo } from '../../analysis/questions/plays/open-plays.js';
-import { listAround, listSources, type Sources } from '../../analysis/questions/plays/sources.js';
 import type { ReachedFiles } from './compare-files.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 
@@ -29,7 +21,6 @@ export function findReach(
   files: OwnerFiles,
   side: PlaySide,
   added: ReadonlySet<string>,
-  followsTasks: boolean,
 ): ReachedFiles | undefined {
   const { kind, owner, parent } = files;
   const plays = side.plays();
@@ -53,15 +44,7 @@ export function findReach(
   const created =
     readers.length === 0
       ? undefined
-      : findCreator(
-          side,
-          files,
-          readers,
-          new Set([
-            ...members,
-            ...(followsTasks && kind === 'group_vars' ? listCertain(side, readers) : []),
-          ]),
-        );
+      : findCreator(side, files, readers, new Set(members));
   const joined = kind === 'group_vars' ? owner : undefined;
   if (created !== undefined) return { ...reach(created.hosts, created.where), joined };
   const isLocal =
@@ -86,19 +69,6 @@ function describeReach(
   const name = kind === 'group_vars' ? owner : undefined;
   const cause: Cause = { kind, name, order: undefined, reason: 'edited', over: undefined, where };
   return { paths, hosts, cause };
-}
-
-/** The hosts whose groups are known in all these plays, so that their layers show every change. */
-export function listCertain(side: PlaySide, readers: readonly Play[]): readonly string[] {
-  const plays = side.plays();
-  if (listCreated(plays.project).length === 0) return [];
-  return [...readInventory(side).hosts].filter((host) =>
-    readers
-      .flatMap((play) => plays.listPlanned(play))
-      .every(
-        (one) => appliesTo(one, host) === 'no' || one.joinedAfter()(host).possible.length === 0,
-      ),
-  );
 }
 
 /** A host that joins a group also joins its parents. */
@@ -153,103 +123,27 @@ interface Loaded {
   readonly path: string;
   readonly plays: readonly Play[];
   readonly cause: Pick<Cause, 'kind' | 'name' | 'where'>;
-  /** True if it only fits a name with a template. */
-  readonly isGuess?: boolean;
-  /** True if `-e` decides all that the name reads. */
-  readonly isChosen?: boolean;
 }
 
-function listNamedFiles({ plays }: PlaySide): readonly Loaded[] {
-  return listLoadedFiles(plays().project).flatMap(({ how, span, text, paths, plays: users }) => {
+/** The files in `group_vars` and `host_vars` that plays load by their names. */
+function listLoaded({ plays, inventory }: PlaySide): readonly Loaded[] {
+  return listLoadedFiles(plays().project).flatMap(({ how, span, paths, plays: users }) => {
     const cause = {
       kind: how,
       name: undefined,
       ...(how !== 'vars_files' && { where: `at ${lineOf(span)}` }),
     };
-    const isChosen = isTemplated(text) && isDecidedByExtraVars(plays().project.files.all, text);
-    return paths.map((path) => ({
-      path,
-      plays: users,
-      cause,
-      isGuess: isTemplated(text) && !isChosen,
-      isChosen,
-    }));
+    return paths
+      .filter((path) => findVarsParent(inventory, path) !== undefined)
+      .map((path) => ({ path, plays: users, cause }));
   });
 }
 
-function isDecidedByExtraVars(files: Files, name: string): boolean {
-  const isGiven = (code: string): boolean => {
-    const value = findExtraValue(files, /^\s*(\w+)\s*(?:\||$)/.exec(code)?.[1] ?? '');
-    return value !== undefined && !containsTemplate(value) && !isSensitive(value);
-  };
-  return !isTemplated(replaceTemplates(name, (code) => (isGiven(code) ? '' : '{{ }}')));
-}
-
-export function listInVarsFolders(side: PlaySide): readonly Loaded[] {
-  return listNamedFiles(side).filter(
-    ({ path }) => findVarsParent(side.inventory, path) !== undefined,
+/** Those of these files that differ between the sides, and that a play on this inventory loads. */
+export function findLoaded(sides: Both<PlaySide>): readonly ReachedFiles[] {
+  const loaded = mapBoth(sides, (side) =>
+    groupedBy(listLoaded(side), ({ path }) => side.identify(path)),
   );
-}
-
-/** What a play gives a host, in each playbook in which it may apply. */
-function listGiven({ plays }: PlaySide, play: Play, host: string): readonly Sources[] {
-  return plays()
-    .listPlanned(play)
-    .flatMap((planned) => (appliesTo(planned, host) === 'no' ? [] : listSources(planned, host)));
-}
-
-/** The files of the plays that are not among their certain and readable layers. */
-export function listUncompared(side: PlaySide): readonly Loaded[] {
-  const plays = side.plays();
-  const pathOf = ({ vars }: Layer): string =>
-    side.inventory.files.system.realPath(vars.source.path);
-  const layers = plays.project.plays.flatMap((play) => {
-    const all = new Set(
-      side.side.resolved.hosts.flatMap(({ host }) => listGiven(side, play, host.name)),
-    );
-    const own = new Set(
-      listAround(all).flatMap(({ possible }) => [...possible.below, ...possible.above]),
-    );
-    return [...own].map((layer) => ({ layer, play }));
-  });
-  const uncertain = new Set(
-    layers.flatMap(({ layer }) =>
-      (layer.condition ?? layer.gap) === undefined ? [] : pathOf(layer),
-    ),
-  );
-  const compared = new Set(
-    layers.flatMap(({ layer }) =>
-      layer.kind === 'vars_files' && !uncertain.has(pathOf(layer)) ? pathOf(layer) : [],
-    ),
-  );
-  const ofRoles = layers.filter(
-    ({ layer }) => layer.kind !== 'vars_files' && layer.gap !== undefined,
-  );
-  return [
-    ...listNamedFiles(side)
-      .filter(({ path, cause }) => cause.kind !== 'vars_files' || !compared.has(path))
-      .map((one) => ({ ...one, isChosen: one.isChosen === true && !uncertain.has(one.path) })),
-    ...ofRoles.map(({ layer, play }) => ({
-      path: pathOf(layer),
-      plays: [play],
-      cause: {
-        kind: layer.kind === 'role_vars' ? layer.kind : ('role_defaults' as const),
-        name: layer.name,
-      },
-    })),
-  ];
-}
-
-/**
- * The files of `list` that differ between the sides, and that a play on this inventory loads. With the
- * `added` hosts, tasks are followed for the others, and those remain for which a run decides it.
- */
-export function findLoaded(
-  sides: Both<PlaySide>,
-  list: (side: PlaySide) => readonly Loaded[],
-  added?: ReadonlySet<string>,
-): readonly ReachedFiles[] {
-  const loaded = mapBoth(sides, (side) => groupedBy(list(side), ({ path }) => side.identify(path)));
   return [...new Map([...loaded.old, ...loaded.new])].flatMap(([id, uses]) => {
     const [{ path, cause }] = uses;
     const key = loaded.new.has(id) ? 'new' : 'old';
@@ -266,33 +160,9 @@ export function findLoaded(
     const users = [...new Set(uses.flatMap(({ plays }) => plays))];
     const applying = users.filter((play) => hostsOf(play).length > 0 || targetsLocalhost(play));
     if (applying.length === 0 && users.length > 0) return [];
-    const isFollowed =
-      added !== undefined && uses.every((use) => use.cause.kind === 'include_vars' || use.isChosen);
-    const { system } = sides[key].inventory.files;
-    const listLayers = (play: Play, host: string): Sources['loaded'] =>
-      listGiven(sides[key], play, host)
-        .flatMap((sources) => sources.loaded)
-        .filter(
-          ({ vars, gap, holds = [vars.source.path] }) =>
-            gap?.kind === 'templated' || holds.some((own) => system.realPath(own) === path),
-        );
-    // If no host loads a file that fits a name, `-e` may choose it.
-    const isLeftOver =
-      isFollowed &&
-      uses.some(({ isGuess }) => isGuess) &&
-      applying.every((play) => hostsOf(play).every((host) => listLayers(play, host).length === 0));
-    const isOpen = (play: Play, host: string): boolean =>
-      !isFollowed ||
-      isLeftOver ||
-      added.has(host) ||
-      listLayers(play, host).some(({ condition, gap }) => (condition ?? gap) !== undefined);
-    const hosts = new Set(
-      applying.flatMap((play) => hostsOf(play).filter((host) => isOpen(play, host))),
-    );
     return {
       paths,
-      hosts: [...hosts],
-      isDecided: isFollowed && hosts.size === 0 && !applying.some(targetsLocalhost),
+      hosts: [...new Set(applying.flatMap(hostsOf))],
       cause: {
         ...cause,
         order: undefined,

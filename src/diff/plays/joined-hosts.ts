@@ -1,26 +1,18 @@
 /** Compares the values that hosts get from the group of a tag if a task puts them there. */
 import { compareVariables } from '../inventory/variables.js';
 import type { FileChanges } from './compare-files.js';
-import type { Comparison } from './compare-views.js';
-import { findCreator, listCertain } from './find-reach.js';
+import { viewHosts, type Comparison } from './compare-views.js';
+import { findCreator } from './find-reach.js';
 import { listEditedTags } from './inline-variables.js';
-import { viewHosts } from './play-cases.js';
 import { readInventory } from './play-side.js';
 
-/**
- * Lists the changed values of the hosts that a task may put into the group of an edited tag. With `followsTasks`, hosts
- * whose groups are known are left out, because the layers of the plays already show their changes.
- */
-export function compareJoinedHosts(
-  { sides, pairs, renames }: Comparison,
-  followsTasks: boolean,
-): FileChanges {
+/** Lists the changed values of the hosts that a task may put into the group of an edited tag. */
+export function compareJoinedHosts({ sides, pairs, renames }: Comparison): FileChanges {
   const groups = listEditedTags(sides);
   if (groups.length === 0) return { changes: [], differences: [] };
   const { plays } = sides.new.plays().project;
-  const certain = followsTasks ? listCertain(sides.new, plays) : [];
   const results = groups.flatMap((group): FileChanges | [] => {
-    const shown = new Set([...readInventory(sides.new).membersOf(group), ...certain]);
+    const shown = new Set(readInventory(sides.new).membersOf(group));
     const created = findCreator(sides.new, { kind: 'group_vars', owner: group }, plays, shown);
     if (created === undefined || created.hosts.length === 0) return [];
     const names = new Set(created.hosts);

@@ -9,7 +9,6 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { mapBoth, type Both } from '../both.js';
-import type { Depth } from '../comparison.js';
 import type { UncomparedFile } from '../model.js';
 import type { Origins } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
@@ -28,9 +27,9 @@ export function addUntrackedFiles(
   system: System,
   sides: Both<PlaySide> | undefined,
   origins: Origins,
-  { inGit, depth }: { readonly inGit: readonly string[]; readonly depth: Depth },
+  inGit: readonly string[],
 ): Origins | undefined {
-  if (sides === undefined || depth === 'values' || origins.untracked !== undefined)
+  if (sides === undefined || origins.untracked !== undefined)
     return undefined;
   const untracked = inGit
     .filter((path) => hasLeftGit(system, origins, path) && !isSource(sides.old, path))

@@ -4,7 +4,7 @@ import { originData } from '../../query/explain/explain-text.js';
 import type { Allowance } from '../derived/allowance.js';
 import { joinResults } from '../derived/collect.js';
 import { jsonOfNode } from '../inventory/compared-values.js';
-import { listPossibleHosts, type DerivedValue, type TemplateResult } from '../model.js';
+import type { DerivedValue, TemplateResult } from '../model.js';
 import type { ChangesForPrograms, ListedChange, ListedDerived, ListedResult } from '../review.js';
 import type { DisplayedChange } from './display.js';
 import { headOf } from './places.js';
@@ -16,7 +16,6 @@ export function listChanges(
 ): ChangesForPrograms {
   const list = (change: DisplayedChange): ListedChange => ({
     ...headOf(change, 'json'),
-    possibleHosts: listPossibleHosts(change),
     origins: change.origins?.map(originData),
     derived: change.derived?.map((value) => listDerived(value, allowance)),
   });

@@ -3,7 +3,7 @@
  * together. If many hosts have the same changes with different values, one of them is shown as an
  * example.
  */
-import { listPossibleHosts, type Aspect } from '../model.js';
+import type { Aspect } from '../model.js';
 import type { HostGroup } from '../review.js';
 import { causeKey } from '../inventory/variables.js';
 import { memo } from '../../base/data/memo.js';
@@ -21,11 +21,10 @@ export function groupByHosts(changes: readonly Change[]): readonly Group[] {
   const groups = groupedBy(
     changes,
     (change) =>
-      `${setOf(change.hosts ?? [])} ${listPossibleHosts(change).join()} ${causeKey(change.cause)}`,
+      `${setOf(change.hosts ?? [])} ${causeKey(change.cause)}`,
   );
   const hostGroups = [...groups.values()].map((groupedChanges): Group => ({
     hosts: groupedChanges[0].hosts ?? [],
-    possibleHosts: listPossibleHosts(groupedChanges[0]),
     cause: groupedChanges[0].cause,
     changes: groupedChanges,
     differ: 'nothing',
@@ -59,7 +58,7 @@ export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
     const hosts = keep(change.hosts);
     return hosts.length === 0
       ? []
-      : { ...change, hosts, possibleHosts: keep(change.possibleHosts) };
+      : { ...change, hosts };
   });
 }
 
@@ -87,7 +86,6 @@ function fold(
           {
             ...similar[0],
             hosts: similar.flatMap(({ hosts }) => hosts),
-            possibleHosts: similar.flatMap(({ possibleHosts }) => possibleHosts),
             changes: similar[0].changes.map((change, index) => ({
               ...change,
               derived: similar.flatMap(({ changes }) => changes[index]?.derived ?? []),

@@ -68,6 +68,9 @@ const maxWidth = 200;
 
 type Value = Extract<Segment, { kind: 'value' }>;
 
+/** What stands above a line: the heading of its section, and the undecided branch around it. Either may be empty. */
+type Context = Readonly<Record<'heading' | 'branch', string>>;
+
 interface FileSide {
   readonly lines: readonly FileLine[];
   /** The names and texts of all that it has read. */
@@ -102,18 +105,19 @@ export function publishLines(
   });
   const show = createLinePrinter(sides, all, shows, publicity);
   const lines: ChangeLine[] = [];
-  const findHeading = mapBoth(sides, ({ lines: ofSide }) => createContextFinder(ofSide, publicity));
-  let [heading, shownCount] = ['', 0];
+  const findContext = mapBoth(sides, ({ lines: ofSide }) => createContextFinder(ofSide, publicity));
+  let [before, shownCount]: [Context, number] = [{ heading: '', branch: '' }, 0];
   for (const hunk of groupedBy(changed, (edited) => edited.hunk).values()) {
     if (lines.length >= maxLines) break;
-    const above = findHeading[hunk[0].key](hunk[0].index);
+    const context = findContext[hunk[0].key](hunk[0].index);
+    const above = showContext(context);
     // The lines after a branch must not seem to be in it.
-    if (above !== heading && (above !== '' || heading.endsWith('⟧')))
+    if (above !== showContext(before) && (above !== '' || before.branch !== ''))
       lines.push({ sign: ' ', text: escapeControls(above) || '…' });
     const first = (['old', 'new'] as const).flatMap((key) =>
       hunk.filter((edited) => edited.key === key).slice(0, maxLines / 2),
     );
-    [heading, shownCount] = [above, shownCount + first.length];
+    [before, shownCount] = [context, shownCount + first.length];
     const shown = joinAlike(first.map(show), joined, maxWhole, ({ key, hidden }) => {
       for (const name of listChangedInputs(hidden, sides[otherOf(key)]))
         hiddenChanges.add(name.replace(/\[\d+\]$/, ''));
@@ -343,12 +347,15 @@ function listChangedInputs(values: readonly Value[], other: FileSide): readonly 
 function createContextFinder(
   lines: readonly FileLine[],
   { namesBranches, hiddenSides }: Publicity,
-): (index: number) => string {
+): (index: number) => Context {
   const findHeading = createHeadingFinder(lines);
-  if (namesBranches !== true || hiddenSides.size > 0) return findHeading;
-  const findBranch = createBranchFinder(lines);
-  return (index) =>
-    [findHeading(index), shorten(findBranch(index), maxWidth)].filter(Boolean).join(' ');
+  const findBranch =
+    namesBranches === true && hiddenSides.size === 0 ? createBranchFinder(lines) : () => '';
+  return (index) => ({ heading: findHeading(index), branch: shorten(findBranch(index), maxWidth) });
+}
+
+function showContext({ heading, branch }: Context): string {
+  return [heading, branch].filter(Boolean).join(' ');
 }
 
 /** Returns a function that gives the last heading of an INI section before a line. Call it with rising indexes. */

@@ -156,7 +156,7 @@ function publishValues(
   publicity: Publicity | ((name: string) => Publicity),
 ): readonly ChangeLine[] {
   const calls = mapBoth(values, (version) => toCall(step, version));
-  const digests = createDigests({ roots: [], countsUnread: false });
+  const digests = createDigests({ roots: [] });
   const parts = groupedBy(listChangedParts(digests, calls), ({ keys }) => keys[0]);
   return [...new Set([...values.new.keys(), ...values.old.keys()])].flatMap((name) => {
     const ofName = typeof publicity === 'function' ? publicity(name) : publicity;

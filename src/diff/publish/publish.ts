@@ -49,7 +49,7 @@ export function publish<Reader extends Audience>(
   audience: Reader,
   shared: Shared = share([comparison], audience),
 ): Review<ChangesFor<Reader>> {
-  const { names, hosts, isOrdinary, files, tasks, taskNotices, readers } = comparison;
+  const { names, hosts, isOrdinary, files, tasks, taskNotices } = comparison;
   const { changes, hiddenSides } = hidePlainText(comparison);
   const hideCopies = createCopyHiders(comparison.replacedTexts).new;
   const withoutCopies = <Entry extends Record<'conditions' | 'guards', readonly string[]>>(
@@ -60,7 +60,7 @@ export function publish<Reader extends Audience>(
     guards: entry.guards.map(hideCopies),
   });
   return {
-    ...publishRemainder(comparison, judge(comparison), changes.length > 0),
+    ...publishRemainder(comparison, judge(comparison)),
     names,
     hosts,
     isOrdinary,
@@ -80,7 +80,7 @@ export function publish<Reader extends Audience>(
     loadFailures: comparison.loadFailures.map(withPlace),
     warnings: comparison.warnings?.map(withPlace) ?? [],
     taskNotices: taskNotices.map(withPlace),
-    readers: readers.map(withPlace),
+    omitsLines: false,
     outsideHosts: listOutsideHosts(comparison),
   };
 }
@@ -128,7 +128,7 @@ export function publishSeveral<Reader extends Audience>(
       ...entry,
       outcome: publishOutcome(outcome),
     })),
-    rest: publishRemainder(rest, judgeRemainder(rest), false),
+    rest: publishRemainder(rest, judgeRemainder(rest)),
     exitCode: judgeSeveral(entries, rest),
   };
 }
@@ -160,16 +160,14 @@ function share(comparisons: readonly Comparison[], audience: Audience): Shared {
 function publishRemainder(
   remainder: Remainder,
   verdict: Verdict,
-  hasChanges: boolean,
 ): ShownRemainder {
-  const { depth, comparesPlays, doubts, idleEdits } = remainder;
+  const { comparesTasks, doubts, idleEdits } = remainder;
   return {
-    depth,
-    comparesPlays,
+    comparesTasks,
     verdict,
     doubts: doubts.map((doubt) => ({
       ...('span' in doubt ? withPlace(doubt) : doubt),
-      weight: weigh(doubt, remainder, hasChanges),
+      weight: weigh(doubt, remainder),
     })),
     idleEdits: idleEdits.map(withPlace),
   };

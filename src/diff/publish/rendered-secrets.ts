@@ -72,15 +72,14 @@ export function isSecretInput(input: Input, isSecret: SecretTest): boolean {
 /** Gives the destination of a file as it may be printed. */
 export type ShowPath = (write: FileWrite) => string;
 
-/** With `hidesPrivate`, the destination of a task with `diff: false` shows no string that it reads. */
+/** The destination of a task with `diff: false` shows no string that it reads. */
 export function createPathPrinter(
   { isSecret }: { readonly isSecret: (input: Input) => boolean },
-  hidesPrivate: boolean,
 ): ShowPath {
   return (write) =>
     publishPath(
       write,
-      write.isPrivate && hidesPrivate ? ({ kind }) => kind === 'string' : isSecret,
+      write.isPrivate ? ({ kind }) => kind === 'string' : isSecret,
     );
 }
 

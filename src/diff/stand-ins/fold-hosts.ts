@@ -32,10 +32,9 @@ export function foldStandIns(
     old: withoutMadeUpPlace(change.old),
     new: withoutMadeUpPlace(change.new),
     hosts: change.hosts && fold(change.hosts),
-    ...(change.possibleHosts && { possibleHosts: fold(change.possibleHosts) }),
   });
   const foldDoubt = (doubt: Doubt): Doubt => {
-    if (doubt.kind === 'other-task' || doubt.kind === 'version-change') return foldEntry(doubt);
+    if (doubt.kind === 'version-change') return foldEntry(doubt);
     return doubt.kind === 'uncompared-file'
       ? { ...doubt, uncompared: foldEntry(doubt.uncompared) }
       : doubt;
@@ -54,7 +53,6 @@ export function foldStandIns(
     files: comparison.files.map(foldEntry),
     tasks: comparison.tasks.map(foldEntry),
     loadFailures: comparison.loadFailures.map(foldEntry),
-    readers: comparison.readers.map(foldEntry),
     doubts: comparison.doubts.map(foldDoubt),
   };
 }

@@ -35,11 +35,9 @@ export interface StandInSettings {
   readonly standIns: 'accepted' | 'offered' | 'none';
 }
 
-export interface SidesWithStandIns {
+interface SidesWithStandIns {
   readonly loaded: Both<LoadedSide>;
   readonly doubts: readonly Doubt[];
-  /** True if the change edits a variable of a play or role. */
-  readonly editsPlayVariables?: boolean;
 }
 
 type Settings = LoadOptions &
@@ -70,7 +68,7 @@ export async function loadWithStandIns(
   const sides = openLoadedSides(system, bare, present, { ...settings.play, inGit });
   if (sides === undefined || !bare.old.valid || !bare.new.valid)
     return { loaded: bare, doubts: [] };
-  const { leftOut, editsPlayVariables, ...hosts } = planStandIns(sides, inGit);
+  const { leftOut, ...hosts } = planStandIns(sides, inGit);
   const paths = replaceable.sources.map(({ path }) => path);
   const replacedFiles = [...paths, ...listNamedBySources(origins, paths, inGit)];
   const sources = replaceable.sources.flatMap(({ path, cause }): UnreadSource | [] => {
@@ -88,7 +86,6 @@ export async function loadWithStandIns(
       name: rename(side.name),
       replacedFiles,
     })),
-    editsPlayVariables,
     doubts: [
       { kind: 'unknown-hosts', sources, isAccepted },
       ...leftOut.map((name): Doubt => ({ kind: 'left-out-guest', name })),

@@ -22,8 +22,6 @@ import { findSwitches } from './switches.js';
 export interface StandInPlan extends UnknownHosts {
   /** The groups and hosts that would be guests, if there were not too many. */
   readonly leftOut: readonly string[];
-  /** True if the change edits a variable of a play or role. */
-  readonly editsPlayVariables: boolean;
 }
 
 /** `sides` have only the hosts of the sources that can be read. `inGit` has the paths that Git shows as changed. */
@@ -65,7 +63,6 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
     ]),
     switches: findSwitches(sides, edited, owners),
     leftOut,
-    editsPlayVariables: edited.variables.old.size + edited.variables.new.size > 0,
   };
 }
 

@@ -28,12 +28,11 @@ export interface CallComparer {
   readonly isEdited: (step: Step, key: SideKey) => boolean;
 }
 
-/** With `countsAssertions`, an edited condition of `assert` is a difference even if it holds on both sides. */
+/** An edited condition of `assert` is a difference even if it holds on both sides. */
 export function createComparer(
   digests: Digests,
   { resolve }: Alignment,
   isEdited: CallComparer['isEdited'],
-  countsAssertions: boolean,
 ): CallComparer {
   const handlersOf = ({ step, notifies }: Call): string => resolve(step, notifies);
   const digestOf = oncePerObject((call: Call) => {
@@ -52,7 +51,7 @@ export function createComparer(
         handlersOf(call),
         digests.ofInputs(call.inputs),
         files,
-        countsAssertions ? outlineAssertion(call) : '',
+        outlineAssertion(call),
       ]),
     );
   });

@@ -40,8 +40,9 @@ export interface Origin {
    * - `host`: some hosts may run other tasks altogether, for example because they are in other groups.
    * - `file`: a file has changed, and reaches the tasks that name it.
    * - `near file`: a file has changed, and may reach the tasks that compute the name of a file.
+   * - `far file`: a file of a role has changed, and may reach the tasks of other roles whose computed names lead there.
    */
-  readonly kind: 'task' | 'variable' | 'host' | 'group' | 'file' | 'near file';
+  readonly kind: 'task' | 'variable' | 'host' | 'group' | 'file' | 'near file' | 'far file';
   readonly name: string;
   /** The hosts for which it counts. Undefined means all hosts. */
   readonly hosts?: ReadonlySet<string> | undefined;

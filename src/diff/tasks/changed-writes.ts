@@ -1,7 +1,6 @@
 /** Words the changed files of hosts, and finds the secrets in them. */
 import type { Digests } from '../../analysis/questions/host-files/digests.js';
 import type { FileWrite, Segment } from '../../analysis/questions/host-files/model.js';
-import { otherHost } from '../../analysis/questions/plays/steps.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -23,10 +22,8 @@ import {
   type ShowPath,
 } from '../publish/rendered-secrets.js';
 import type { SecretPath } from '../secret-paths.js';
-import { describeSuspects } from './describe-calls.js';
 import type { Details } from './details.js';
 import { keyOfFailure, listWrites, type Difference, type Failure } from './differences.js';
-import { describeRenamedSource } from './renamed-sources.js';
 import { publishGuards } from '../publish/publish-conditions.js';
 import { hostOf } from './pair-writes.js';
 
@@ -41,25 +38,6 @@ export function createFileTest(
   return (one) =>
     !one.switches &&
     listWrites(one).some((write) => shown.has(`${hostOf(sides, one, write)}\n${write.path}`));
-}
-
-/** The files of a call that looks the same, but has a part that was not read, or a source with another name. */
-export function listDoubtfulWrites(
-  sides: Both<PlaySide>,
-  difference: Difference,
-): readonly WritePair[] {
-  const { host, calls, suspects } = difference;
-  if (calls.old === undefined || calls.new === undefined || host === otherHost) return [];
-  const doubt = suspects
-    ? describeSuspects(calls.new, suspects)
-    : describeRenamedSource({ old: calls.old, new: calls.new });
-  if (doubt === undefined) return [];
-  return calls.new.files.map((write) => ({
-    host: hostOf(sides, difference, write),
-    writes: { old: write, new: write },
-    hasRivals: false,
-    doubt,
-  }));
 }
 
 /** The distinct pairs of contents. */
@@ -161,15 +139,13 @@ function createDescriber(
     FileWrite | undefined,
     Map<FileWrite | undefined, Description | undefined>
   >();
-  return ({ writes, hasRivals, doubt }) => {
+  return ({ writes, hasRivals }) => {
     const byNew = memo(
       described,
       writes.old,
       () => new Map<FileWrite | undefined, Description | undefined>(),
     );
-    const description: Description | undefined = doubt
-      ? { status: 'may change', remarks: [doubt], lines: [] }
-      : memo(byNew, writes.new, () => describeChange(writes, tools));
+    const description = memo(byNew, writes.new, () => describeChange(writes, tools));
     if (description === undefined) return undefined;
     const status = hasRivals && description.status !== 'fails' ? 'may change' : description.status;
     if (status === description.status || description.status === 'changed')

@@ -17,7 +17,7 @@ import { createAligner, type Row } from './align-stops.js';
 import { openCatalogs, pairPlaybooks, type PlaybookPair } from './pair-playbooks.js';
 import { findReach, type Reach } from './reach.js';
 import { findMoves, pairCalls } from './pair-calls.js';
-import { mayCallToo, listCallsAt } from '../../analysis/questions/catalog/stops.js';
+import { listCallsAt } from '../../analysis/questions/catalog/stops.js';
 import {
   leaveOut,
   startWork,
@@ -35,7 +35,7 @@ import { withoutLookupRows } from './lookup-rows.js';
 import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
 import { withoutIdleRefusals } from './refusals.js';
 import { pairSwitchedCalls } from './switched-calls.js';
-import { countSegments, createWorkCounter, type ReviewWork } from './work-limit.js';
+import { createWorkCounter, type ReviewWork } from './work-limit.js';
 import { findOldStep, findFaultyCall } from './faulty-calls.js';
 import { allOf, commonOf, noCauses, type Causes } from './causes.js';
 import {
@@ -76,7 +76,6 @@ export function compareCatalogs(
   const catalogs = openCatalogs(sides);
   const digests = createDigests({
     roots: sides.old.root === sides.new.root ? [] : [sides.old.root, sides.new.root],
-    countsUnread: edits.extent === 'files',
   });
   const [isEdited, align] = [createEditTest(sides, edits), createAligner(sides)];
   const result: CatalogDiff = {
@@ -117,26 +116,21 @@ export function compareCatalogs(
       oldCalls: openOldCalls(pair, result.work),
       mayEvaluate,
       findEditedCondition:
-        edits.extent === 'tasks' ? createConditionFinder(rows, catalogs) : () => undefined,
-      comparer: createComparer(digests, alignment, isEdited, edits.extent === 'tasks'),
+        createConditionFinder(rows, catalogs),
+      comparer: createComparer(digests, alignment, isEdited),
     };
     result.playbooks.push(pair);
     comparePlaybook(job);
     compared.push({ rows, byRow: job.byRow, hosts: pair.hosts, comparer: job.comparer });
   }
-  if (edits.extent === 'tasks' && sides.new.inventory.unknownHosts === undefined)
+  if (sides.new.inventory.unknownHosts === undefined)
     compareSkippedReaders(result, edits.origins, compared);
   return result;
 }
 
 function comparePlaybook(job: Job): void {
-  const { rows, skips, edits, result } = job;
+  const { skips, rows, result } = job;
   const indexes = [...rows.keys()].filter((index) => !skips || job.byRow[index] !== noCauses);
-  const compare =
-    edits.extent === 'readers' && skips
-      ? openReaderSearch(job)
-      : (host: string, rowsOfHost: readonly number[]) =>
-          compareHost(job, host, chooseRows(job, host, rowsOfHost));
   noteTouched(job);
   const start = result.differences.length;
   for (const host of job.hosts) {
@@ -144,11 +138,11 @@ function comparePlaybook(job: Job): void {
     if (rowsOfHost.length === 0) continue;
     const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);
     const limit = result.work.findExceeded(step, host);
-    if (limit === undefined) pushAll(result.differences, compare(host, rowsOfHost));
+    if (limit === undefined) pushAll(result.differences, compareHost(job, host, chooseRows(job, host, rowsOfHost)));
     else leaveOut(result, limit, step, host);
   }
   const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
-  if (edits.extent === 'tasks') pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
+  pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
 }
 
 /** False for a row that no cause of the host reaches, and for one that the entry of an unreadable file stands for. */
@@ -163,7 +157,7 @@ function isWanted(job: Job, row: number, host: string): boolean {
 /** The rows to evaluate, of those that the causes of a host reach. */
 function chooseRows(job: Job, host: string, rows: readonly number[]): readonly number[] {
   const { edits, result, stops } = job;
-  if (!job.skips || edits.extent !== 'tasks') return rows;
+  if (!job.skips) return rows;
   const chosen = withoutLookupRows(rows, {
     causesAt: (row) => causesAt(job, row, host),
     isOnlyThroughLookup: (row) =>
@@ -189,43 +183,13 @@ function noteTouched({ rows, byRow, edits, result }: Job): void {
   }
 }
 
-/** The causes that reach a row and count for a host. In the search for readers, only those of other hosts count. */
-function causesAt(
-  { byRow, edits: { origins, extent, hosts } }: Job,
-  row: number,
-  host: string,
-): Causes {
-  const ofRow = byRow[row] ?? noCauses;
-  if (extent !== 'readers') return commonOf(ofRow, origins.ofHost(host));
-  return hosts.has(host) ? noCauses : commonOf(ofRow, origins.fromOthers());
+/** The causes that reach a row and count for a host. */
+function causesAt({ byRow, edits }: Job, row: number, host: string): Causes {
+  return commonOf(byRow[row] ?? noCauses, edits.origins.ofHost(host));
 }
 
 function causesOfPair(job: Job, { old, new: current }: CallPair, host: string): Causes {
   return allOf(causesAt(job, old?.row ?? -1, host), causesAt(job, current?.row ?? -1, host));
-}
-
-/** Once a large file has changed on more than this many hosts, it is taken to change on all others that may get it. */
-const enoughReaders = 8;
-
-/** Returns a faster `compareHost` for `diff` without a flag, which only names the hosts that read a changed host. */
-function openReaderSearch(
-  job: Job,
-): (host: string, rows: readonly number[]) => readonly Difference[] {
-  const samples = new Map<number, Difference[]>();
-  return (host, rows) =>
-    rows.flatMap((row) => {
-      const [earlier, stop] = [memo(samples, row, () => []), job.rows[row]?.new];
-      const sample = earlier[enoughReaders];
-      if (sample?.calls.new && stop && mayCallToo(job.catalogs.new, stop, sample.calls.new, host))
-        return { ...sample, host };
-      const differences = compareHost(job, host, [row]);
-      if (differences.length === 1)
-        pushAll(
-          earlier,
-          differences.filter(({ calls }) => calls.new && countSegments(calls.new) > 200),
-        );
-      return differences;
-    });
 }
 
 function listCallsInRow(job: Job, row: number, host: string): Both<readonly Call[]> {
@@ -316,7 +280,7 @@ function compareHost(job: Job, host: string, wanted: readonly number[]): readonl
 
 function noteFault(job: Job, pair: CallPair, difference: Difference): void {
   const { host, causes } = difference;
-  const faulty = job.edits.extent === 'readers' ? undefined : findFaultyCall(job, host, pair);
+  const faulty = findFaultyCall(job, host, pair);
   if (faulty && !isIdleHandler(job, host, pair) && job.hiddenFiles.findFile(causes) === undefined)
     job.result.faulty.push({ ...faulty, difference });
 }
@@ -328,8 +292,8 @@ function compareSwitched(
   rows: readonly number[],
   pairs: readonly CallPair[],
 ): readonly Difference[] {
-  const { comparer, standIn, catalogs, edits } = job;
-  if (edits.extent !== 'tasks' || catalogs.new.plays.inventory.unknownHosts !== undefined)
+  const { comparer, standIn, catalogs } = job;
+  if (catalogs.new.plays.inventory.unknownHosts !== undefined)
     return [];
   return pairSwitchedCalls(job, host, rows, pairs).map(({ switches, ...pair }) => ({
     host,

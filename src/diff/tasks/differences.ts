@@ -117,13 +117,6 @@ export interface CatalogDiff {
   readonly hiddenCauses: Set<Causes>;
 }
 
-/** Why hosts were left out of the comparison, and what the user can do about it. */
-export const limitReasons: Readonly<Record<WorkLimit, string>> = {
-  calls: 'the change reaches too many tasks to compare; --playbook compares fewer',
-  guests:
-    'too many groups and hosts may be in too many plays to compare; give the real hosts with -i or --run-sources, or split the change',
-};
-
 /** Notes that a limit has kept a host from being compared in the playbook of a step. */
 export function leaveOut(
   { leftOut }: CatalogDiff,

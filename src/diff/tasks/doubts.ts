@@ -94,12 +94,12 @@ function findSuspectFile(
   host: string,
   { kind, name }: Origin,
 ): Suspects | undefined {
-  if (kind !== 'file' && kind !== 'near file') return undefined;
-  const file = indexFiles(around.files).get(name.replace(/^\.\//, ''));
+  if (kind !== 'file' && kind !== 'near file' && kind !== 'far file') return undefined;
+  const file = indexFiles(around.files).get(name);
   if (file === undefined) return undefined;
   if (calls.new.gap)
     return findHandedFile(around, calls, host, { file, isByName: kind === 'file' });
-  if (kind === 'near file' && !isCodeUnread(calls.new)) return undefined;
+  if (kind !== 'file' && !isCodeUnread(calls.new)) return undefined;
   const mayRead =
     mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old);
   return mayRead ? { suspects: [file.name], handedBy: [] } : undefined;
@@ -162,7 +162,7 @@ function listSuspectVariables(
     isCodeUnread(calls.new) && all.some(({ kind }) => kind === 'task')
       ? mapBoth(calls, ({ step }) => listLayersAt(step, host))
       : undefined;
-  const named = causes & ~origins.select(({ kind }) => kind === 'near file');
+  const named = causes & ~origins.select(({ kind }) => kind === 'near file' || kind === 'far file');
   const isReached = (name: string): boolean => (spread.causesOf([name]) & named) !== 0n;
   const edited = [
     ...all.flatMap(({ kind, name }) => (kind === 'variable' && isReached(name) ? name : [])),

@@ -46,16 +46,7 @@ import {
 } from '../../analysis/questions/catalog/computed-files.js';
 import { listLinkedPaths } from '../../analysis/questions/linked-paths.js';
 
-/**
- * How much is compared.
- * - `readers`: only what a host reads from other hosts that have changed, for `diff` without a flag.
- * - `files`: the files on hosts, for `--files`.
- * - `tasks`: all calls, for `--tasks`.
- */
-export type Extent = 'readers' | 'files' | 'tasks';
-
 export interface EditRequest {
-  readonly extent: Extent;
   /** What the comparison of the inventories has found. */
   readonly changes: readonly Change[];
   /** The changed `group_vars` and `host_vars`, by the group or host that they belong to. */
@@ -75,7 +66,6 @@ export interface EditedFile extends FileUse {
 }
 
 export interface Edits {
-  readonly extent: Extent;
   readonly files: readonly EditedFile[];
   readonly origins: Origins;
   /** For each side, the variables of the inventory that read each word. */
@@ -94,8 +84,8 @@ export interface Edits {
 }
 
 export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
-  const { extent, changes } = request;
-  const files = extent === 'readers' ? [] : listEditedFiles(sides, request);
+  const { changes } = request;
+  const files = listEditedFiles(sides, request);
   const origins = createOrigins();
   const readers = [sides.old, sides.new].map((side) => indexInventory(side, files.length > 0));
   const spread = createSpread(origins, readers);
@@ -110,23 +100,21 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
   for (const name of groups)
     for (const word of [groupWord(name), anyGroup, playHosts, 'hostvars'])
       spread.addWord(word, origins.widen(origins.add({ kind: 'group', name })));
-  for (const file of files.filter(({ hidden }) => extent !== 'tasks' || hidden?.length !== 0)) {
-    const isWhole =
-      reachesAllTasks(sides, file) || (extent === 'files' && file.hidden !== undefined);
-    if (file.kind === 'settings' && !isWhole) continue;
+  for (const file of files.filter(({ hidden }) => hidden?.length !== 0)) {
+    const reachesAll = reachesAllTasks(sides, file);
+    if (file.kind === 'settings' && !reachesAll) continue;
     addFile(sides, origins, spread, file);
     for (const play of file.users.filter(isPlay))
-      plays.set(play, isWhole || plays.get(play) === true);
-    if (isWhole)
+      plays.set(play, reachesAll || plays.get(play) === true);
+    if (reachesAll)
       spread.addWord('hostvars', origins.widen(origins.add({ kind: 'file', name: file.name })));
-    if (!file.users.every(isPlay) && (isWhole || file.kind === 'content'))
-      for (const host of file.listHosts()) (isWhole ? moved : hosts).add(host);
+    if (!file.users.every(isPlay) && (reachesAll || file.kind === 'content'))
+      for (const host of file.listHosts()) (reachesAll ? moved : hosts).add(host);
   }
   if (moved.size > 0) spread.addWord(courseOfRun, forHosts('host', '', moved));
 
   const changesServices = changes.some(({ subject }) => subject !== 'variable');
   return {
-    extent,
     files,
     origins,
     readers,
@@ -160,7 +148,7 @@ function addFile(
   for (const word of isSearched ? listWords('near') : folders.map(folderWord))
     spread.addWord(word, origins.add({ kind: 'near file', name, role }));
   for (const word of role === undefined ? [] : listWords('far'))
-    spread.addWord(word, origins.add({ kind: 'near file', name: `./${name}` }));
+    spread.addWord(word, origins.add({ kind: 'far file', name }));
 }
 
 /** The paths of a file on both sides, with those that symbolic links give it. */
@@ -253,7 +241,7 @@ function readVariables(
 /** Maps the name of each changed variable to the hosts that may see another value. */
 function findChangedVariables(
   sides: Both<PlaySide>,
-  { changes, owners, extent }: EditRequest,
+  { changes, owners }: EditRequest,
 ): ReadonlyMap<string, ReadonlySet<string>> {
   const variables = new Map<string, Set<string>>();
   const all = sides.new.inventory.listHosts();
@@ -284,7 +272,7 @@ function findChangedVariables(
     );
     for (const name of findChangedInMaps(maps)) add(name, kind === 'host_vars' ? [owner] : members);
   }
-  for (const { names, listFillers } of extent === 'readers' ? [] : listEditedGroups(sides))
+  for (const { names, listFillers } of listEditedGroups(sides))
     if (listFillers().length > 0) for (const name of names) add(name, []);
   for (const name of findChangedInMaps(mapBoth(sides, listExtraMaps))) add(name, all);
   const places = mapBoth(sides, ({ inventory, identify }) =>

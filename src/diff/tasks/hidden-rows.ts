@@ -17,8 +17,8 @@ export interface HiddenFiles {
   readonly covers: (row: Row, host: string, causes: Causes) => boolean;
 }
 
-export const openHiddenFiles = oncePerObject(({ files, origins, extent }: Edits): HiddenFiles => {
-  const hidingFiles = (extent === 'tasks' ? files : [])
+export const openHiddenFiles = oncePerObject(({ files, origins }: Edits): HiddenFiles => {
+  const hidingFiles = files
     .filter(({ hidden = [] }) => hidden.length > 0)
     .map(({ name, hidden, listHosts }) => ({
       name,

@@ -8,25 +8,23 @@ import { otherOf } from '../both.js';
 import type { Row } from './align-stops.js';
 import type { CallPair } from './call-comparer.js';
 import type { CatalogDiff, Difference } from './differences.js';
-import type { Edits } from './edits.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 
 /** The comparison of one playbook. */
 interface Job extends PlaybookPair {
-  readonly edits: Edits;
   readonly result: CatalogDiff;
   readonly rows: readonly Row[];
 }
 
 /** An idle handler counts if it is edited, and a run can switch on a task that notifies it. Others are only noted. */
 export function keepIfSwitched(
-  { result, catalogs, stops, edits }: Job,
+  { result, catalogs, stops }: Job,
   difference: Difference,
 ): Difference | [] {
   const { host, calls } = difference;
   const step = calls.new?.step;
   const switches =
-    step && edits.extent === 'tasks' && result.isEdited(step, 'new')
+    step && result.isEdited(step, 'new')
       ? listSwitchesOfHandler(catalogs.new, step, groupByRun(stops.new).get(step.run) ?? [], host)
       : [];
   if (switches.length > 0) return { ...difference, switches };

@@ -23,9 +23,9 @@ import { inputsOfArguments, pairArguments } from './describe-calls.js';
 import { openDetails } from './details.js';
 import { listWrites, type CatalogDiff } from './differences.js';
 import type { EditedValue } from './edited-values.js';
-import type { EditRequest, Edits } from './edits.js';
+import type { Edits } from './edits.js';
 import type { Presentation } from './list-changes.js';
-import { findPlayVariables, selectMissingRoles, type PlayVariables } from './play-variables.js';
+import { findPlayVariables, selectMissingRoles } from './play-variables.js';
 import { findTasksOfMovedHosts, type FindTask } from './moved-hosts.js';
 import { findAddedRoles, type AddedRoles } from './role-settings.js';
 import { listSetNames } from './skipped-edits.js';
@@ -34,7 +34,7 @@ import type { WritePair } from '../files/pair-files.js';
 /** The results of the comparison, before they are put into words. */
 export interface FoundChange {
   readonly request: Pick<Comparison, 'secrets'> &
-    Pick<EditRequest, 'extent'> & { readonly diff: Diff; readonly all: readonly ChangedFile[] };
+ { readonly diff: Diff; readonly all: readonly ChangedFile[] };
   readonly edits: Edits;
   readonly compared: CatalogDiff;
   readonly editedValues: readonly EditedValue[];
@@ -51,24 +51,21 @@ export function openPresentation(
 ): Omit<Presentation, 'shownFailures'> &
   Pick<Comparison, 'secrets' | 'replacedTexts'> & { readonly noted: ReadonlySet<SideKey> } {
   const differences = [...compared.differences, ...compared.dormant];
-  const hasTasks = request.extent === 'tasks';
   const isInFiles = createFileTest(sides, pairs);
-  const playVariables: PlayVariables = hasTasks
-    ? findPlayVariables(compared, edits, request.diff.changes, selectMissingRoles(compared))
-    : new Map();
+  const playVariables = findPlayVariables(compared, edits, request.diff.changes, selectMissingRoles(compared));
   const ofPlays = [...playVariables.values()];
   const addedRoles =
-    hasTasks && request.secrets ? findAddedRoles(compared, edits, request.diff.changes) : undefined;
+    request.secrets ? findAddedRoles(compared, edits, request.diff.changes) : undefined;
   const secrets = request.secrets && [
     ...request.secrets,
     ...(addedRoles
       ? listSecretsOfSettings(sides, request.all, compared, { ofPlays, addedRoles, editedValues })
       : []),
-    ...listPrintedSecrets(pairs, hasTasks ? differences : [], isInFiles),
+    ...listPrintedSecrets(pairs, differences, isInFiles),
   ];
   const edited = listEditedTexts(
     pairs,
-    [...(hasTasks ? differences.map(({ calls }) => calls) : []), ...ofPlays],
+    [...differences.map(({ calls }) => calls), ...ofPlays],
     () => findTasksOfMovedHosts(compared, edits.origins),
   );
   const replacedTexts = [

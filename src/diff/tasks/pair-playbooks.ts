@@ -76,7 +76,7 @@ export function* pairPlaybooks(
   const isReached = mapBoth(catalogs, ({ plays }) => createPlayTest(plays.project, edits));
   const played = new Set<Play>();
   for (const pair of pairPlanned(sides, catalogs)) {
-    const isLone = edits.extent !== 'readers' && pair.old.length !== pair.new.length;
+    const isLone = pair.old.length !== pair.new.length;
     if (
       skips &&
       !isLone &&
@@ -93,7 +93,7 @@ export function* pairPlaybooks(
     yield { catalogs, hosts, stops: mapBoth(runs, (own) => own.flatMap(listStops)) };
   }
   yield pairComponents(sides);
-  if (edits.extent === 'tasks') yield* pairPlaysWithoutHosts(sides, edits, played);
+  yield* pairPlaysWithoutHosts(sides, edits, played);
 }
 
 /**
@@ -157,18 +157,17 @@ function pairComponents(sides: Both<PlaySide>): PlaybookPair {
   return { catalogs, hosts, stops };
 }
 
-function hasEditedHost(planned: PlannedPlay, { extent, hosts }: Edits): boolean {
-  if (extent !== 'readers')
+function hasEditedHost(planned: PlannedPlay, { hosts }: Edits): boolean {
     for (const host of hosts) if (appliesTo(planned, host) !== 'no') return true;
   return false;
 }
 
 function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) => boolean {
-  const { extent, spread, origins, changedVariables } = edits;
+  const { spread, origins, changedVariables } = edits;
   const isFromOthers = (words: Words): boolean =>
     (spread.causesOf(words) & origins.fromOthers()) !== 0n;
   const names = [...spread.variables].filter((name) => isFromOthers([name]));
-  const movesHosts = extent !== 'readers' && spread.words.has(playHosts);
+  const movesHosts = spread.words.has(playHosts);
   const readsOthers = createTextTest(
     project,
     (text) =>
@@ -179,10 +178,10 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
   );
   const hasOthers = changedVariables.length > 0 || names.length > 0 || spread.words.has('hostvars');
   const mayJoin = (play: Play): boolean =>
-    extent !== 'readers' && changedVariables.length > 0 && listCreated(project, [play]).length > 0;
+    changedVariables.length > 0 && listCreated(project, [play]).length > 0;
   return (planned) => {
     const { play } = planned;
-    if (edits.plays.has(play) || (play.service && edits.changesServices && extent !== 'readers'))
+    if (edits.plays.has(play) || (play.service && edits.changesServices))
       return true;
     // The order of a group decides who is in `web[0]`, and who runs a task once.
     return (

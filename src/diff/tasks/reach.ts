@@ -59,7 +59,7 @@ export function findReach(
   );
   const spread = createSpread(origins, [...edits.readers, ...readers], edits.spread, ignoredWord);
   const isEdited = rows.map(
-    (row) => edits.extent !== 'readers' && compareRow(sides, edits, spread, row),
+    (row) => compareRow(sides, edits, spread, row),
   );
   const edited = new Set(
     rows.flatMap((row, index) =>

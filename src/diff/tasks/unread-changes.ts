@@ -1,6 +1,6 @@
 /** The entries for what was not compared: changed files that cannot be read, unread playbooks, and the limits on the work. */
 import { listUnreadPlaybooks } from '../../analysis/questions/catalog/catalog.js';
-import { ofOtherHost, wordsOfHosts } from '../../analysis/questions/catalog/words.js';
+import { scanReadsOfHosts } from '../../analysis/questions/catalog/host-words.js';
 import { isPlay } from '../../analysis/questions/file-users.js';
 import { otherHost } from '../../analysis/questions/plays/steps.js';
 import { hasWrongShape } from '../../analysis/playbooks/project-files.js';
@@ -11,9 +11,10 @@ import type { Both } from '../both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import { mayChange, toEntry, toUnreadChange, type CallChange } from '../task-changes.js';
-import { limitReasons, type CatalogDiff } from './differences.js';
+import { type CatalogDiff } from './differences.js';
 import type { Edits } from './edits.js';
 import { createTextTest } from './pair-playbooks.js';
+import type { WorkCounter, WorkLimit } from './work-limit.js';
 
 export function listUnreadChanges(
   sides: Both<PlaySide>,
@@ -71,11 +72,20 @@ function listUnreadPlaybookChanges(
 const lookupReason =
   'more tasks depend on a lookup that only Ansible can run, and that may read what changed';
 
-function listLimits({ leftOut, lookupReaders }: CatalogDiff): readonly CallChange[] {
+/** Why hosts were left out of the comparison, and what the user can do about it. */
+function explainLimit(limit: WorkLimit, work: WorkCounter): string {
+  if (limit === 'guests')
+    return 'too many groups and hosts may be in too many plays to compare; give the real hosts with -i or --run-sources, or split the change';
+  return work.limit === 'asked'
+    ? 'the change reaches too many tasks to compare; --playbook compares fewer'
+    : 'the change reaches too many tasks for a quick review; --tasks compares more';
+}
+
+function listLimits({ leftOut, lookupReaders, work }: CatalogDiff): readonly CallChange[] {
   const ofWork = Array.from(leftOut, ([limit, { step, hosts }]) =>
     toEntry(
       { kind: 'unread', status: 'may change', why: { kind: 'over limit' } },
-      { span: step.node, name: undefined, reason: limitReasons[limit], hosts: [...hosts] },
+      { span: step.node, name: undefined, reason: explainLimit(limit, work), hosts: [...hosts] },
     ),
   );
   const [step] = lookupReaders.values();
@@ -92,14 +102,15 @@ function isVaultFile(side: PlaySide, path: string): boolean {
   return side.plays().project.files.readIf(path, isVault) !== undefined;
 }
 
+function isSetByAnsible(name: string): boolean {
+  return name === 'group_names' || name.startsWith('ansible_') || name.startsWith('inventory_');
+}
+
 /** The hosts of the plays that read a variable of another host, and not just its facts. */
 const listHostvarsReaders = oncePerObject((side: PlaySide): readonly string[] => {
   const plays = side.plays();
   const reads = (text: string): boolean =>
-    wordsOfHosts(text).some(
-      (word) =>
-        word.startsWith(ofOtherHost('')) && !/ (?:ansible_|inventory_|group_names)/.test(word),
-    );
+    scanReadsOfHosts(text).some((read) => read.kind === 'any name' || !isSetByAnsible(read.name));
   const isInInventory = [...side.inventory.varsFiles.values()].some(({ vars }) =>
     reads(vars.source.text),
   );

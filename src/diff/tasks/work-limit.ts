@@ -11,13 +11,16 @@ import type { Project } from '../../analysis/playbooks/model.js';
 export type WorkLimit = 'calls' | 'guests';
 
 /**
- * The unit of work is one simple call. Guests have a lower limit, because each joins every play that reads its
- * variables, so that their work grows with guests times plays.
+ * The limit on calls, whose unit is one simple call. The lower one is for a user who has not asked for tasks, and is
+ * worth about five seconds.
  */
-const maxWork: Readonly<Record<WorkLimit, number>> = { calls: 200_000, guests: 10_000 };
+const maxCalls = { asked: 200_000, unasked: 15_000 };
 
-/** The inventories of a review share the limit on calls, but each gets at least this much, so that it shows something. */
-const minOfInventory = 20_000;
+/** Each guest joins every play that reads its variables, so that their work grows with guests times plays. */
+const maxOfGuests = 10_000;
+
+/** The inventories of a review share the limit on calls, but each gets at least this part, so that it shows something. */
+const shareOfInventory = 1 / 10;
 
 /** The *reserve*, as a part of the limit on calls. Each stage may take that much beyond the limit, to finish what the earlier ones have found. */
 const shareOfReserve = 1 / 4;
@@ -25,13 +28,21 @@ const shareOfReserve = 1 / 4;
 /** The part of the limit that the search for doubts may take. The entry of the limit says much the same as they do. */
 const shareOfDoubts = 1 / 6;
 
-/** The work of each inventory that a review has compared so far. */
-export type ReviewWork = (() => number)[];
+/** The work that all inventories of a review share. */
+export interface ReviewWork {
+  readonly limit: keyof typeof maxCalls;
+  /** That of each inventory which has been compared so far. */
+  readonly spent: (() => number)[];
+}
+
+export function startReviewWork(isAsked: boolean): ReviewWork {
+  return { limit: isAsked ? 'asked' : 'unasked', spent: [] };
+}
 
 /** How many of each take about as much time and memory as a simple call. */
 const perUnit = { expressions: 10, reads: 14, segments: 400, sharedCalls: 200, traces: 1.25 };
 
-export interface WorkCounter {
+export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
   /** A call that an earlier host has made too counts far less. */
   readonly count: (call: Call, host: string) => void;
   /** Counts a step at which a host makes no call. */
@@ -46,8 +57,9 @@ export interface WorkCounter {
 
 /** The work includes all that is evaluated in these projects from now on, also for tasks that are skipped. */
 export function createWorkCounter(projects: readonly Project[], ofReview: ReviewWork): WorkCounter {
-  const left = ofReview.reduce((rest, spent) => rest - spent(), maxWork.calls);
-  const limit = Math.max(left, minOfInventory);
+  const max = maxCalls[ofReview.limit];
+  const left = ofReview.spent.reduce((rest, spent) => rest - spent(), max);
+  const limit = Math.max(left, max * shareOfInventory);
   const reserve = limit * shareOfReserve;
   const counted = new WeakSet<Call>();
   const efforts = [...new Set(projects)].map(effortOf);
@@ -60,8 +72,9 @@ export function createWorkCounter(projects: readonly Project[], ofReview: Review
   const earlier = weighEfforts();
   const work = { calls: 0, guests: 0, doubts: 0 };
   const total = (): number => work.calls + weighEfforts() - earlier;
-  ofReview.push(total);
+  ofReview.spent.push(total);
   return {
+    limit: ofReview.limit,
     count(call, host) {
       work.calls += 1 / perUnit.sharedCalls;
       if (counted.has(call)) return;
@@ -75,7 +88,7 @@ export function createWorkCounter(projects: readonly Project[], ofReview: Review
       work.calls += 1 / perUnit.sharedCalls;
     },
     findExceeded(step, host) {
-      if (work.guests > maxWork.guests && isGuest(step, host)) return 'guests';
+      if (work.guests > maxOfGuests && isGuest(step, host)) return 'guests';
       return total() > limit ? 'calls' : undefined;
     },
     searchDoubts(search) {
@@ -93,7 +106,7 @@ export function createWorkCounter(projects: readonly Project[], ofReview: Review
 }
 
 /** The size of the files that a call writes. */
-export function countSegments({ files }: Call): number {
+function countSegments({ files }: Call): number {
   return files.reduce(
     (sum, { content }) => sum + ('segments' in content ? content.segments.length : 0),
     0,

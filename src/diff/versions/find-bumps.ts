@@ -35,7 +35,7 @@ export function findBumps(
     if (file === undefined || paired === undefined) return { bumps: [], left: [entry] };
     const bumps = paired.bumped.map((pair) => describeBump(sides.new, pair, file.new, changed));
     if (bumps.length === 0) return { bumps, left: [entry] };
-    if (paired.hasOtherEdits) return { bumps, left: [{ ...entry, isPartlyCompared: true }] };
+    if (paired.hasOtherEdits) return { bumps, left: [{ ...entry, hasOtherEdits: true }] };
     const isCompared = bumps.every(({ change }) => change.isCompared);
     return { bumps, left: isCompared ? [] : [{ ...entry, hasOnlyBumps: true }] };
   });

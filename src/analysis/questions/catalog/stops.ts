@@ -330,22 +330,6 @@ export function runWithStandIn(
   ).run();
 }
 
-/** Whether a host may make a call like one of another host. Its arguments are not evaluated. */
-export function mayCallToo(
-  catalog: Catalog,
-  { kind, step }: Stop,
-  { role }: Call,
-  host: string,
-): boolean {
-  if (kind === 'components')
-    return (
-      servicesOf(catalog)
-        .get(host)
-        ?.some(({ service }) => service.name === role) === true
-    );
-  return mayRunTask(catalog, step, host);
-}
-
 export function mayRunTask({ hasHost }: Catalog, step: Step, host: string): boolean {
   return (
     step.task !== undefined && hasHost(host) && findTaskDoubts(step as TaskStep, host) !== undefined

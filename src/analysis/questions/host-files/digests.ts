@@ -29,11 +29,9 @@ export interface Digests {
 export interface DigestOptions {
   /** The folders of two copies of a project, which count as the same. */
   readonly roots: readonly string[];
-  /** True if a name that nothing visible sets changes with each encrypted file that may set it. */
-  readonly countsUnread: boolean;
 }
 
-export function createDigests({ roots, countsUnread }: DigestOptions): Digests {
+export function createDigests({ roots }: DigestOptions): Digests {
   const patterns = roots
     .map((root) => root.replaceAll(/[^\w/]/g, '\\$&'))
     .sort((left, right) => right.length - left.length);
@@ -42,7 +40,7 @@ export function createDigests({ roots, countsUnread }: DigestOptions): Digests {
     roots.length === 0 ? text : text.replaceAll(anyRoot, '.');
   const ofText = (text: string): string =>
     hash('sha256', withoutRoots(text), 'base64').slice(0, 22);
-  const ofInputs = createInputDigest(ofText, countsUnread);
+  const ofInputs = createInputDigest(ofText);
   const marks = new Map<string, string>();
   const toMark = (key: string): string => memo(marks, key, () => markOf(marks.size));
   const ofUnknown = oncePerObject((segment: Segment) => toMark(ofInputs(inputsOf([segment]))));
@@ -94,7 +92,7 @@ function joinInRuns(textOf: (segment: Segment) => string): Digests['ofSegments']
   };
 }
 
-function createInputDigest(ofText: Digests['ofText'], countsUnread: boolean): Digests['ofInputs'] {
+function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
   const digests = new WeakMap<Input | Inputs, string>();
   const join = (operation: string, parts: Inputs): string => {
     const own = parts.map(digest).filter(Boolean);
@@ -111,8 +109,8 @@ function createInputDigest(ofText: Digests['ofText'], countsUnread: boolean): Di
       ? join(part.text, part.parts ?? []) || (part.name && ofText(part.name))
       : ofText(`"${part.text}`);
   };
-  const decides = ({ kind, text }: Input): boolean =>
-    kind === 'decides' || kind === 'formula' || (kind === 'unread' && countsUnread && text !== '');
+  const decides = ({ kind }: Input): boolean =>
+    kind === 'decides' || kind === 'formula';
   const digest = (part: Input | Inputs): string => {
     if ('kind' in part ? !decides(part) : part.length === 0) return '';
     const earlier = digests.get(part);
