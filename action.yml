@@ -7,16 +7,16 @@ inputs:
     description: inventories, or folders that contain them, one on each line; each environment in a folder is checked on its own, and ordinary inventories that it names as files are merged into one
     default: .
   playbook:
-    description: playbooks, one on each line; lint and the comment then use all variables of their plays and roles
+    description: playbooks, one on each line; lint then uses all variables of their plays and roles, and the comment compares only these
     default: ""
   all-playbooks:
-    description: set to true to compare the variables of all playbooks in the comment, without listing them
+    description: set to true to compare all playbooks in the comment, even if playbook names some
     default: "false"
   files:
     description: set to true to show in the comment how the files that the plays write change on each host
     default: "false"
   tasks:
-    description: set to true to show in the comment all tasks and files that change on each host
+    description: set to true to show in the comment the arguments of the tasks and the lines of the files that change on each host
     default: "false"
   fail-on:
     description: set to failure to fail the job if a playbook, task or file newly and certainly fails, or if a request cannot be compared; set to warning to also fail it for what is new and probably a mistake

@@ -15,11 +15,6 @@ const comparisons = [
     rendering: ['render web1 /etc/role7/main.conf', 'value2 = text edited'],
     limit: 1.5,
   },
-  {
-    plain: ['diff --all-playbooks', 'role7_value2'],
-    rendering: ['diff --all-playbooks --files', '/etc/role7/main.conf'],
-    limit: 3.3,
-  },
 ];
 
 /** Sets the exit code if a limit is missed. */
@@ -27,7 +22,7 @@ export function measureFiles({ work, tool, env }, rounds) {
   const folder = join(work, 'files');
   generateProject(folder);
   const toCommand = ([line, expected]) => {
-    const script = `cd "$0" && "$1" ${line}; test $? = ${line.startsWith('diff') ? 1 : 0}`;
+    const script = `cd "$0" && "$1" ${line}; test $? = 0`;
     return { command: ['sh', '-c', script, folder, tool], env, expected };
   };
   const rows = comparisons.map(({ plain, rendering, limit }) => {
@@ -44,7 +39,7 @@ export function measureFiles({ work, tool, env }, rounds) {
   });
   return `## Files on hosts
 
-Processor times for ${roleCount} roles with two templates each, on 9 hosts. For \`diff\`, one default of one role is edited.
+Processor times for ${roleCount} roles with two templates each, on 9 hosts.
 
 ${table(['command', 'time', 'compared with', 'limit'], rows)}
 
@@ -58,7 +53,7 @@ function measureHostsFile({ work, tool, env }, rounds) {
   const folders = [100, 1000].map((count) =>
     generateHostsFile(join(work, `hosts-file-${count}`), count),
   );
-  const rows = ['diff', 'diff --tasks'].map((line) => {
+  const rows = ['diff --tasks'].map((line) => {
     const script = `cd "$0" && "$1" ${line}; test $? = 1`;
     const [few, many] = measureInTurn(
       folders.map((folder) => ({

@@ -115,7 +115,7 @@ describe('in the sources,', () => {
 
   it('the ledger of diff shares no reading of tasks with the comparison', () => {
     const allowed =
-      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:boolean-options|both|comparison|evidence|model|plays\/changed-files)\.js$|^query\/render\/show-content\.js$/;
+      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:boolean-options|both|comparison|evidence|model|plays\/changed-files|settings-text)\.js$|^query\/render\/show-content\.js$/;
     const targets = listTargets('diff/ledger/');
     expect(targets).to.include('diff/evidence.js');
     expect(targets.filter((to) => !allowed.test(to))).to.deep.equal([]);

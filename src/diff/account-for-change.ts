@@ -72,13 +72,11 @@ export function accountForChange(
   );
   const names = new Set(uncompared.map(({ file }) => file));
   const rest = unclaimed.filter((file) => !names.has(displayName(files.new.system, file.new)));
-  const findDoubt =
- openDoubts(files.new, claimants, listProjects);
+  const findDoubt = openDoubts(files.new, claimants, listProjects);
   const ofRest = accountForRest(rest, { files, hosts, findDoubt, openProjects: listProjects });
   const ofFiles = [...doubtUncompared(uncompared), ...ofRest];
   // What the projects lack may read a file that nothing else uses.
-  const missing =
-    hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
+  const missing = hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
   const doubts = [
     ...ofFiles,
     ...missing.map(({ name }): Doubt => ({ kind: 'missing-code', name })),

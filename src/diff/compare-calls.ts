@@ -74,8 +74,7 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const compared = compareCatalogs(sides, edits, request);
   const judged = addFailures(sides, compared, request.findsWarnings);
   const writes = pairChangedWrites(sides, judged);
-  const editedValues =
-    findEditedValues(sides, edits, judged, request.diff.changes);
+  const editedValues = findEditedValues(sides, edits, judged, request.diff.changes);
   return findFilesAndTasks(sides, { request, edits, compared: judged, writes, editedValues });
 }
 
@@ -117,14 +116,13 @@ function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallF
     ...listDoubts(sides, change, tasks),
     secrets,
     hiding: { replacedTexts, hiddenSides: [...noted], describeWith: describeAgain(sides, change) },
-    evidence:
-      gatherEvidence(sides, {
-        ...request,
-        ...change,
-        entries: { files, tasks },
-        doubtful: skipped.doubtful,
-        refused: refused.files,
-      }),
+    evidence: gatherEvidence(sides, {
+      ...request,
+      ...change,
+      entries: { files, tasks },
+      doubtful: skipped.doubtful,
+      refused: refused.files,
+    }),
   };
 }
 

@@ -72,7 +72,19 @@ export async function comparePlaybooks(
     listUnreadable(sides, differing),
   );
   const claims = findClaims(sides, changed, inPlays?.files);
-  const comparesTasks = options.asksForTasks || mayBeReadByPlays(sides, changed, claims);
+  const open = [
+    ...listLonePlaybooks(system, sides),
+    ...(diff.reordered.length === 0
+      ? uncompared
+      : addReorderedFiles(sides.new, diff.reordered, uncompared)),
+  ];
+  const filled = listSourcesOfFilledGroups(sides);
+  // An edit of the inventory counts too if only the tasks can show its effect, as with another order of keys.
+  const comparesTasks =
+    options.asksForTasks ||
+    open.length > 0 ||
+    filled.isAny ||
+    mayBeReadByPlays(sides, changed, claims);
   const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
   const hosts = {
     ...diff.hosts,
@@ -82,13 +94,7 @@ export async function comparePlaybooks(
     value: {
       diff: { ...diff, hosts },
       notices,
-      uncompared: [
-        ...listLonePlaybooks(system, sides),
-        ...listSourcesOfFilledGroups(sides, comparesTasks),
-        ...(diff.reordered.length === 0
-          ? uncompared
-          : addReorderedFiles(sides.new, diff.reordered, uncompared)),
-      ],
+      uncompared: [...open, ...filled.uncompared],
       changed,
       claims,
       comparesTasks,
@@ -144,9 +150,7 @@ async function compareWithPlays(
   if (!isNeeded && listRemovedNames(sides, listed, []).length === 0)
     return { diff: listed, notices: [], uncompared: [] };
   const compare = (): Promise<PlayChanges> =>
-    sides.new
-      .plays()
-      .withDecrypted(openKeyring, () => comparePlays(sides, owners));
+    sides.new.plays().withDecrypted(openKeyring, () => comparePlays(sides, owners));
   const inPlays = comparesValues
     ? await sides.old.plays().withDecrypted(openKeyring, compare)
     : undefined;

@@ -20,11 +20,7 @@ import { compareSearchPaths } from './account/search-paths.js';
 import { mapBoth, type Both } from './both.js';
 import { compareCalls, type CallFindings } from './compare-calls.js';
 import { compareInventories } from './compare.js';
-import {
-  comparePlaybooks,
-  decryptVariables,
-  type DiffPlayOptions,
-} from './compare-playbooks.js';
+import { comparePlaybooks, decryptVariables, type DiffPlayOptions } from './compare-playbooks.js';
 import {
   doubtUncompared,
   toComparison,
@@ -52,10 +48,7 @@ import {
 import type { Origins } from './sides/side-environments.js';
 import { hasUnreadSources, type LoadOptions } from './sides/side.js';
 import { foldStandIns } from './stand-ins/fold-hosts.js';
-import {
-  loadWithStandIns,
-  type StandInSettings,
-} from './stand-ins/load-with-stand-ins.js';
+import { loadWithStandIns, type StandInSettings } from './stand-ins/load-with-stand-ins.js';
 import type { Machine } from './sides/snapshots.js';
 import { startReviewWork, type ReviewWork } from './tasks/work-limit.js';
 import { findBumps } from './versions/find-bumps.js';
@@ -242,8 +235,7 @@ async function compareProjects(
     names,
     comparesTasks,
     notices,
-    mayReachCreatedHosts:
-      comparesTasks && mayReachCreatedHosts(sides.new, diff.changes),
+    mayReachCreatedHosts: comparesTasks && mayReachCreatedHosts(sides.new, diff.changes),
     doubts: [
       ...doubts,
       ...(comparesTasks || changed.reachable.length > 0 ? compareSearchPaths(sides) : []),
@@ -266,7 +258,12 @@ export function review<Reader extends Audience>(
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
   const { comparison, hosts } = compared;
-  const { doubts, idleEdits } = accountForChange(system, [compared], comparison.comparesTasks, hosts);
+  const { doubts, idleEdits } = accountForChange(
+    system,
+    [compared],
+    comparison.comparesTasks,
+    hosts,
+  );
   const shown = publish(
     { ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits },
     audience,

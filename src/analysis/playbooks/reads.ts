@@ -68,31 +68,6 @@ function scanIf(project: Project, path: string, test: TextTest): Reads | undefin
   return root === undefined ? readsInTemplate(source) : readsIn(root);
 }
 
-/** Whether some play may read the inventory's own value, past the variables of plays and roles. */
-export function mayReadThroughHostvars(project: Project, name: string): boolean {
-  const { readsAll, scanned } = findHostvarsReads(project);
-  return readsAll || scanned.some((reads) => reads.find(name).some(({ how }) => how !== 'name'));
-}
-
-const ofHost = String.raw`(?:\[(?:[^[\]]|\[[^[\]]{0,200}\]){0,200}\]|\.\w+)`;
-/** `hostvars` or the variables of one host as a whole, or one of these whose name is in a variable. */
-const wholeHostvars = new RegExp(
-  String.raw`\bhostvars(?:(?:${ofHost}|(?<!\bin hostvars)) *(?:[|)]|-?\}\}|$)|${ofHost}(?:(?:\[|\.get\() *[\w.]+ *[\]),]|\.(?:items|values)\())`,
-  'm',
-);
-
-const findHostvarsReads = oncePerObject((project: Project) => {
-  const paths = listFilesOfPlays(project);
-  return {
-    readsAll: paths.some((path) =>
-      project.files.readIf(path, (text) => wholeHostvars.test(text.replaceAll(/^ *#.*/gm, ''))),
-    ),
-    scanned: paths.flatMap(
-      (path) => scanIf(project, path, (text) => text.includes('hostvars')) ?? [],
-    ),
-  };
-});
-
 /** The playbooks, and the tasks, templates and variables of their plays and roles. */
 export const listFilesOfPlays = oncePerObject((project: Project): readonly string[] => {
   const paths = listDistinctScopes(project).flatMap((scope) => [

@@ -68,7 +68,8 @@ export async function diffSeveral(
   const notes = inOrder.flatMap(({ note }) => note ?? []);
   const claimants = inOrder.flatMap(({ claimant }) => claimant ?? []);
   const comparisons = claimants.flatMap(({ comparison }) => comparison ?? []);
-  const comparesTasks = settings.play.asksForTasks || comparisons.some((comparison) => comparison.comparesTasks);
+  const comparesTasks =
+    settings.play.asksForTasks || comparisons.some((comparison) => comparison.comparesTasks);
   const messages = (['counted', 'advisory'] as const).map((kind) =>
     sideMessages(
       system,

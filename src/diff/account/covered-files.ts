@@ -63,12 +63,7 @@ function isCovered(
     return false;
   // The tasks that deliver it may be those which only one side could read.
   if (kind === 'content' && uses.unparsedRoles.has(role)) return false;
-  if (
-    hidden !== undefined ||
-    kind === 'playbook' ||
-    has(uses.traced)
-  )
-    return true;
+  if (hidden !== undefined || kind === 'playbook' || has(uses.traced)) return true;
   // No run gets to it, unless through a name that is not known.
   return (
     kind !== 'content' && !uses.openRoles.has(role) && (role === undefined || uses.traced.has(role))
@@ -138,6 +133,5 @@ function addCalls(
   const read = listInputs(calls.map(inputsOfArguments)).flatMap(({ kind, name }) =>
     kind === 'file' ? name : [],
   );
-  for (const paths of new Set([read, ...calls.map(({ used }) => used)]))
-    add(uses.traced, paths);
+  for (const paths of new Set([read, ...calls.map(({ used }) => used)])) add(uses.traced, paths);
 }

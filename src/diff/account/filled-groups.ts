@@ -5,19 +5,25 @@ import type { UncomparedFile } from '../model.js';
 import { listEditedGroups } from '../plays/inline-variables.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 
+interface FilledGroups {
+  /** True if there is such an edit, so that the tasks must be compared. */
+  readonly isAny: boolean;
+  readonly uncompared: readonly UncomparedFile[];
+}
+
 /** The comparison of tasks follows the hosts of `group_by`, but those that `add_host` creates have no known values. Stand-ins cover both. */
-export function listSourcesOfFilledGroups(
-  sides: Both<PlaySide>,
-  comparesTasks: boolean,
-): readonly UncomparedFile[] {
+export function listSourcesOfFilledGroups(sides: Both<PlaySide>): FilledGroups {
   const { files, unknownHosts } = sides.new.inventory;
   const isEmpty = (group: string): boolean =>
     [sides.old, sides.new].map(readInventory).every((read) => read.membersOf(group).length === 0);
   const sources = new Map<string, UncomparedFile>();
+  let isAny = false;
   for (const { group, path, isTyped, listFillers } of unknownHosts ? [] : listEditedGroups(sides)) {
     // The comparison of the inventories shows the values on the groups of tags.
     if (isTyped || group === 'all' || sources.has(path) || !isEmpty(group)) continue;
-    const filler = listFillers().find(({ how }) => how === 'add_host' || !comparesTasks);
+    const fillers = listFillers();
+    isAny ||= fillers.length > 0;
+    const filler = fillers.find(({ how }) => how === 'add_host');
     if (filler === undefined) continue;
     const file = displayName(files.system, path);
     const reason = `the variables of the group ${group} change, and ${filler.how} may put hosts into it`;
@@ -30,5 +36,5 @@ export function listSourcesOfFilledGroups(
       reason,
     });
   }
-  return [...sources.values()];
+  return { isAny, uncompared: [...sources.values()] };
 }

@@ -23,10 +23,9 @@ export function compareLoneInventory(
   );
   const all = changed.map(onBothSides);
   return {
-    comparison:
-      comparesTasks
-        ? { ...ofInventories, comparesTasks, tasks: listUncomparedTasks(sides) }
-        : ofInventories,
+    comparison: comparesTasks
+      ? { ...ofInventories, comparesTasks, tasks: listUncomparedTasks(sides) }
+      : ofInventories,
     claims: { all, claimed, unclaimed: all },
     evidence: undefined,
   };

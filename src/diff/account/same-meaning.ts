@@ -3,20 +3,19 @@ import { mapBoth, type Both } from '../both.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
+import { haveSameSettings } from '../settings-text.js';
 
 /** True if only comments and layout differ. The order of keys counts. */
-export function haveSameMeaning(
-  sides: Both<PlaySide>,
-  file: ChangedFile,
-): boolean {
-  if (file.new.endsWith('.cfg')) {
-    const texts = mapBoth(sides, ({ inventory }, key) => {
-      const source = inventory.files.read(file[key]);
-      return source.ok ? source.value.text.replaceAll(/^(?:[#;].*|[ \t\r]*)(?:\n|$)/gm, '') : key;
-    });
-    return texts.old === texts.new;
-  }
+export function haveSameMeaning(sides: Both<PlaySide>, file: ChangedFile): boolean {
+  if (file.new.endsWith('.cfg'))
+    return haveSameSettings(
+      mapBoth(sides, ({ inventory }) => inventory.files),
+      file,
+    );
   if (!/(?:\.(?:ya?ml|json)|[/\\]main)$/.test(file.new)) return false;
-  const { old, new: current } = mapBoth(sides, (side, key) => side.plays().project.files.parseIf(file[key]).root);
+  const { old, new: current } = mapBoth(
+    sides,
+    (side, key) => side.plays().project.files.parseIf(file[key]).root,
+  );
   return old !== undefined && current !== undefined && isSameInOrder(old, current);
 }

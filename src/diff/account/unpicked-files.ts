@@ -49,9 +49,7 @@ function listUnpicked(
     !project.isNamed;
   return (isComplete ? candidates : []).filter((file) => {
     if (file.kind !== 'content' || !file.computedNamers?.length) return false;
-    const causes = origins.select(
-      ({ kind, name }) => kind.endsWith('file') && name === file.name,
-    );
+    const causes = origins.select(({ kind, name }) => kind.endsWith('file') && name === file.name);
     if (dormant.some((difference) => commonOf(difference.causes, causes) !== noCauses))
       return false;
     const visits = listVisits(compared, causes);

@@ -28,8 +28,6 @@ export function addFailures(
     unlisted.delete(failing);
     return { ...difference, failure: failing.failure };
   });
-  const added = [...unlisted].filter(
-    ({ failure }) => failure?.isShown === true,
-  );
+  const added = [...unlisted].filter(({ failure }) => failure?.isShown === true);
   return { ...compared, differences: [...differences, ...added] };
 }

@@ -16,6 +16,8 @@ export interface WritePair {
   readonly writes: Both<FileWrite | undefined>;
   /** True if both sides write the file, and one has another write that may come after this one. */
   readonly hasRivals: boolean;
+  /** Set if it is not known whether the writes differ: why they may. */
+  readonly doubt?: string;
 }
 
 /** Only those that differ. */

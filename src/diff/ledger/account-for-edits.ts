@@ -39,6 +39,7 @@ import {
   noChangeWithGitVariables,
   withoutHosts,
 } from './without-hosts.js';
+import { haveSameSettings } from '../settings-text.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 
 export interface LedgerRequest {
@@ -84,6 +85,7 @@ export function accountForEdits(request: LedgerRequest): Ledger {
     );
     if (isListed || paths.some(evidence.isSource)) continue;
     const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
+    if (kind === 'settings' && file.new.endsWith('.cfg') && haveSameSettings(files, file)) continue;
     const units = mapBoth(file, (path, side) =>
       kind && kind !== 'content' ? listUnits(files[side], side, path) : undefined,
     );

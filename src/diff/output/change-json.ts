@@ -28,14 +28,7 @@ export const countHosts = oncePerObject(
 /** Changes of exports have no hosts, and need no `numberOf`. */
 export function changeJson(change: ListedChange, numberOf: SetNumbers = () => 0): string {
   const { subject, action, name, keys, old, new: current, hosts, cause } = change;
-  const {
-    tags,
-    effects,
-    origins,
-    consumers,
-    derived,
-    isUncertain,
-  } = change;
+  const { tags, effects, origins, consumers, derived, isUncertain } = change;
   return object([
     ['subject', string(subject)],
     ['action', string(action)],

@@ -37,7 +37,7 @@ import { openPool, selectDoubts, type Pool } from './pool.js';
 import { listSettingEffects } from './setting-entries.js';
 import { listTaskEffects } from './task-entries.js';
 import { isUnknown, listAssumptions, listUnknowns } from './unknowns.js';
-import { createDefaultTest, listVariables, toVariableEffect } from './variable-entries.js';
+import { listVariables, toVariableEffect } from './variable-entries.js';
 import { listVersionEffects } from './version-entries.js';
 import { listWarningEntries } from './warning-entries.js';
 
@@ -129,7 +129,6 @@ const maxUnknowns = 40;
 function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   const { isUnfolded } = whole;
   const pool = isUnfolded ? whole : withoutEchoes(whole);
-  const { sections: onHosts, foldedDefaults } = describeHosts(pool);
   const unknowns = [...additions.unknowns, ...listUnknowns(pool)];
   const assumptions = listAssumptions(pool);
   const isAllClear = verdict.outcome !== 'different';
@@ -138,7 +137,6 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   const others = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
   const idleEdits = pool.idleEdits.filter(({ place }) => !others.has(place.file));
   const folded = [
-    foldedDefaults > 0 && counted(foldedDefaults, 'new default of a role', 'new defaults of roles'),
     !isUnfolded &&
       isAllClear &&
       idleEdits.length > 0 &&
@@ -153,7 +151,7 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
     ...additions.overview,
     ...listInventorySections(pool),
     ...section('Roles', regained ? [[row('+', [regained])]] : []),
-    ...onHosts,
+    ...describeHosts(pool),
     ...section('Edits that change no task', listTaskNotices(pool)),
     ...section('Edits that reach no host', isUnfolded ? listIdleEdits(pool) : []),
     ...section('Not known', [
@@ -183,15 +181,13 @@ function showsVault(pool: Pool): boolean {
   );
 }
 
-function describeHosts(pool: Pool): {
-  readonly sections: readonly Section[];
-  readonly foldedDefaults: number;
-} {
+function describeHosts(pool: Pool): readonly Section[] {
   const isUnderPlays = createPlayTest(pool);
   const tasks = pool.tasks.filter(
     (task) => !isFailing(task) && !isUnknown(task) && !isUnderPlays(task),
   );
-  const results = [
+  const variables = pool.comparesTasks ? listVariables(pool) : [];
+  return listHostSections(pool, [
     ...listVersionEffects(pool),
     ...listSettingEffects(pool),
     ...listTaskEffects(pool, tasks),
@@ -199,15 +195,6 @@ function describeHosts(pool: Pool): {
       pool,
       pool.files.filter((file) => !isFailing(file)),
     ),
-  ];
-  const variables = pool.comparesTasks ? listVariables(pool) : [];
-  const isShownDefault = createDefaultTest(results);
-  const shown = variables.filter((variable) => pool.isUnfolded || !isShownDefault(variable));
-  return {
-    sections: listHostSections(pool, [
-...results,
-...shown.map((variable) => toVariableEffect(pool, variable)),
-]),
-    foldedDefaults: variables.length - shown.length,
-  };
+    ...variables.map((variable) => toVariableEffect(pool, variable)),
+  ]);
 }

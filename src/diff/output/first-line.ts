@@ -91,8 +91,7 @@ function describeFailures(pool: Pool): readonly string[] {
 }
 
 /** What can be said if the review has found no change. */
-function describeCalm(
-pool: Pool, { outcome, isExhaustive, exitCode }: Verdict): string {
+function describeCalm(pool: Pool, { outcome, isExhaustive, exitCode }: Verdict): string {
   const { reviews } = pool;
   if (outcome === 'different' || exitCode === 2 || (outcome !== 'equal' && reviews.length === 0))
     return 'Cannot tell what changes';
@@ -231,13 +230,12 @@ function describeSideEffects(pool: Pool): readonly string[] {
     course: 'other',
   }));
   const regained = unite(selectDoubts(pool, 'regained-role'), ({ name }) => [name]).length;
-  const derived =
-    comparesTasks
-      ? 0
-      : maxOf(
-          reviews.map(({ changes }) => changes.derived.count),
-          0,
-        );
+  const derived = comparesTasks
+    ? 0
+    : maxOf(
+        reviews.map(({ changes }) => changes.derived.count),
+        0,
+      );
   const connections = unite(reviews, ({ changes }) => changes.derived.connections);
   const among = connections.length === 0 ? '' : `, including ${joinWithAnd(connections)}`;
   return [

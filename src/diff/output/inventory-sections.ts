@@ -261,11 +261,11 @@ function describeVariables(groups: Group<VariableGroup>, hostCount: number | und
   return [
     row('@', [`${subject}${reason}${example}`]),
     ...groups.flatMap(({ hosts, changes }) => [
-...(hosts.length === 0 || isNamed ? [] : [remark(nameHosts(hosts, 6))]),
-        ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
-          ...valueRows(change, titleOfVariable(change), [placesOf(change)]),
-          ...derivedRows(change.derived),
-        ]),
+      ...(hosts.length === 0 || isNamed ? [] : [remark(nameHosts(hosts, 6))]),
+      ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
+        ...valueRows(change, titleOfVariable(change), [placesOf(change)]),
+        ...derivedRows(change.derived),
+      ]),
     ]),
   ];
 }

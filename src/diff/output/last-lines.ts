@@ -28,8 +28,8 @@ export function listLastLines(
         derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [],
       ),
       pool.reviews.some(({ omitsLines }) => omitsLines)
- ? `${quote('--tasks')} shows the arguments and lines that are left out`
- : '',
+        ? `${quote('--tasks')} shows the arguments and lines that are left out`
+        : '',
       folded.length === 0 ? '' : `${quote('-v')} adds ${joinWithAnd(folded)}`,
     ],
   ];

@@ -80,7 +80,10 @@ export function listDiffFields(review: JsonReview, isPart = false): Pairs {
     ...(noticeTexts.length === 0 ? [] : [listField('notices', noticeTexts)]),
     ...(comparesTasks
       ? [
-          listField('host_files', review.files.map((file) => fileJson(file, numberOf))),
+          listField(
+            'host_files',
+            review.files.map((file) => fileJson(file, numberOf)),
+          ),
           listField('other_tasks', nameTasks(review.tasks, numberOf)),
           listField('tasks', review.tasks.map(withHosts)),
         ]

@@ -1,7 +1,7 @@
 /** The entries of the changed files whose effect is not known. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { UncomparedFile } from '../review.js';
-import { nameSome, remark, row, toFindOut, type Entry } from './page.js';
+import { nameSome, remark, row, type Entry } from './page.js';
 import {
   describeScope,
   joinScopes,
@@ -32,13 +32,7 @@ export function listUncomparedFiles(pool: Pool): readonly Entry[] {
     [folderOf(file), file.reason, file.isUncertain].join(),
   );
   const groups = [...byFolder.values()].sort((left, right) => rank(left) - rank(right));
-  // One flag helps with all of them, so only the last says so, or the first of a list that may be cut short.
-  const helped = groups.filter((group) => advise(pool, group).length > 0);
-  const advised = helped.at(groups.length > maxSingle ? 0 : -1);
-  return groups.map((group) => [
-    ...describeFiles(pool, group, folderOf(group[0])),
-    ...(group === advised ? advise(pool, files) : []),
-  ]);
+  return groups.map((group) => describeFiles(pool, group, folderOf(group[0])));
 }
 
 function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
@@ -52,14 +46,6 @@ function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
   if (isUncertain) return [row('?', [title, 'changed, but no play is known to load it'])];
   if (scope.hosts.length === 0) return [row('?', [title, 'changed, but reaches no host'])];
   return [row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`])];
-}
-
-function advise({ comparesTasks }: Pool, all: readonly File[]): Entry {
-  const files = all.filter(
-    ({ kind, reason, isUncertain }) =>
-      !reason && !isUncertain && kind !== 'settings' && kind !== 'source',
-  );
-  return comparesTasks || files.length === 0 ? [] : toFindOut('add --tasks');
 }
 
 function remarkOn(file: UncomparedFile): string {

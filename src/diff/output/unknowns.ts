@@ -6,15 +6,7 @@ import { shorten } from '../../base/text/shorten.js';
 import { findUncertainty, type ShownDoubt, type ShownTask } from '../review.js';
 import { describeUnreadSources, wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
-import {
-  at,
-  nameSome,
-  remark,
-  row,
-  showLine,
-  toFindOut,
-  type Entry,
-} from './page.js';
+import { at, nameSome, remark, row, showLine, toFindOut, type Entry } from './page.js';
 import {
   describeScope,
   joinScopes,

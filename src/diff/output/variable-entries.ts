@@ -84,20 +84,3 @@ function describeReach(variable: Variable, isUnfolded: boolean): Cells {
     aside(reason ?? ''),
   ];
 }
-
-/** Returns a test for the new defaults of roles whose values the entries of tasks and files show already. */
-export function createDefaultTest(effects: readonly Effect[]): (variable: Variable) => boolean {
-  const wordsOf = (text: string): readonly string[] => text.match(/[\w.-]+/g) ?? [];
-  const cells = effects.flatMap(({ rows }) =>
-    rows.flatMap((row) => (row.sign === '-' ? [] : row.cells)),
-  );
-  const shown = new Set(cells.flatMap(({ kind, text }) => (kind === 'value' ? wordsOf(text) : [])));
-  return ({ cause, change }) => {
-    if (cause?.kind !== 'role_defaults' || change.action !== 'added') return false;
-    // A switch decides what runs, and another `true` in the review says nothing about it.
-    const words = wordsOf(change.new?.value ?? '').filter(
-      (word) => word !== 'true' && word !== 'false',
-    );
-    return words.length > 0 && words.every((word) => shown.has(word));
-  };
-}

@@ -42,9 +42,7 @@ export function findReach(
   if (addedHosts.length > 0)
     return reach(addedHosts, `for ${addedHosts.length === 1 ? 'an added host' : 'added hosts'}`);
   const created =
-    readers.length === 0
-      ? undefined
-      : findCreator(side, files, readers, new Set(members));
+    readers.length === 0 ? undefined : findCreator(side, files, readers, new Set(members));
   const joined = kind === 'group_vars' ? owner : undefined;
   if (created !== undefined) return { ...reach(created.hosts, created.where), joined };
   const isLocal =

@@ -29,8 +29,7 @@ export function addUntrackedFiles(
   origins: Origins,
   inGit: readonly string[],
 ): Origins | undefined {
-  if (sides === undefined || origins.untracked !== undefined)
-    return undefined;
+  if (sides === undefined || origins.untracked !== undefined) return undefined;
   const untracked = inGit
     .filter((path) => hasLeftGit(system, origins, path) && !isSource(sides.old, path))
     .flatMap((path) => {

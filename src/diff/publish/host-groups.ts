@@ -20,8 +20,7 @@ export function groupByHosts(changes: readonly Change[]): readonly Group[] {
   const setOf = hostSets();
   const groups = groupedBy(
     changes,
-    (change) =>
-      `${setOf(change.hosts ?? [])} ${causeKey(change.cause)}`,
+    (change) => `${setOf(change.hosts ?? [])} ${causeKey(change.cause)}`,
   );
   const hostGroups = [...groups.values()].map((groupedChanges): Group => ({
     hosts: groupedChanges[0].hosts ?? [],
@@ -53,12 +52,8 @@ export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
     const key = change.action === 'added' ? 'new' : 'old';
     const others = changed.get(`${key} ${placeOf(change, change[key]) ?? '-'}`);
     if (!others) return change;
-    const keep = (hosts: readonly string[] = []): readonly string[] =>
-      hosts.filter((host) => !others.has(host));
-    const hosts = keep(change.hosts);
-    return hosts.length === 0
-      ? []
-      : { ...change, hosts };
+    const hosts = (change.hosts ?? []).filter((host) => !others.has(host));
+    return hosts.length === 0 ? [] : { ...change, hosts };
   });
 }
 

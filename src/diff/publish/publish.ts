@@ -157,10 +157,7 @@ function share(comparisons: readonly Comparison[], audience: Audience): Shared {
   };
 }
 
-function publishRemainder(
-  remainder: Remainder,
-  verdict: Verdict,
-): ShownRemainder {
+function publishRemainder(remainder: Remainder, verdict: Verdict): ShownRemainder {
   const { comparesTasks, doubts, idleEdits } = remainder;
   return {
     comparesTasks,

@@ -73,14 +73,13 @@ export function isSecretInput(input: Input, isSecret: SecretTest): boolean {
 export type ShowPath = (write: FileWrite) => string;
 
 /** The destination of a task with `diff: false` shows no string that it reads. */
-export function createPathPrinter(
-  { isSecret }: { readonly isSecret: (input: Input) => boolean },
-): ShowPath {
+export function createPathPrinter({
+  isSecret,
+}: {
+  readonly isSecret: (input: Input) => boolean;
+}): ShowPath {
   return (write) =>
-    publishPath(
-      write,
-      write.isPrivate ? ({ kind }) => kind === 'string' : isSecret,
-    );
+    publishPath(write, write.isPrivate ? ({ kind }) => kind === 'string' : isSecret);
 }
 
 /** The destination of a file, with the code in place of each value that reads a secret. With `no_log`, only its task is named. */

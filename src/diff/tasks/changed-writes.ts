@@ -139,13 +139,15 @@ function createDescriber(
     FileWrite | undefined,
     Map<FileWrite | undefined, Description | undefined>
   >();
-  return ({ writes, hasRivals }) => {
+  return ({ writes, hasRivals, doubt }) => {
     const byNew = memo(
       described,
       writes.old,
       () => new Map<FileWrite | undefined, Description | undefined>(),
     );
-    const description = memo(byNew, writes.new, () => describeChange(writes, tools));
+    const description: Description | undefined = doubt
+      ? { status: 'may change', remarks: [doubt], lines: [] }
+      : memo(byNew, writes.new, () => describeChange(writes, tools));
     if (description === undefined) return undefined;
     const status = hasRivals && description.status !== 'fails' ? 'may change' : description.status;
     if (status === description.status || description.status === 'changed')

@@ -115,8 +115,7 @@ export function compareCatalogs(
       hiddenFiles: openHiddenFiles(edits),
       oldCalls: openOldCalls(pair, result.work),
       mayEvaluate,
-      findEditedCondition:
-        createConditionFinder(rows, catalogs),
+      findEditedCondition: createConditionFinder(rows, catalogs),
       comparer: createComparer(digests, alignment, isEdited),
     };
     result.playbooks.push(pair);
@@ -138,7 +137,8 @@ function comparePlaybook(job: Job): void {
     if (rowsOfHost.length === 0) continue;
     const { step } = job.stops.new[0] ?? itemAt(job.stops.old, 0);
     const limit = result.work.findExceeded(step, host);
-    if (limit === undefined) pushAll(result.differences, compareHost(job, host, chooseRows(job, host, rowsOfHost)));
+    if (limit === undefined)
+      pushAll(result.differences, compareHost(job, host, chooseRows(job, host, rowsOfHost)));
     else leaveOut(result, limit, step, host);
   }
   const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
@@ -293,8 +293,7 @@ function compareSwitched(
   pairs: readonly CallPair[],
 ): readonly Difference[] {
   const { comparer, standIn, catalogs } = job;
-  if (catalogs.new.plays.inventory.unknownHosts !== undefined)
-    return [];
+  if (catalogs.new.plays.inventory.unknownHosts !== undefined) return [];
   return pairSwitchedCalls(job, host, rows, pairs).map(({ switches, ...pair }) => ({
     host,
     calls: mapBoth(pair, (placed) => placed?.call),

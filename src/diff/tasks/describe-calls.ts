@@ -161,7 +161,7 @@ export function nameOfCall({ step, gap, name, module }: Call): string | undefine
   return text ? showCode(text, false) : undefined;
 }
 
-export function describeSuspects(call: Call, suspects: readonly string[]): string {
+function describeSuspects(call: Call, suspects: readonly string[]): string {
   const cause =
     call.gap?.message ??
     listUnrendered(call)[0]?.gap.message.replace(/^the content of `.*?` is unknown: /, '') ??

@@ -158,7 +158,9 @@ function listChangedNames(
   const named = origins
     .list(causes)
     .filter(({ kind, name }) =>
-      kind === 'task' ? /^\w+$/.test(name) : kind === 'variable' || kind === 'group' || kind === 'file',
+      kind === 'task'
+        ? /^\w+$/.test(name)
+        : kind === 'variable' || kind === 'group' || kind === 'file',
     );
   const names = named.map(({ kind, name }) => (kind === 'group' ? `the group ${name}` : name));
   const feeders = listEditedFeeders({ old: old.step, new: current.step }).map(

@@ -24,7 +24,8 @@ export function findTasksOfMovedHosts(
   if (origins.select(({ kind }) => kind === 'group') === noCauses) return () => '';
   const hostCauses = origins.select(({ kind }) => kind === 'host' || kind === 'group');
   const textCauses = origins.select(
-    ({ kind, name }) => ['task', 'file', 'near file', 'far file'].includes(kind) && name !== playHosts,
+    ({ kind, name }) =>
+      ['task', 'file', 'near file', 'far file'].includes(kind) && name !== playHosts,
   );
   const tasks = new Map<Part | undefined, string>();
   const keyOf = oncePerObject(keyOfValue);

@@ -33,8 +33,10 @@ import type { WritePair } from '../files/pair-files.js';
 
 /** The results of the comparison, before they are put into words. */
 export interface FoundChange {
-  readonly request: Pick<Comparison, 'secrets'> &
- { readonly diff: Diff; readonly all: readonly ChangedFile[] };
+  readonly request: Pick<Comparison, 'secrets'> & {
+    readonly diff: Diff;
+    readonly all: readonly ChangedFile[];
+  };
   readonly edits: Edits;
   readonly compared: CatalogDiff;
   readonly editedValues: readonly EditedValue[];
@@ -52,10 +54,16 @@ export function openPresentation(
   Pick<Comparison, 'secrets' | 'replacedTexts'> & { readonly noted: ReadonlySet<SideKey> } {
   const differences = [...compared.differences, ...compared.dormant];
   const isInFiles = createFileTest(sides, pairs);
-  const playVariables = findPlayVariables(compared, edits, request.diff.changes, selectMissingRoles(compared));
+  const playVariables = findPlayVariables(
+    compared,
+    edits,
+    request.diff.changes,
+    selectMissingRoles(compared),
+  );
   const ofPlays = [...playVariables.values()];
-  const addedRoles =
-    request.secrets ? findAddedRoles(compared, edits, request.diff.changes) : undefined;
+  const addedRoles = request.secrets
+    ? findAddedRoles(compared, edits, request.diff.changes)
+    : undefined;
   const secrets = request.secrets && [
     ...request.secrets,
     ...(addedRoles

@@ -158,7 +158,7 @@ function pairComponents(sides: Both<PlaySide>): PlaybookPair {
 }
 
 function hasEditedHost(planned: PlannedPlay, { hosts }: Edits): boolean {
-    for (const host of hosts) if (appliesTo(planned, host) !== 'no') return true;
+  for (const host of hosts) if (appliesTo(planned, host) !== 'no') return true;
   return false;
 }
 
@@ -181,8 +181,7 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
     changedVariables.length > 0 && listCreated(project, [play]).length > 0;
   return (planned) => {
     const { play } = planned;
-    if (edits.plays.has(play) || (play.service && edits.changesServices))
-      return true;
+    if (edits.plays.has(play) || (play.service && edits.changesServices)) return true;
     // The order of a group decides who is in `web[0]`, and who runs a task once.
     return (
       movesHosts ||

@@ -58,9 +58,7 @@ export function findReach(
     ),
   );
   const spread = createSpread(origins, [...edits.readers, ...readers], edits.spread, ignoredWord);
-  const isEdited = rows.map(
-    (row) => compareRow(sides, edits, spread, row),
-  );
+  const isEdited = rows.map((row) => compareRow(sides, edits, spread, row));
   const edited = new Set(
     rows.flatMap((row, index) =>
       isEdited[index]

@@ -3,11 +3,7 @@ import { expect } from 'chai';
 import { findUses } from '../../../src/analysis/questions/uses.js';
 import { lineOf } from '../../../src/analysis/playbooks/model.js';
 import { listNamedTargets } from '../../../src/analysis/playbooks/named-targets.js';
-import {
-  findFirstRead,
-  mayRead,
-  mayReadThroughHostvars,
-} from '../../../src/analysis/playbooks/reads.js';
+import { findFirstRead, mayRead } from '../../../src/analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../../src/analysis/playbooks/scope-files.js';
 import type { Span } from '../../../src/base/source/source.js';
 import { openInMemory } from '../../support/memory-project.js';
@@ -15,30 +11,6 @@ import { play, task, template } from '../../support/name-projects.js';
 
 const withRole = play('roles: [app]');
 const textAt = ({ source, start, end }: Span): string => source.text.slice(start, end);
-
-describe("the inventory's value of app_port", () => {
-  for (const [text, isRead] of [
-    ['{{ app_port }} {{ hostvars.a.app_port }}', true],
-    ["{{ hostvars[a]['app_' ~ b] }}", true],
-    ['{{ hostvars[groups.db[0]] | to_json }}', true],
-    ['{{ hostvars[a] }}', true],
-    ['{{ hostvars | dict2items }}', true],
-    ['{{ hostvars[a][item.name] }}', true],
-    ['{{ hostvars.a.get(name, 1) }}', true],
-    ['{% for name, value in hostvars[a].items() %}{% endfor %}', true],
-    ["{{ groups.db | map('extract', hostvars) }}", true],
-    ['{{ a.app_port }}', false],
-    ['{{ app_port }} {{ hostvars.a.other | int }}', false],
-    ["{{ hostvars[groups.db[0]]['db_' ~ b] }}", false],
-    ["{{ groups.db | map('extract', hostvars, 'other') }}", false],
-    ['{{ a in hostvars }} {{ hostvars[a] is defined }}', false],
-    ['# The rest is in hostvars', false],
-  ] as const)
-    it(`is ${isRead ? '' : 'not '}read past the play by ${text}`, () => {
-      const project = openInMemory({ ...withRole, ...template(text) });
-      expect(mayReadThroughHostvars(project, 'app_port')).to.equal(isRead);
-    });
-});
 
 describe('the first read of a variable in the play and in its role', () => {
   const meta = { 'roles/app/meta/main.yml': 'dependencies: [{role: b, when: port}]' };

@@ -160,7 +160,7 @@ export interface Comparison {
 }
 
 export async function askAboutEdit(system: System): Promise<Comparison> {
-  const command = ['diff', '--json', '--all-playbooks', ...extraVars];
+  const command = ['diff', '--json', '--tasks', ...extraVars];
   const { exitCode, stdout, stderr } = await runCommandLine(system, command);
   if (exitCode > 1) return { changes: [], notCompared: '', error: stderr };
   const { not_compared: notCompared = [], host_sets: sets, ...rest } = JSON.parse(stdout) as Data;

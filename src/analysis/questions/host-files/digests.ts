@@ -109,8 +109,7 @@ function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
       ? join(part.text, part.parts ?? []) || (part.name && ofText(part.name))
       : ofText(`"${part.text}`);
   };
-  const decides = ({ kind }: Input): boolean =>
-    kind === 'decides' || kind === 'formula';
+  const decides = ({ kind }: Input): boolean => kind === 'decides' || kind === 'formula';
   const digest = (part: Input | Inputs): string => {
     if ('kind' in part ? !decides(part) : part.length === 0) return '';
     const earlier = digests.get(part);

@@ -21,7 +21,7 @@ import type { Reader } from './find-readers.js';
 import { getsTo } from './steps.js';
 
 /** The starts of the missing roles that get parameters or `vars`. */
-export const listMissingStarts = oncePerObject((run: PlayRun): readonly Step[] =>
+const listMissingStarts = oncePerObject((run: PlayRun): readonly Step[] =>
   run.gaps.flatMap((missed) => {
     const use = missed.gap.kind === 'missing-role' ? toUse(missed) : undefined;
     return use && listGiven(use).length > 0 ? toStart(missed, use) : [];

@@ -5,7 +5,7 @@ import type { VarsSource } from '../../playbooks/role-order.js';
 import { nameOfFile } from '../../playbooks/tasks.js';
 import type { Verdict } from '../../playbooks/value.js';
 import type { Variables } from '../../playbooks/variables.js';
-import { findEntryDoubts, hasFlag, toVerdict } from '../../plays/conditions.js';
+import { findEntryDoubts, toVerdict } from '../../plays/conditions.js';
 import { findNamed } from '../../plays/find-files.js';
 import { otherHost } from '../../plays/hosts.js';
 import { isWork, listSteps, type FileTest } from '../../plays/list-steps.js';
@@ -58,7 +58,7 @@ export interface Way {
 }
 
 /** Returns a function that gives the way of a host through the steps. */
-export function openWays(steps: readonly Step[]): (host: string) => Way {
+function openWays(steps: readonly Step[]): (host: string) => Way {
   const gates = new Map<Condition | undefined, Step>();
   for (const step of steps) memo(gates, gateOf(step), () => step);
   const ways = new Map<string, Way>();
@@ -90,17 +90,6 @@ export function listWorkOutside(run: PlayRun, host: string): readonly Step[] {
 /** The steps that the start of a play stands for: its tasks outside roles, and its end. */
 export function listOutside(run: PlayRun, host: string): readonly Step[] {
   return [...listWorkOutside(run, host), endOf(run)];
-}
-
-/** Whether what a play does for one host can depend on which other hosts it has. */
-export function couplesHosts({ steps, exposures }: PlayRun): boolean {
-  const flags = ['run_once', 'delegate_facts'];
-  return (
-    exposures.length > 0 ||
-    listSteps(steps, ({ text }) => flags.some((flag) => text.includes(flag))).some((step) =>
-      flags.some((flag) => hasFlag(step, flag)),
-    )
-  );
 }
 
 /** The tasks that do something in a role, and in what it includes. */

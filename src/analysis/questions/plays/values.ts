@@ -20,7 +20,6 @@ import {
 } from '../../plays/read.js';
 import { listGapsUpTo } from '../../plays/state.js';
 import type { PlayRun, Step, GapWrite } from '../../plays/trace.js';
-import { containsTemplate } from '../../templates/convert-value.js';
 import type { PlayLayer } from '../../plays/written-layers.js';
 
 export {
@@ -84,18 +83,6 @@ export function hasUnreadFiles(step: Step, host: string): boolean {
 }
 
 const unusedName = '-';
-
-/** Whether a value that the variable may have holds a template. No task is evaluated for this. */
-export function mayBeTemplate(step: Step, host: string, name: string): boolean {
-  const { below, above } = listWrittenLayers(step, host, [name]).possible;
-  const loaded = step.run.state.loaded.find([name]).flatMap(({ guesses }) => guesses(host));
-  const values = [...below, ...above, ...loaded.flatMap((stack) => stack([name]))].map(
-    ({ vars }) => findEntry(vars, name)?.value,
-  );
-  return [...values, viewHost(step, host).get(name)].some(
-    (value) => value && containsTemplate(value),
-  );
-}
 
 /** The roles and task files that cannot be read, and that the host may get to in a play. */
 export function listOwnGaps(
