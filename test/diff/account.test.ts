@@ -6,7 +6,7 @@ import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
 import type { Files } from '../support/repository.js';
 
 type Item = Readonly<Record<string, unknown>>;
-type Report = Readonly<Record<'changes' | 'notices' | 'not_compared', readonly Item[]>>;
+type Report = Readonly<Record<'changes' | 'notices' | 'tasks', readonly Item[]>>;
 
 const inventory = { 'inventory.yaml': 'hosts: [{name: web1}, {name: db1}]\n' };
 const times = <T>(length: number, make: (index: number) => T): readonly T[] =>
@@ -40,31 +40,16 @@ describe('the account of plays and files', () => {
 
   it('is counted in Markdown', async () => {
     const { stdout } = await diffFolders({ ...inventory, ...before }, after, ['--markdown']);
-    expect(stdout).to.match(/^\*\*.* 2 plays .* 1 variable .* 1 thing is not known/);
+    expect(stdout).to.match(/^\*\*1 play gains hosts\. 21 tasks and 1 play /);
   });
 
-  it('has a file whose keys are in another order as changed variables', async () => {
+  it('has the tasks that read a map whose keys are in another order', async () => {
     const files = {
       'site.yml': '- {hosts: all, tasks: [debug: {var: map}]}\n',
       'group_vars/all.yml': 'map: {a: 1, b: 2}\n',
     };
-    const listed = (await report(files, { 'group_vars/all.yml': 'map: {b: 2, a: 1}\n' }))
-      .not_compared;
-    expect(listed[0]).to.include({ action: 'changed', kind: 'variables' });
-  });
-
-  it('names the part of a role that an encrypted file is', async () => {
-    const encrypted = (digits: string): Files =>
-      Object.fromEntries(
-        ['defaults', 'vars'].map((part) => [
-          `roles/app/${part}/main.yml`,
-          `$ANSIBLE_VAULT;1.1;AES256\n${digits}\n`,
-        ]),
-      );
-    const files = { 'site.yml': '- {hosts: all, roles: [app]}\n', ...encrypted('61') };
-    const { changes } = await report(files, encrypted('62'), '--all-playbooks');
-    expect(changes[0]).to.nested.include({ 'cause.kind': 'role_defaults', 'cause.name': 'app' });
-    expect(changes[1]).to.nested.include({ 'cause.kind': 'role_vars', 'cause.name': 'app' });
+    const { tasks } = await report(files, { 'group_vars/all.yml': 'map: {b: 2, a: 1}\n' });
+    expect(tasks[0]).to.include({ module: 'debug', status: 'may_change' });
   });
 
   it('names no group as the cause of a change for localhost', async () => {

@@ -33,7 +33,7 @@ describe('two copies of a project', () => {
   });
 
   it('each have the named playbook, unless it lies outside both', async () => {
-    const site = (value: number) => ({ 'site.yml': `- {hosts: all, vars: {x: ${value}}}` });
+    const site = (value: number) => ({ 'site.yml': `- {hosts: all, tasks: [ping: {data: ${value}}]}` });
     const run = (playbook: string) =>
       diff(
         `/a/old/prod /new/prod --playbook ${playbook}`,
@@ -41,7 +41,7 @@ describe('two copies of a project', () => {
         withKey('/new', '', site(2)),
         repository('/shared', site(3)),
       );
-    expect(await run('/new/site.yml')).to.include('~ x  1 → 2');
+    expect(await run('/new/site.yml')).to.include('data  1 → 2');
     expect(await run('/shared/site.yml'))
       .to.include('? site.yml  cannot tell')
       .and.not.match(/Variables|Plays|warning|error|^\? (?!site\.yml )/m);

@@ -1,4 +1,4 @@
-/** Edits of a project, and the hosts for which `diff` lists the file as not compared. */
+/** Edits of a project, and the hosts for which `diff` lists the file as not compared if another playbook is chosen. */
 import { expect } from 'chai';
 import type { DiffEdit } from '../support/diff-edits.js';
 import type { Files } from '../support/repository.js';
@@ -30,7 +30,10 @@ const site = `- hosts: web
 - {hosts: db, roles: [{role: base, level: 1}]}
 - {hosts: nobody, roles: [idle]}
 `;
+const unrelated = { 'unrelated.yml': '- {hosts: nobody}\n' };
+const ofUnrelated = ['--json', '--playbook', 'unrelated.yml'];
 export const project = {
+  ...unrelated,
   'ansible.cfg': '[defaults]\nforks = 5\nfilter_plugins = extra/filters\n',
   'inventory.yaml': inventory,
   'group_vars/db.yml': `key: "{{ lookup('file', 'db.key') }}"\nbanner: banners/db.txt\n`,
@@ -57,21 +60,21 @@ export function describeFiles(stdout: string): string {
 }
 
 const all = 'web1 db1';
-/** The hosts without a flag, and with `--all-playbooks` if they differ. `null` if it is not listed. */
-type Row = readonly [string, string | undefined, string | null, (string | null)?];
+/** The hosts are `null` if it is not listed. */
+type Row = readonly [string, string | undefined, string | null];
 const rows: readonly Row[] = [
-  ['vars/app.yml', 'size: 2\n', 'web1', null],
+  ['vars/app.yml', 'size: 2\n', 'web1'],
   ['vars/app.yml', '# A comment.\nsize:   1\n', null],
   ['vars/unused.yml', 'size: 2\n', all],
-  ['site.yml', site.replace('size: 1', 'size: 2'), all, null],
-  ['site.yml', site.replace('level: 1', 'level: 3'), all, null],
+  ['site.yml', site.replace('size: 1', 'size: 2'), all],
+  ['site.yml', site.replace('level: 1', 'level: 3'), all],
   ['site.yml', site.replace('size: 1', 'size: 2').replace('--now', '--later'), all],
   ['site.yml', '- {hosts: web', all],
   ['site.yml', undefined, all],
   ['tasks/more.yml', '- setup:\n', 'web1'],
-  ['roles/app/defaults/main.yml', 'port: 81\nhome: /srv\n', 'web1', null],
+  ['roles/app/defaults/main.yml', 'port: 81\nhome: /srv\n', 'web1'],
   ['roles/app/vars/other.yml', 'port: 81\n', 'web1'],
-  ['roles/app/meta/main.yml', 'dependencies: [{role: base, level: 3}]\n', 'web1', null],
+  ['roles/app/meta/main.yml', 'dependencies: [{role: base, level: 3}]\n', 'web1'],
   ['roles/app/meta/main.yml', 'dependencies: []\n', 'web1'],
   ['roles/app/tasks/main.yml', undefined, 'web1'],
   ['roles/app/tasks/main.yml', '$ANSIBLE_VAULT;1.1;AES256\n00\n', 'web1'],
@@ -110,19 +113,19 @@ const rows: readonly Row[] = [
 export const defineRows = (
   compare: (edit: Files, flags: readonly string[]) => ReturnType<DiffEdit>,
 ): void => {
-  for (const [file, text, hosts, withPlays = hosts] of rows)
+  for (const [file, text, hosts] of rows)
     it(`${hosts === null ? 'omit' : 'have'} ${file} as ${JSON.stringify(text?.slice(-30))}`, async () => {
-      const plain = await compare({ [file]: text }, ['--json']);
-      const whole = await compare({ [file]: text }, ['--json', '--all-playbooks']);
-      expect(plain.exitCode).to.equal(0);
-      expect([plain, whole].map(({ stdout }) => describeFiles(stdout))).to.deep.equal(
-        [hosts, withPlays].map((own) => (own === null ? '' : `${file}: ${own}`)),
-      );
+      // Plugins and settings are never compared, and reach the hosts of the chosen playbooks.
+      const flags = hosts === `${all} localhost` ? ['--json'] : ofUnrelated;
+      const { stdout, exitCode } = await compare({ [file]: text }, flags);
+      expect(describeFiles(stdout)).to.equal(hosts === null ? '' : `${file}: ${hosts}`);
+      expect(exitCode).to.equal(hosts === null ? 0 : 1);
     });
 };
 
 /** The files that only a template or a variable names. */
-export function defineOpenNames(diff: DiffEdit): void {
+export function defineOpenNames(compare: DiffEdit): void {
+  const diff = (files: Files, edit: Files) => compare({ ...unrelated, ...files }, edit, ofUnrelated);
   const play = (task: string): string => `- {hosts: web, tasks: [${task}]}\n`;
   for (const [task, file] of [
     ['template: {src: "{{ name }}", dest: /a}', 'templates/any/a.j2'],
@@ -146,7 +149,7 @@ export function defineOpenNames(diff: DiffEdit): void {
         'site.yml': play(task),
       };
       const edit = { [file]: 'a: 1\n', 'README.md': '' };
-      const { stdout } = await diff(files, edit, ['--json']);
+      const { stdout } = await diff(files, edit);
       expect(describeFiles(stdout)).to.equal(`${file}: web1`);
     });
 
@@ -191,7 +194,7 @@ export function defineOpenNames(diff: DiffEdit): void {
   ] as const)
     it(`have ${title}`, async () => {
       const files = { 'inventory.yaml': inventory, 'site.yml': play(task), ...others };
-      const { stdout } = await diff(files, { [file]: text, 'roles/idle/files/a': '' }, ['--json']);
+      const { stdout } = await diff(files, { [file]: text, 'roles/idle/files/a': '' });
       expect(describeFiles(stdout)).to.equal(`${file}: web1`);
     });
 
@@ -200,7 +203,7 @@ export function defineOpenNames(diff: DiffEdit): void {
       'inventory.yaml': inventory,
       'site.yml': play('{copy: {src: "{{ a }}/{{ b }}", dest: /a}, vars: {b: app.ini}}'),
     };
-    const { stdout } = await diff(files, { 'docs/app.ini': '' }, ['--json']);
+    const { stdout } = await diff(files, { 'docs/app.ini': '' });
     expect(describeFiles(stdout)).to.equal('');
   });
 
@@ -227,7 +230,7 @@ export function defineOpenNames(diff: DiffEdit): void {
         [`${role}/tasks/main.yml`]: '- ping:\n',
       };
       const edit = { [`${role}/tasks/main.yml`]: '- setup:\n', 'docs/templates/page.html': '' };
-      const { stdout } = await diff(files, edit, ['--json', '--all-playbooks']);
+      const { stdout } = await diff(files, edit);
       expect(describeFiles(stdout)).to.equal(`${role}/tasks/main.yml: web1`);
     });
 }

@@ -98,28 +98,8 @@ describeBothWays('the files that diff does not compare', (diff) => {
       'docs/a': '',
     };
     const { stdout } = await diff(files, edit, ['--json']);
-    expect(describeFiles(stdout)).to.equal(
-      'files/a: web1\ntemplates/db.j2: db1\ntemplates/nginx/shop.j2: web1',
-    );
-  });
-
-  it('count localhost apart, and say if other plays were compared', async () => {
-    const files = {
-      ...project,
-      'local.yml': '- {hosts: localhost, roles: [app]}\n',
-    };
-    const edit = {
-      'roles/app/defaults/main.yml': 'port: 81\n',
-      'roles/base/tasks/main.yml': '[]\n',
-    };
-    const { stdout } = await diff(files, edit, ['--all-playbooks']);
-    expect(stdout)
-      .to.include(
-        'defaults/main.yml (compared only for other plays)  cannot tell what this changes on localhost\n',
-      )
-      .and.include(
-        'roles/base/tasks/main.yml  cannot tell what this changes on web1, db1, localhost\n',
-      );
+    expect(describeFiles(stdout)).to.equal('files/a: web1\ntemplates/nginx/shop.j2: web1');
+    expect(stdout).to.include('"source":"templates/db.j2"');
   });
 
   it('take few lines, however many they are', async () => {
@@ -134,7 +114,6 @@ describeBothWays('the files that diff does not compare', (diff) => {
     const lines = (await diff(files, edit, [])).stdout.trimEnd().split('\n');
     expect(lines).to.have.length.below(50);
     expect(lines).to.include('  … and 20 more entries; -v lists all');
-    expect(lines.join('\n')).to.include('to find out: add --tasks');
   });
 });
 
@@ -142,13 +121,14 @@ describe('the files that diff does not compare, in two copies', () => {
   const files: Files = {
     'inventory.yaml': inventory,
     'site.yml': '- {hosts: web, roles: [app], tasks: [copy: {src: .env, dest: /a}]}\n',
+    'unrelated.yml': '- {hosts: nobody}\n',
     'roles/app': { linkTo: '../versions/one' },
     'roles/same': { linkTo: '../versions/one' },
     'versions/one/tasks/main.yml': '- ping:\n',
     'versions/two/tasks/main.yml': '- setup:\n',
   };
   const list = async (edit: Files): Promise<string> =>
-    describeFiles((await diffFolders(files, edit, ['--json'])).stdout);
+    describeFiles((await diffFolders(files, edit, ['--json', '--playbook', 'unrelated.yml'])).stdout);
 
   it('include hidden ones, but not those of other tools', async () => {
     const listed = ['.env', 'versions/one/files/.ssh/.keys', 'versions/one/files/node_modules/a'];
@@ -182,7 +162,7 @@ describe('the files that diff does not compare, with Git', () => {
     expect(stdout)
       .to.match(/^\? templates\/motd\.j2 .*\n +it becomes executable$/m)
       .and.include(
-        '? roles/app/: templates/app.yml (removed) and templates/b.yml (added)  cannot tell what this changes on web1\n    to find out: add --tasks\n',
+        '? roles/app/: templates/app.yml (removed) and templates/b.yml (added)  cannot tell what this changes on web1\n',
       );
   });
 
@@ -192,7 +172,7 @@ describe('the files that diff does not compare, with Git', () => {
         Object.entries(project).map(([path, text]) => [`${folder}/${path}`, text]),
       );
     const { system } = testRepository({ ...copy('a'), ...copy('b'), 'b/tasks/more.yml': '[]\n' });
-    const { stdout } = await runCommandLine(system(), ['diff', 'a', 'b', '--json']);
+    const { stdout } = await runCommandLine(system(), ['diff', 'a', 'b', '--json', '--playbook', 'b/unrelated.yml']);
     expect(describeFiles(stdout)).to.equal('b/tasks/more.yml: web1');
   });
 
@@ -208,25 +188,23 @@ describe('the files that diff does not compare, with Git', () => {
       const files = { 'a/inventory.yaml': inventory, 'b/inventory.yaml': inventory };
       const { system } = testRepository({ ...files, ...others, 'b/site.yml': '- hosts: web\n' });
       const { exitCode, stdout } = await runCommandLine(system(), ['diff', ...line.split(' ')]);
-      expect(exitCode).to.equal(0);
+      expect(exitCode).to.equal(1);
       expect(stdout).to.include(`b/site.yml (${action})  cannot tell what this changes on web1`);
       expect(stdout).not.to.match(/no differences|outer/);
     });
 
-  it('are in the comment for several inventories, which changes neither the exit code nor `equal`', async () => {
+  it('are in the comment for several inventories, and give the exit code 1', async () => {
     const { commit, system } = testRepository({ ...project, 'lab/inventory.yaml': 'hosts: 1\n' });
-    commit({ 'templates/macros.j2': '' });
+    commit({ 'roles/app/files/logo': '' });
     const run = (format: string) =>
       runCommandLine(system(), ['diff', '-r', 'HEAD~1', 'HEAD', format]);
     const { exitCode, stdout } = await run('--markdown');
-    expect(exitCode).to.equal(0);
-    expect(stdout).to.include('templates/macros.j2 (added)  cannot tell what this changes on web1');
-    expect(stdout)
-      .to.include('<!-- inventory-script: notices -->')
-      .and.not.include('no differences');
+    expect(exitCode).to.equal(1);
+    expect(stdout).to.include('roles/app/files/logo (added)  cannot tell what this changes on web1');
+    expect(stdout).not.to.include('no differences');
     expect(JSON.parse((await run('--json')).stdout)).to.deep.include({
-      equal: true,
-      not_compared: [{ file: 'templates/macros.j2', action: 'added', kind: 'content' }],
+      equal: false,
+      not_compared: [{ file: 'roles/app/files/logo', action: 'added', kind: 'content' }],
     });
   });
 });

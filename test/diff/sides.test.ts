@@ -36,23 +36,23 @@ describe('a role that is installed, and that Git ignores,', () => {
     ['vendor/', 'vendor/galaxy/app', 'app'],
     ['collections/', 'collections/ansible_collections/acme/web/roles/app', 'acme.web.app'],
   ] as const)
-    it(`is read on both sides from ${role}, and its values are not shown`, async () => {
+    it(`is read on both sides from ${role}`, async () => {
       const { commit, system } = testRepository({
         '.gitignore': `${ignored}\n`,
         'ansible.cfg': '[defaults]\nroles_path = vendor/galaxy\n',
         'inventory.yaml': inventory(1),
         'group_vars/all.yml': 'mode: own\n',
         'site.yml': `- {hosts: all, roles: [${name}]}\n`,
-        [`${role}/defaults/main.yml`]: 'mode: private\n',
+        [`${role}/defaults/main.yml`]: 'mode: default\n',
+        [`${role}/tasks/main.yml`]: '- command: "set {{ mode }}"\n',
       });
       commit({ 'group_vars/all.yml': '{}\n' });
       for (const revisions of [['HEAD~1'], ['HEAD~1', 'HEAD']]) {
-        const args = ['diff', ...revisions, '--playbook', 'site.yml'];
+        const args = ['diff', ...revisions, '--tasks'];
         const { stdout, stderr } = await runCommandLine(system(), args);
         expect(stderr).to.equal('');
         expect(stdout)
-          .to.include(`(not shown)  group_vars/all.yml:1:7 → ${role}/defaults`)
-          .and.not.match(/private|Not known/);
+          .to.include('cmd  set own → set ').and.not.match(/Not known/);
       }
     });
 
@@ -64,7 +64,7 @@ describe('a role that is installed, and that Git ignores,', () => {
     });
     commit({ '.gitignore': 'roles/\n', 'roles/app/vars/main.yml': undefined });
     write({ 'roles/app/vars/main.yml': 'mode: private\n' });
-    const { stdout } = await runCommandLine(system(), ['diff', 'HEAD~1', '--all-playbooks']);
-    expect(stdout).to.include('mode').and.not.include('private');
+    const { stdout } = await runCommandLine(system(), ['diff', 'HEAD~1']);
+    expect(stdout).to.include('roles/app/vars/main.yml').and.not.include('private');
   });
 });

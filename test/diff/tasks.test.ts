@@ -1,16 +1,13 @@
-/** `diff --playbook` compares what tasks see, for exactly the hosts that see it. */
+/** `diff` compares what tasks see, for exactly the hosts that see it. */
 import { expect } from 'chai';
 import { describeBothWays, type DiffEdit } from '../support/diff-edits.js';
 
 interface Report {
-  readonly changes: readonly {
-    readonly name: string;
-    readonly old?: { readonly value: string | number };
-    readonly new?: { readonly value: string | number };
-    readonly host_set: number;
-  }[];
+  readonly tasks: readonly { readonly host_set: number }[];
   readonly host_sets: readonly (readonly string[])[];
 }
+
+const reader = 'ping: {data: "{{ port }} {{ level | default(0) }}"}';
 
 const project: Readonly<Record<string, string>> = {
   'inventory.yaml': 'hosts: [{name: a}, {name: b}]\n',
@@ -22,11 +19,11 @@ const project: Readonly<Record<string, string>> = {
   'vars/reading.yml': 'url: "x:{{ port }}"\n',
   'vars/small.yml': 'port: 10\n',
   'vars/large.yml': 'other: 20\n',
-  'tasks/work.yml': '- ping:\n',
+  'tasks/work.yml': `- ${reader}\n`,
   'roles/r_small/defaults/main.yml': 'level: 1\n',
   'roles/r_small/vars/small.yml': 'level: 3\n',
-  'roles/r_small/tasks/main.yml': '- ping:\n',
-  'roles/r_large/tasks/main.yml': '- ping:\n',
+  'roles/r_small/tasks/main.yml': `- ${reader}\n`,
+  'roles/r_large/tasks/main.yml': `- ${reader}\n`,
 };
 
 const bySize = '{include_vars: "{{ size }}.yml"}';
@@ -45,47 +42,47 @@ async function compare(
     'site.yml': `- {hosts: all, tasks: [${tasks}]}\n`,
   };
   const edit = { [file]: files[file]?.replace(from, to) };
-  return (await diff(files, edit, ['--playbook', 'site.yml', ...flags])).stdout;
+  return (await diff(files, edit, ['--tasks', ...flags])).stdout;
 }
 
 describeBothWays('diff, task by task', (diff) => {
-  const rows: readonly (readonly [title: string, tasks: string, Edit, changes: string])[] = [
-    ['the vars of a task', '{ping: , vars: {port: 2}}', ['site.yml', '2', '3'], 'port 2 3 a,b'],
+  const rows: readonly (readonly [title: string, tasks: string, Edit, hosts: string])[] = [
+    ['the vars of a task', `{${reader}, vars: {port: 2}}`, ['site.yml', '2', '3'], 'a,b'],
     [
       'the vars of a block',
-      '{block: [ping: ], vars: {port: 2}}',
+      `{block: [${reader}], vars: {port: 2}}`,
       ['site.yml', 'port', 'x'],
-      'port 2 1 a,b; x - 2 a,b',
+      'a,b',
     ],
     [
       'the vars of an include',
       '{include_tasks: tasks/work.yml, vars: {port: 2}}',
       ['site.yml', '2', '3'],
-      'port 2 3 a,b',
+      'a,b',
     ],
     [
       'a fact',
-      '{set_fact: {port: 2}, when: size == "small"}, ping: ',
+      `{set_fact: {port: 2}, when: size == "small"}, ${reader}`,
       ['site.yml', '2', '3'],
-      'port 2 3 a',
+      'a',
     ],
     [
       'a hidden change that a task reads through hostvars',
       '{debug: {msg: "{{ hostvars.a.port }}"}, vars: {port: 2}}',
       ['group_vars/all.yml', '1', '3'],
-      'port 1 3 a,b',
+      'a,b',
     ],
     [
       'a hidden change that a task extracts from hostvars',
       `{debug: {msg: "{{ ['a'] | map('extract', hostvars, 'port') }}"}, vars: {port: 2}}`,
       ['group_vars/all.yml', '1', '3'],
-      'port 1 3 a,b',
+      'a,b',
     ],
     [
       'a hidden change that a task prints with all of hostvars',
       '{debug: {msg: "{{ hostvars.a }}"}, vars: {port: 2}}',
       ['group_vars/all.yml', '1', '3'],
-      'port 1 3 a,b',
+      'a,b',
     ],
     [
       'a hidden change that a task reads by name, beside hostvars',
@@ -95,127 +92,109 @@ describeBothWays('diff, task by task', (diff) => {
     ],
     [
       'a fact that hides the change',
-      '{set_fact: {port: 2}}, ping: ',
+      `{set_fact: {port: 2}}, ${reader}`,
       ['group_vars/all.yml', '1', '3'],
       '',
     ],
     [
       'a task before that fact',
-      'ping: , {set_fact: {port: 2}}',
+      `${reader}, {set_fact: {port: 2}}`,
       ['group_vars/all.yml', '1', '3'],
-      'port 1 3 a,b',
+      'a,b',
     ],
     [
       'a fact that reads it first',
-      '{set_fact: {x: "{{ port }}", port: 2}}, ping: ',
+      `{set_fact: {x: "{{ port }}", port: 2}}, ping: {data: "{{ x }}"}`,
       ['group_vars/all.yml', '1', '3'],
-      'port 1 3 a,b',
+      'a,b',
     ],
-    ['a loaded file', `${bySize}, ping: `, ['vars/small.yml', '10', '11'], 'port 10 11 a'],
+    ['a loaded file', `${bySize}, ${reader}`, ['vars/small.yml', '10', '11'], 'a'],
     [
       'a file that a later one overrides',
-      `{include_vars: common.yml}, ${bySize}, ping: `,
+      `{include_vars: common.yml}, ${bySize}, ${reader}`,
       ['vars/common.yml', '7', '8'],
-      'port 7 8 b',
+      'b',
     ],
     [
       'a file that a fact picks',
-      '{include_vars: "{{ ansible_os }}.yml"}, ping: ',
+      `{include_vars: "{{ ansible_os }}.yml"}, ${reader}`,
       ['vars/small.yml', '10', '11'],
-      'port 10 11 a,b',
+      'a,b',
     ],
     [
       'a switched file',
-      '{include_vars: small.yml}, ping: ',
+      `{include_vars: small.yml}, ${reader}`,
       ['site.yml', 'small', 'common'],
-      'port 10 7 a,b',
+      'a,b',
     ],
     [
       'a variable in the name of a file',
-      `${bySize}, ping: `,
+      `${bySize}, ${reader}`,
       ['host_vars/b.yml', 'large', 'small'],
-      'other 20 - b; port 1 10 b; size large small b',
+      'b',
     ],
     [
       'a role with a templated name',
       '{include_role: {name: "r_{{ size }}"}}',
       ['roles/r_small/defaults/main.yml', '1', '2'],
-      'level 1 2 a',
+      'a',
     ],
     [
       'a role whose whole name is a template',
       '{include_role: {name: "{{ kind }}"}, vars: {kind: r_small}}',
       ['roles/r_small/defaults/main.yml', '1', '2'],
-      'level 1 2 a,b',
+      'a,b',
     ],
     [
       'a templated vars_from',
       '{include_role: {name: r_small, vars_from: "{{ kind }}"}, vars: {kind: small}}',
       ['roles/r_small/vars/small.yml', '3', '4'],
-      'level 3 4 a,b',
+      'a,b',
     ],
     [
       'a group that the play fills',
-      `${grouping}, ping: `,
+      `${grouping}, ${reader}`,
       ['group_vars/g_small.yml', '5', '6'],
-      'port 5 6 a',
+      'a',
     ],
     [
       'a group that hides the change',
-      `${grouping}, ping: `,
+      `${grouping}, ${reader}`,
       ['group_vars/all.yml', '1', '3'],
-      'port 1 3 b',
+      'b',
     ],
   ];
   for (const [title, tasks, edit, expected] of rows)
     it(`compares ${title}`, async () => {
-      const { changes, host_sets: sets } = JSON.parse(
-        await compare(diff, tasks, edit, ['--json']),
-      ) as Report;
-      const lines = changes.map(({ name, old, new: current, host_set: set }) =>
-        [name, old?.value ?? '-', current?.value ?? '-', sets[set]?.join()].join(' '),
-      );
-      expect(lines.sort().join('; ')).to.equal(expected);
+      const report = JSON.parse(await compare(diff, tasks, edit, ['--json'])) as Report;
+      const hosts = new Set(report.tasks.flatMap(({ host_set: set }) => report.host_sets[set] ?? []));
+      expect([...hosts].sort().join()).to.equal(expected);
     });
 
-  it('reports a file of a role that one host can pass on to the others as possible for all', async () => {
-    const text = await compare(
-      diff,
-      '{include_role: {name: r_small, vars_from: "{{ size }}"}}',
-      ['roles/r_small/vars/small.yml', '3', '4'],
-      [],
-    );
-    expect(text).to.include('    possibly a, b\n~ level  3 → 4  roles/r_small/vars/small.yml');
-  });
-
   it('compares unchanged files whose order has changed', async () => {
-    const play = (files: string): string => `- {hosts: all, vars_files: [${files}]}`;
+    const play = (files: string): string => `- {hosts: all, vars_files: [${files}], tasks: [${reader}]}`;
     const { stdout } = await diff(
       { ...project, 'site.yml': play('vars/large.yml, vars/common.yml, vars/small.yml') },
       { 'site.yml': play('vars/large.yml, vars/small.yml, vars/common.yml') },
-      ['--all-playbooks'],
+      [],
     );
-    expect(stdout).to.include('~ port  10 → 7');
+    expect(stdout).to.include('data  10 0 → 7 0');
   });
 
   it('follows a change into the templates of a loaded file', async () => {
-    const text = await compare(
-      diff,
-      '{include_vars: reading.yml}, ping: ',
-      ['group_vars/all.yml', '1', '3'],
-      [],
-    );
-    expect(text).to.include('url  "x:1" → "x:3"');
+    const tasks = '{include_vars: reading.yml}, ping: {data: "{{ url }}"}';
+    const text = await compare(diff, tasks, ['group_vars/all.yml', '1', '3'], []);
+    expect(text).to.include('~ ping  site.yml:1').and.match(/^ {4}data /m);
   });
 
-  it('prints a fact as it is written, because its result may hold a credential', async () => {
+  it('does not print the result of a fact, which may hold a credential', async () => {
     const text = await compare(
       diff,
-      '{set_fact: {url: "{{ login }}@a"}}, ping: ',
+      `{set_fact: {url: "{{ login }}@a"}}, ping: {data: "{{ url }}"}`,
       ['site.yml', '@a', '@b'],
       [],
     );
-    expect(text).to.include('"{{ login }}@a" → "{{ login }}@b"').and.not.include('hunter2');
+    expect(text).to.include('ping  site.yml:1').and.not.include('hunter2');
   });
 });
 
@@ -226,7 +205,7 @@ describeBothWays('diff, with a value that wins only in some versions of Ansible'
     ['roles/outer/meta/main.yml', `dependencies: [${entry}]`],
   ] as const;
   for (const [path, text] of rows)
-    it(`names ${path} as not compared`, async () => {
+    it(`says that its reader may change after an edit of ${path}`, async () => {
       const files = {
         'inventory.yaml': 'hosts: [{name: a}]\n',
         'site.yml': '- {hosts: all, roles: [outer]}',
@@ -236,7 +215,7 @@ describeBothWays('diff, with a value that wins only in some versions of Ansible'
       };
       const edit = { [path]: text.replace('2', '3') };
       const { stdout } = await diff(files, edit, ['--playbook=site.yml']);
-      expect(stdout).to.include(`Not known\n? ${path}  cannot tell what this changes on a\n`);
+      expect(stdout).to.include('? inner : debug').and.include('because level changed');
     });
 });
 
@@ -244,10 +223,10 @@ describeBothWays('diff, with a value that is read through hostvars', (diff) => {
   const rows = [
     [
       'its own play sees the change',
-      '- {hosts: a, tasks: [ping: ]}\n- {hosts: b, tasks: [ping: ]}',
+      `- {hosts: a, tasks: [${reader}]}\n- {hosts: b, tasks: [${reader}]}`,
     ],
-    ['the play hides the change', '- {hosts: all, vars: {port: 9}, tasks: [ping: ]}'],
-    ['the reader is in no play', '- {hosts: a, tasks: [ping: ]}'],
+    ['the play hides the change', `- {hosts: all, vars: {port: 9}, tasks: [${reader}]}`],
+    ['the reader is in no play', `- {hosts: a, tasks: [${reader}]}`],
   ] as const;
   for (const [title, playbook] of rows)
     it(`shows the result on the other host if ${title}`, async () => {

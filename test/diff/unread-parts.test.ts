@@ -35,9 +35,9 @@ describe('diff -r with parts that it cannot read', () => {
 
   for (const [flags, code] of [
     [['--tasks'], 1],
-    [[], 0],
+    [[], 1],
   ] as const)
-    it(`names the setting for an edited role once for all inventories, and exits with ${code}`, async () => {
+    it(`names the setting for an edited role once for all inventories, with [${flags.join()}]`, async () => {
       const { stdout, exitCode } = await diffWorkingTree(project, ofRole, ['-r', ...flags]);
       expect(stdout.match(/add `shared` to `roles_path`/g)).to.have.length(1);
       expect(exitCode).to.equal(code);

@@ -36,10 +36,9 @@ describe('the text of diff', () => {
 
   it('names one of many plays', async () => {
     const text = await printDiff(
-      { 'site.yml': '- {hosts: all}\n'.repeat(3), 'group_vars/all.yml': 'size: 1\n' },
-      { 'group_vars/all.yml': 'size: 2\n' },
-      '--all-playbooks',
+      { 'ops/site.yml': '- {hosts: all}\n'.repeat(3), 'ops/group_vars/all.yml': 'size: 1\n' },
+      { 'ops/group_vars/all.yml': 'size: 2\n' },
     );
-    expect(text).to.include('group_vars of all, in the play at site.yml:1 and 2 more\n');
+    expect(text).to.include('group_vars of all, in the play at ops/site.yml:1 and 2 more\n');
   });
 });

@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import {
   createWorkCounter,
+  startReviewWork,
   type ReviewWork,
   type WorkCounter,
 } from '../../src/diff/tasks/work-limit.js';
@@ -25,14 +26,24 @@ describe('the limit on the work', () => {
   ];
   for (const [title, earlier, units, isSpent] of rows)
     it(title, () => {
-      const counter = createWorkCounter([], [() => earlier]);
+      const counter = createWorkCounter([], { limit: 'asked', spent: [() => earlier] });
       const stage = counter.startStage();
       spend(counter, units);
       expect(stage()).to.equal(isSpent);
     });
 
+  it('is lower if the user has not asked for tasks', () => {
+    const areSpent = [true, false].map((isAsked) => {
+      const counter = createWorkCounter([], startReviewWork(isAsked));
+      const stage = counter.startStage();
+      spend(counter, 30_000);
+      return stage();
+    });
+    expect(areSpent).to.deep.equal([false, true]);
+  });
+
   it('gives each stage a reserve of its own', () => {
-    const counter = createWorkCounter([], [() => 900_000]);
+    const counter = createWorkCounter([], { limit: 'asked', spent: [() => 900_000] });
     spend(counter, 26_000);
     const stage = counter.startStage();
     spend(counter, 4000);
@@ -42,10 +53,10 @@ describe('the limit on the work', () => {
   });
 
   it('ends the search for doubts first, and tells later inventories what it has spent', () => {
-    const ofReview: ReviewWork = [() => 900_000];
+    const ofReview: ReviewWork = { limit: 'asked', spent: [() => 900_000] };
     const counter = createWorkCounter([], ofReview);
     const search = (): number | undefined => counter.searchDoubts(() => spend(counter, 2000));
     expect([search(), search(), search()]).to.deep.equal([2000, 2000, undefined]);
-    expect(ofReview[1]?.()).to.be.closeTo(4000, 1);
+    expect(ofReview.spent[1]?.()).to.be.closeTo(4000, 1);
   });
 });
