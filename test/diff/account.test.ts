@@ -6,7 +6,7 @@ import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
 import type { Files } from '../support/repository.js';
 
 type Item = Readonly<Record<string, unknown>>;
-type Report = Readonly<Record<'changes' | 'notices' | 'tasks', readonly Item[]>>;
+type Report = Readonly<Record<'changes' | 'notices' | 'tasks' | 'not_compared', readonly Item[]>>;
 
 const inventory = { 'inventory.yaml': 'hosts: [{name: web1}, {name: db1}]\n' };
 const times = <T>(length: number, make: (index: number) => T): readonly T[] =>

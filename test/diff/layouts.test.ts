@@ -33,7 +33,9 @@ describe('two copies of a project', () => {
   });
 
   it('each have the named playbook, unless it lies outside both', async () => {
-    const site = (value: number) => ({ 'site.yml': `- {hosts: all, tasks: [ping: {data: ${value}}]}` });
+    const site = (value: number) => ({
+      'site.yml': `- {hosts: all, tasks: [ping: {data: ${value}}]}`,
+    });
     const run = (playbook: string) =>
       diff(
         `/a/old/prod /new/prod --playbook ${playbook}`,

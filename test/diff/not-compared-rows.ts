@@ -125,7 +125,8 @@ export const defineRows = (
 
 /** The files that only a template or a variable names. */
 export function defineOpenNames(compare: DiffEdit): void {
-  const diff = (files: Files, edit: Files) => compare({ ...unrelated, ...files }, edit, ofUnrelated);
+  const diff = (files: Files, edit: Files) =>
+    compare({ ...unrelated, ...files }, edit, ofUnrelated);
   const play = (task: string): string => `- {hosts: web, tasks: [${task}]}\n`;
   for (const [task, file] of [
     ['template: {src: "{{ name }}", dest: /a}', 'templates/any/a.j2'],

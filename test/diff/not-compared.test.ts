@@ -128,7 +128,9 @@ describe('the files that diff does not compare, in two copies', () => {
     'versions/two/tasks/main.yml': '- setup:\n',
   };
   const list = async (edit: Files): Promise<string> =>
-    describeFiles((await diffFolders(files, edit, ['--json', '--playbook', 'unrelated.yml'])).stdout);
+    describeFiles(
+      (await diffFolders(files, edit, ['--json', '--playbook', 'unrelated.yml'])).stdout,
+    );
 
   it('include hidden ones, but not those of other tools', async () => {
     const listed = ['.env', 'versions/one/files/.ssh/.keys', 'versions/one/files/node_modules/a'];
@@ -172,7 +174,14 @@ describe('the files that diff does not compare, with Git', () => {
         Object.entries(project).map(([path, text]) => [`${folder}/${path}`, text]),
       );
     const { system } = testRepository({ ...copy('a'), ...copy('b'), 'b/tasks/more.yml': '[]\n' });
-    const { stdout } = await runCommandLine(system(), ['diff', 'a', 'b', '--json', '--playbook', 'b/unrelated.yml']);
+    const { stdout } = await runCommandLine(system(), [
+      'diff',
+      'a',
+      'b',
+      '--json',
+      '--playbook',
+      'b/unrelated.yml',
+    ]);
     expect(describeFiles(stdout)).to.equal('b/tasks/more.yml: web1');
   });
 
@@ -200,7 +209,9 @@ describe('the files that diff does not compare, with Git', () => {
       runCommandLine(system(), ['diff', '-r', 'HEAD~1', 'HEAD', format]);
     const { exitCode, stdout } = await run('--markdown');
     expect(exitCode).to.equal(1);
-    expect(stdout).to.include('roles/app/files/logo (added)  cannot tell what this changes on web1');
+    expect(stdout).to.include(
+      'roles/app/files/logo (added)  cannot tell what this changes on web1',
+    );
     expect(stdout).not.to.include('no differences');
     expect(JSON.parse((await run('--json')).stdout)).to.deep.include({
       equal: false,

@@ -52,7 +52,8 @@ describe('a role that is installed, and that Git ignores,', () => {
         const { stdout, stderr } = await runCommandLine(system(), args);
         expect(stderr).to.equal('');
         expect(stdout)
-          .to.include('cmd  set own → set ').and.not.match(/Not known/);
+          .to.include('cmd  set own → set ')
+          .and.not.match(/Not known/);
       }
     });
 

@@ -167,12 +167,15 @@ describeBothWays('diff, task by task', (diff) => {
   for (const [title, tasks, edit, expected] of rows)
     it(`compares ${title}`, async () => {
       const report = JSON.parse(await compare(diff, tasks, edit, ['--json'])) as Report;
-      const hosts = new Set(report.tasks.flatMap(({ host_set: set }) => report.host_sets[set] ?? []));
+      const hosts = new Set(
+        report.tasks.flatMap(({ host_set: set }) => report.host_sets[set] ?? []),
+      );
       expect([...hosts].sort().join()).to.equal(expected);
     });
 
   it('compares unchanged files whose order has changed', async () => {
-    const play = (files: string): string => `- {hosts: all, vars_files: [${files}], tasks: [${reader}]}`;
+    const play = (files: string): string =>
+      `- {hosts: all, vars_files: [${files}], tasks: [${reader}]}`;
     const { stdout } = await diff(
       { ...project, 'site.yml': play('vars/large.yml, vars/common.yml, vars/small.yml') },
       { 'site.yml': play('vars/large.yml, vars/small.yml, vars/common.yml') },
@@ -184,7 +187,9 @@ describeBothWays('diff, task by task', (diff) => {
   it('follows a change into the templates of a loaded file', async () => {
     const tasks = '{include_vars: reading.yml}, ping: {data: "{{ url }}"}';
     const text = await compare(diff, tasks, ['group_vars/all.yml', '1', '3'], []);
-    expect(text).to.include('~ ping  site.yml:1').and.match(/^ {4}data /m);
+    expect(text)
+      .to.include('~ ping  site.yml:1')
+      .and.match(/^ {4}data /m);
   });
 
   it('does not print the result of a fact, which may hold a credential', async () => {

@@ -103,7 +103,7 @@ export function compareCatalogs(
     const { rows } = alignment;
     const job: Job = {
       ...pair,
-      ...findReach(sides, edits, pair, { rows }),
+      ...findReach(sides, edits, pair, { rows, isOverLimit: result.work.isOverLimit }),
       reachWithoutLookups: once(() =>
         findReach(sides, edits, pair, { rows, ignoredWord: anyByLookup }),
       ),

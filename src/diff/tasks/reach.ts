@@ -41,12 +41,19 @@ const readersOf = oncePerObject((project: Project) =>
   oncePerObject((map: MapNode) => indexReaders(project, map.entries)),
 );
 
-/** No cause spreads through `ignoredWord`. */
+interface ReachRequest {
+  readonly rows: readonly Row[];
+  /** No cause spreads through this word. */
+  readonly ignoredWord?: string;
+  /** Once this is true, the search stops, and every row counts as reached. */
+  readonly isOverLimit?: () => boolean;
+}
+
 export function findReach(
   sides: Both<PlaySide>,
   edits: Edits,
   pair: PlaybookPair,
-  { rows, ignoredWord }: { readonly rows: readonly Row[]; readonly ignoredWord?: string },
+  { rows, ignoredWord, isOverLimit = () => false }: ReachRequest,
 ): Reach {
   const { origins } = edits;
   const stops = [...pair.stops.old, ...pair.stops.new];
@@ -74,12 +81,14 @@ export function findReach(
     const causesOf = createCauseFinder(edits, spread, stops, (step) =>
       edited.has(step) ? ofText : 0n,
     );
-    const byRow = rows.map(
-      (row, index) =>
-        causesOf(pair.catalogs.old, row.old) |
-        causesOf(pair.catalogs.new, row.new) |
-        (isEdited[index] ? ofText : 0n),
+    const byRow = rows.map((row, index) =>
+      isOverLimit()
+        ? ofText
+        : causesOf(pair.catalogs.old, row.old) |
+          causesOf(pair.catalogs.new, row.new) |
+          (isEdited[index] ? ofText : 0n),
     );
+    if (isOverLimit()) return { byRow: rows.map(() => ofText), spread };
     const grown = rows.flatMap((row, index) =>
       [row.old, row.new].filter(
         (stop) =>

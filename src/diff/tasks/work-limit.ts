@@ -47,6 +47,8 @@ export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
   readonly count: (call: Call, host: string) => void;
   /** Counts a step at which a host makes no call. */
   readonly countSkip: () => void;
+  /** Whether the work has passed the limit on calls, so that no host starts any more. */
+  readonly isOverLimit: () => boolean;
   /** The limit that keeps a host from being compared in the playbook of a step, if there is one. */
   readonly findExceeded: (step: Step, host: string) => WorkLimit | undefined;
   /** Starts a stage, such as the search for the other writers of a file. The result says whether that has spent its reserve. */
@@ -87,6 +89,7 @@ export function createWorkCounter(projects: readonly Project[], ofReview: Review
     countSkip() {
       work.calls += 1 / perUnit.sharedCalls;
     },
+    isOverLimit: () => total() > limit,
     findExceeded(step, host) {
       if (work.guests > maxOfGuests && isGuest(step, host)) return 'guests';
       return total() > limit ? 'calls' : undefined;
