@@ -215,7 +215,9 @@ describe('the files that diff does not compare, with Git', () => {
     expect(stdout).not.to.include('no differences');
     expect(JSON.parse((await run('--json')).stdout)).to.deep.include({
       equal: false,
-      not_compared: [{ file: 'roles/app/files/logo', action: 'added', kind: 'content' }],
+      not_compared: [
+        { file: 'roles/app/files/logo', action: 'added', kind: 'content', role: 'roles/app' },
+      ],
     });
   });
 });
