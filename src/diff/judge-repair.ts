@@ -49,7 +49,7 @@ export async function judgeRepair(
     origins,
     comparison: {
       ...toComparison(compareInventories(side, side, undefined), names),
-      depth: 'tasks',
+      comparesTasks: true,
       tasks: [toUnreadChange({ span, name, reason, hosts: inventory?.listHosts() ?? [] })],
       loadFailures: await listEditedErrors(system, repair),
     },

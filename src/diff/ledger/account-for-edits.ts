@@ -4,7 +4,7 @@
  * into *leaves*, which are single values. A literal that a change removes or adds must stand on the other side too,
  * under the same key and in the same scope. Otherwise it needs an entry of the review, or a reason from a closed list.
  * The result names keys and places, but never a value.
- * Loads late: only `--tasks` needs it.
+ * Loads late: only the comparison of tasks needs it.
  */
 import { createHash } from 'node:crypto';
 import type { Files } from '../../ansible/files/files.js';
@@ -39,6 +39,7 @@ import {
   noChangeWithGitVariables,
   withoutHosts,
 } from './without-hosts.js';
+import { haveSameSettings } from '../settings-text.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 
 export interface LedgerRequest {
@@ -84,6 +85,7 @@ export function accountForEdits(request: LedgerRequest): Ledger {
     );
     if (isListed || paths.some(evidence.isSource)) continue;
     const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
+    if (kind === 'settings' && file.new.endsWith('.cfg') && haveSameSettings(files, file)) continue;
     const units = mapBoth(file, (path, side) =>
       kind && kind !== 'content' ? listUnits(files[side], side, path) : undefined,
     );

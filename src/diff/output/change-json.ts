@@ -28,15 +28,7 @@ export const countHosts = oncePerObject(
 /** Changes of exports have no hosts, and need no `numberOf`. */
 export function changeJson(change: ListedChange, numberOf: SetNumbers = () => 0): string {
   const { subject, action, name, keys, old, new: current, hosts, cause } = change;
-  const {
-    tags,
-    effects,
-    origins,
-    consumers,
-    derived,
-    isUncertain,
-    possibleHosts: possible,
-  } = change;
+  const { tags, effects, origins, consumers, derived, isUncertain } = change;
   return object([
     ['subject', string(subject)],
     ['action', string(action)],
@@ -67,7 +59,6 @@ export function changeJson(change: ListedChange, numberOf: SetNumbers = () => 0)
     ),
     ...optional('host_count', hosts, (names) => String(countHosts(names))),
     ...optional('host_set', hosts, (names) => String(numberOf(names))),
-    ...(possible.length === 0 ? [] : [['possible_host_set', String(numberOf(possible))] as const]),
     ...optional(
       'derived',
       derived,

@@ -1,7 +1,7 @@
 /** The entries of the changed files whose effect is not known. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { UncomparedFile } from '../review.js';
-import { nameSome, remark, row, toFindOut, type Entry } from './page.js';
+import { nameSome, remark, row, type Entry } from './page.js';
 import {
   describeScope,
   joinScopes,
@@ -32,13 +32,7 @@ export function listUncomparedFiles(pool: Pool): readonly Entry[] {
     [folderOf(file), file.reason, file.isUncertain].join(),
   );
   const groups = [...byFolder.values()].sort((left, right) => rank(left) - rank(right));
-  // One flag helps with all of them, so only the last says so, or the first of a list that may be cut short.
-  const helped = groups.filter((group) => advise(pool, group).length > 0);
-  const advised = helped.at(groups.length > maxSingle ? 0 : -1);
-  return groups.map((group) => [
-    ...describeFiles(pool, group, folderOf(group[0])),
-    ...(group === advised ? advise(pool, files) : []),
-  ]);
+  return groups.map((group) => describeFiles(pool, group, folderOf(group[0])));
 }
 
 function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
@@ -54,26 +48,10 @@ function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
   return [row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`])];
 }
 
-function advise({ depth, comparesPlays }: Pool, all: readonly File[]): Entry {
-  const files = all.filter(
-    ({ kind, reason, isUncertain }) =>
-      !reason && !isUncertain && kind !== 'settings' && kind !== 'source',
-  );
-  if (depth === 'tasks' || files.length === 0) return [];
-  const hasVariables = files.some(
-    ({ kind, reordered }) => (kind === 'variables' && !reordered) || kind === 'playbook',
-  );
-  return toFindOut(
-    `add --tasks${hasVariables && !comparesPlays ? ', or --all-playbooks for the variables of plays and roles' : ''}`,
-  );
-}
-
 function remarkOn(file: UncomparedFile): string {
-  const { action, kind, reordered, isPartlyCompared, isStillNamed } = file;
+  const { action, reordered, hasOtherEdits, isStillNamed } = file;
   if (reordered !== undefined) return ` (the order of keys in ${nameSome(reordered)})`;
   if (isStillNamed) return ' (removed, but a play may still need it)';
-  if (isPartlyCompared && kind === 'settings') return ' (edits other than those versions)';
-  if (isPartlyCompared)
-    return ` (compared only for ${kind === 'content' ? 'some tasks' : 'other plays'})`;
+  if (hasOtherEdits) return ' (edits other than those versions)';
   return action === 'changed' ? '' : ` (${action})`;
 }

@@ -3,7 +3,7 @@
  * together. If many hosts have the same changes with different values, one of them is shown as an
  * example.
  */
-import { listPossibleHosts, type Aspect } from '../model.js';
+import type { Aspect } from '../model.js';
 import type { HostGroup } from '../review.js';
 import { causeKey } from '../inventory/variables.js';
 import { memo } from '../../base/data/memo.js';
@@ -20,12 +20,10 @@ export function groupByHosts(changes: readonly Change[]): readonly Group[] {
   const setOf = hostSets();
   const groups = groupedBy(
     changes,
-    (change) =>
-      `${setOf(change.hosts ?? [])} ${listPossibleHosts(change).join()} ${causeKey(change.cause)}`,
+    (change) => `${setOf(change.hosts ?? [])} ${causeKey(change.cause)}`,
   );
   const hostGroups = [...groups.values()].map((groupedChanges): Group => ({
     hosts: groupedChanges[0].hosts ?? [],
-    possibleHosts: listPossibleHosts(groupedChanges[0]),
     cause: groupedChanges[0].cause,
     changes: groupedChanges,
     differ: 'nothing',
@@ -54,12 +52,8 @@ export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
     const key = change.action === 'added' ? 'new' : 'old';
     const others = changed.get(`${key} ${placeOf(change, change[key]) ?? '-'}`);
     if (!others) return change;
-    const keep = (hosts: readonly string[] = []): readonly string[] =>
-      hosts.filter((host) => !others.has(host));
-    const hosts = keep(change.hosts);
-    return hosts.length === 0
-      ? []
-      : { ...change, hosts, possibleHosts: keep(change.possibleHosts) };
+    const hosts = (change.hosts ?? []).filter((host) => !others.has(host));
+    return hosts.length === 0 ? [] : { ...change, hosts };
   });
 }
 
@@ -87,7 +81,6 @@ function fold(
           {
             ...similar[0],
             hosts: similar.flatMap(({ hosts }) => hosts),
-            possibleHosts: similar.flatMap(({ possibleHosts }) => possibleHosts),
             changes: similar[0].changes.map((change, index) => ({
               ...change,
               derived: similar.flatMap(({ changes }) => changes[index]?.derived ?? []),

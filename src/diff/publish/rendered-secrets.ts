@@ -72,16 +72,14 @@ export function isSecretInput(input: Input, isSecret: SecretTest): boolean {
 /** Gives the destination of a file as it may be printed. */
 export type ShowPath = (write: FileWrite) => string;
 
-/** With `hidesPrivate`, the destination of a task with `diff: false` shows no string that it reads. */
-export function createPathPrinter(
-  { isSecret }: { readonly isSecret: (input: Input) => boolean },
-  hidesPrivate: boolean,
-): ShowPath {
+/** The destination of a task with `diff: false` shows no string that it reads. */
+export function createPathPrinter({
+  isSecret,
+}: {
+  readonly isSecret: (input: Input) => boolean;
+}): ShowPath {
   return (write) =>
-    publishPath(
-      write,
-      write.isPrivate && hidesPrivate ? ({ kind }) => kind === 'string' : isSecret,
-    );
+    publishPath(write, write.isPrivate ? ({ kind }) => kind === 'string' : isSecret);
 }
 
 /** The destination of a file, with the code in place of each value that reads a secret. With `no_log`, only its task is named. */
