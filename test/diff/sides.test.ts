@@ -36,14 +36,14 @@ describe('a role that is installed, and that Git ignores,', () => {
     ['vendor/', 'vendor/galaxy/app', 'app'],
     ['collections/', 'collections/ansible_collections/acme/web/roles/app', 'acme.web.app'],
   ] as const)
-    it(`is read on both sides from ${role}`, async () => {
+    it(`is read on both sides from ${role}, and its values are not shown`, async () => {
       const { commit, system } = testRepository({
         '.gitignore': `${ignored}\n`,
         'ansible.cfg': '[defaults]\nroles_path = vendor/galaxy\n',
         'inventory.yaml': inventory(1),
         'group_vars/all.yml': 'mode: own\n',
         'site.yml': `- {hosts: all, roles: [${name}]}\n`,
-        [`${role}/defaults/main.yml`]: 'mode: default\n',
+        [`${role}/defaults/main.yml`]: 'mode: private\n',
         [`${role}/tasks/main.yml`]: '- command: "set {{ mode }}"\n',
       });
       commit({ 'group_vars/all.yml': '{}\n' });
@@ -52,8 +52,8 @@ describe('a role that is installed, and that Git ignores,', () => {
         const { stdout, stderr } = await runCommandLine(system(), args);
         expect(stderr).to.equal('');
         expect(stdout)
-          .to.include('cmd  set own → set ')
-          .and.not.match(/Not known/);
+          .to.include('cmd  set own → set {{ mode }}')
+          .and.not.match(/private|Not known/);
       }
     });
 

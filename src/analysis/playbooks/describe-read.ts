@@ -23,8 +23,11 @@ export function describeRead(node: Node, path: Path, isTemplate: boolean): reado
     ];
   if (!('value' in node)) return [];
   const text = String(node.value);
+  const writtenIn = node.source.path;
   if (isTemplate)
-    return memo(ownTexts, node, () => hasOwnText(text)) ? [{ kind: 'string', name, text }] : [];
+    return memo(ownTexts, node, () => hasOwnText(text))
+      ? [{ kind: 'string', name, text, writtenIn }]
+      : [];
   if (typeof node.value !== 'string') return [{ kind: 'scalar', name, text }];
   // The result of a task may be made of other strings, and so does not pass for the value of a variable.
   return [
@@ -32,6 +35,7 @@ export function describeRead(node: Node, path: Path, isTemplate: boolean): reado
       kind: 'string',
       name: node.kind === 'string' || textAt(node).includes(text) ? name : '',
       text,
+      writtenIn,
     },
   ];
 }

@@ -33,6 +33,8 @@ interface Candidate {
   readonly word?: string;
 }
 
+export type PlacedSecret = Pick<Candidate, 'path' | 'identity'>;
+
 type Position = Pick<Candidate, 'variable' | 'path'>;
 
 /** Names of secrets that are kept elsewhere, as in `{{ vault_password }}` or `{{ secrets.token }}`. */
@@ -85,17 +87,17 @@ export function findExposure(
 }
 
 /** Whether a secret remains after pairing those at the same path, and then the identical ones. */
-function hasOwn(secrets: readonly Candidate[], others: readonly Candidate[]): boolean {
+export function hasOwn(secrets: readonly PlacedSecret[], others: readonly PlacedSecret[]): boolean {
   const [moved, movedOthers] = [without(secrets, others, 'path'), without(others, secrets, 'path')];
   return without(moved, movedOthers, 'identity').length > 0;
 }
 
 /** Removes one candidate for each of `others` that has the same `field`. */
 function without(
-  candidates: readonly Candidate[],
-  others: readonly Candidate[],
-  field: 'path' | 'identity',
-): readonly Candidate[] {
+  candidates: readonly PlacedSecret[],
+  others: readonly PlacedSecret[],
+  field: keyof PlacedSecret,
+): readonly PlacedSecret[] {
   const counts = new Map<string, number>();
   for (const other of others) counts.set(other[field], (counts.get(other[field]) ?? 0) + 1);
   return candidates.filter((candidate) => {

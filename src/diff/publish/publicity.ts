@@ -49,7 +49,9 @@ export function openPublicity(
   const editsEncrypted =
     hidden !== undefined || listEncrypted(texts.old()) !== listEncrypted(texts.new());
   const isWithheld = hidden && createWithheldTest(diff.changes, hidden.changes);
+  const isInstalled = mapBoth(sides, createInstalledTest);
   return {
+    isInstalled: ({ writtenIn }, key) => Boolean(writtenIn && isInstalled[key](writtenIn)),
     isSecret: oncePerObject(
       (input) => isSecretInput(input, isSecret) || isWithheld?.(input) === true,
     ),
@@ -64,6 +66,16 @@ export function openPublicity(
     isName: (text) => names().has(text),
     namesBranches: sides.new.inventory.unknownHosts !== undefined,
   };
+}
+
+function createInstalledTest(side: PlaySide): (path: string) => boolean {
+  const answers = new Map<string, boolean>();
+  const test = (path: string): boolean => {
+    const { files } = side.plays().project;
+    // An inventory may lie outside the project, so a foreign file counts only if the plays may load it.
+    return side.isInstalled(path) || (files.admits(path) && files.isInstalled(path));
+  };
+  return (path) => memo(answers, path, test);
 }
 
 /** The encrypted parts of some files, whatever their order and indentation: those of Ansible Vault, git-crypt, SOPS and eyaml. */

@@ -48,6 +48,8 @@ export interface Publicity {
   readonly isName: (text: string) => boolean;
   /** Whether any template uses it as a secret, or the review hides it as the value of a variable. */
   readonly isSecret: (input: Input) => boolean;
+  /** Whether a string is written in an installed role or collection, which the readers of the review may not have. */
+  readonly isInstalled: (input: Input, key: SideKey) => boolean;
   /** True if the text is shell code. */
   readonly isCommand?: boolean;
   /** True if the undecided condition around changed lines is printed above them. */
@@ -277,6 +279,7 @@ function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): V
   };
   const isSecret = (input: Input): boolean =>
     publicity.isSecret(input) ||
+    (publicity.isInstalled(input, key) && isTouched(input)) ||
     (isWritten(input) && publicity.hideCopies[key](input.text) !== input.text);
   const isTouched = (input: Input): boolean =>
     isReplaced(input) ||

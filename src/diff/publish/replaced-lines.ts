@@ -26,8 +26,12 @@ export function listOwnSecrets(inputs: Both<Inputs>, key: SideKey): ReadonlySet<
   const [ofSide, others] = key === 'old' ? [old, current] : [current, old];
   const namesOf = (list: readonly Input[], ...kinds: Input['kind'][]): ReadonlySet<string> =>
     new Set(list.flatMap(({ kind, name }) => (kinds.includes(kind) ? nameOfSecret(name) : [])));
-  // A secret that has become undefined is still read.
-  const stillRead = namesOf(others, 'secret', 'unset');
+  // A secret that has become undefined is still read, unless another variable may take its place, as with `default`.
+  const written = namesOf(ofSide, 'string', 'scalar', 'secret');
+  const hasSubstitute = [...namesOf(others, 'string', 'scalar')].some(
+    (name) => name !== '' && !written.has(name),
+  );
+  const stillRead = hasSubstitute ? namesOf(others, 'secret') : namesOf(others, 'secret', 'unset');
   // An unread vault may set any name that nothing else sets, but that makes no number a secret.
   const unset = namesOf(ofSide, 'unset');
   const scalars = namesOf(others, 'scalar');

@@ -11,6 +11,7 @@ import type { PlaySide } from '../plays/play-side.js';
 import { listSecretsOfCall } from '../publish/publish-arguments.js';
 import { listExposedSides, openPublicity } from '../publish/publicity.js';
 import { findReplacedInLines, type EditedText } from '../publish/replaced-lines.js';
+import { findSuspectedValues } from '../publish/suspected-values.js';
 import { findLabelledNames } from '../secrets/find-labelled.js';
 import { listTemplates } from '../secrets/list-templates.js';
 import {
@@ -78,6 +79,7 @@ export function openPresentation(
   );
   const replacedTexts = [
     ...request.diff.replacedTexts,
+    ...findSuspectedValues(sides, edits.files, request.diff.exposedSides),
     ...findReplacedInLines([...edited, ...joinRoleInputs(compared, ofPlays)]),
   ];
   const exposed = [

@@ -1,0 +1,96 @@
+/**
+ * Finds the values in the variables of plays and roles that may be the plain text of a secret. If one side has encrypted
+ * text that the other lacks, any value that only the other has may be that text, under any name. `hide-plain-text.ts`
+ * applies the same rule to the variables of the inventory.
+ */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { once } from '../../base/data/memo.js';
+import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { mapBoth, otherOf, type Both } from '../both.js';
+import { hasOwn, type PlacedSecret } from '../inventory/exposed-sides.js';
+import type { ReplacedText, SideKey } from '../model.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { FileUse } from '../../analysis/questions/file-users.js';
+import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
+
+interface EditedFile extends Pick<FileUse, 'kind'> {
+  readonly paths: Both<string>;
+}
+
+/** A scalar, or a whole file that cannot be decrypted. Its `identity` is its text, and its `path` has no list indices. */
+interface Leaf extends PlacedSecret {
+  readonly kind: 'encrypted' | 'variable' | 'other';
+}
+
+/** `exposed` are the sides that lack encrypted text of the other side's inventory. */
+export function findSuspectedValues(
+  sides: Both<PlaySide>,
+  files: readonly EditedFile[],
+  exposed: readonly SideKey[],
+): readonly ReplacedText[] {
+  const read = (isOfInventory: boolean): Both<readonly Leaf[]> =>
+    mapBoth(sides, (side, key) =>
+      files
+        .filter(({ paths }) => side.inventory.varsFiles.has(paths[key]) === isOfInventory)
+        .flatMap(({ kind, paths }) => readLeaves(side, paths[key], kind)),
+    );
+  const ofPlays = read(false);
+  const readAll = once(() => mapBoth(read(true), (leaves, key) => [...leaves, ...ofPlays[key]]));
+  return (['old', 'new'] as const).flatMap((side) => {
+    // A secret may only have moved from a role into the inventory.
+    const isExposedByPlays = lacksEncrypted(ofPlays, side) && lacksEncrypted(readAll(), side);
+    if (!isExposedByPlays && !exposed.includes(side)) return [];
+    const leaves = isExposedByPlays ? readAll()[side] : ofPlays[side];
+    return listOwnValues(leaves, readAll()[otherOf(side)]).map((text): ReplacedText => ({
+      text,
+      side,
+      isSuspected: true,
+    }));
+  });
+}
+
+function lacksEncrypted(leaves: Both<readonly Leaf[]>, side: SideKey): boolean {
+  const encrypted = mapBoth(leaves, (all) => all.filter(({ kind }) => kind === 'encrypted'));
+  return hasOwn(encrypted[otherOf(side)], encrypted[side]);
+}
+
+/** Leaves out quantities, and the ordinary edits, which replace one literal with another. */
+function listOwnValues(leaves: readonly Leaf[], others: readonly Leaf[]): readonly string[] {
+  const kept = new Set(others.map(({ identity }) => identity));
+  const byPath = groupedBy(others, ({ path }) => path);
+  const isPlainEdit = ({ path, identity: text }: Leaf): boolean =>
+    byPath
+      .get(path)
+      ?.every(
+        ({ kind, identity }) =>
+          kind === 'variable' && !holdsTemplate(identity) && !isCutFrom(identity, text),
+      ) === true;
+  return leaves
+    .filter((leaf) => leaf.kind === 'variable' && !kept.has(leaf.identity) && !isPlainEdit(leaf))
+    .map(({ identity }) => identity)
+    .filter((text) => !holdsTemplate(text) && !losesNoSecret(text, successorOf('')));
+}
+
+function readLeaves(side: PlaySide, path: string, use: FileUse['kind']): readonly Leaf[] {
+  if (path === '' || !(use === 'variables' || use === 'tasks' || use === 'playbook')) return [];
+  const source = side.inventory.files.read(path);
+  if (!source.ok) return [];
+  const { root } = side.plays().project.files.parseIf(path);
+  if (root !== undefined) return listLeaves(root, '', use === 'variables');
+  const { text } = source.value;
+  return isVaultText(text) ? [{ kind: 'encrypted', path: text, identity: text }] : [];
+}
+
+function listLeaves(node: Node, path: string, isVariable: boolean): readonly Leaf[] {
+  if (node.kind === 'list') return node.items.flatMap((item) => listLeaves(item, path, isVariable));
+  if (node.kind === 'map')
+    return node.entries.flatMap(({ key, value }) =>
+      listLeaves(value, `${path}\n${key}`, isVariable || /^vars$|\bset_fact$/.test(key)),
+    );
+  const identity = 'value' in node ? String(node.value) : path;
+  if (isRedacted(node) || isSensitive(node)) return [{ kind: 'encrypted', path, identity }];
+  return [{ kind: isVariable && 'value' in node ? 'variable' : 'other', path, identity }];
+}
