@@ -84,7 +84,7 @@ describe('in the sources,', () => {
     const rooms = Array.from(table.matchAll(/^\| `(.+?)` \|/gm), ([, names = '']) =>
       names.split('`, `'),
     );
-    // A folder is one room as a whole, so `publish/` gets no single file of `files/` or `tasks/`.
+    // A folder is one room as a whole, so no room gets a single file of a later one.
     expect(rooms.flat().filter((name) => /\/./.test(name))).to.deep.equal([]);
     const roomOf = (file: string): number =>
       rooms.findIndex((names) => names.some((name) => file.startsWith(home + name)));
@@ -113,9 +113,21 @@ describe('in the sources,', () => {
     );
   });
 
+  it('the code of diff that compares imports nothing that prints or hides a value', () => {
+    const targets = imports
+      .filter(({ from, to }) => from.startsWith('diff/') && to.startsWith('.'))
+      .filter(({ from }) => !/^diff\/(?:publish|output)\//.test(from))
+      .map(({ from, to }) => ({ from, to: join(dirname(from), to) }));
+    const importersOf = (pattern: RegExp): readonly string[] => [
+      ...new Set(targets.filter(({ to }) => pattern.test(to)).map(({ from }) => from)),
+    ];
+    expect(importersOf(/^diff\/(?:publish|output)\//)).to.deep.equal(['diff/make-review.ts']);
+    expect(importersOf(/^query\/(?:render|tasks)\//)).to.deep.equal([]);
+  });
+
   it('the ledger of diff shares no reading of tasks with the comparison', () => {
     const allowed =
-      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:boolean-options|both|comparison|evidence|model|plays\/changed-files|settings-text)\.js$|^query\/render\/show-content\.js$/;
+      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:boolean-options|both|comparison|evidence|model|plays\/changed-files|settings-text)\.js$/;
     const targets = listTargets('diff/ledger/');
     expect(targets).to.include('diff/evidence.js');
     expect(targets.filter((to) => !allowed.test(to))).to.deep.equal([]);

@@ -20,6 +20,7 @@ import {
   type Doubt,
   type Edit,
   type Remainder,
+  type WordedComparison,
 } from './comparison.js';
 import type { Evidence } from './evidence.js';
 import { accountForEdits } from './ledger/account-for-edits.js';
@@ -32,11 +33,11 @@ import { explainUnreadProject } from './account/unread-projects.js';
 import type { Files } from '../ansible/files/files.js';
 
 /** What one inventory has made of the changed files. */
-export interface Claimant {
+export interface Claimant<Result = Comparison> {
   readonly origins: Both<SideOrigin>;
   readonly claims: Claims;
   /** Undefined if the inventory was not compared. */
-  readonly comparison: Comparison | undefined;
+  readonly comparison: Result | undefined;
   /** Set if its tasks were compared. */
   readonly evidence: Evidence | undefined;
 }
@@ -44,7 +45,7 @@ export interface Claimant {
 /** Returns what none of the inventories has said. They all have the same two sets of files. `hosts` are those that a stray file may reach. */
 export function accountForChange(
   system: System,
-  claimants: readonly Claimant[],
+  claimants: readonly Claimant<WordedComparison>[],
   comparesTasks: boolean,
   hosts: readonly string[],
 ): Remainder {
@@ -86,6 +87,9 @@ export function accountForChange(
     files,
     changed,
     evidence: followed.flatMap(({ evidence }) => evidence ?? []),
+    printedWords: new Set(
+      followed.flatMap(({ comparison }) => [...(comparison?.printedWords ?? [])]),
+    ),
     listed: new Set([...listNamedFiles(ofFiles), ...named]),
     // An inventory without evidence answers for its files with a line or an entry of its own.
     claimed: new Set(
@@ -126,7 +130,10 @@ function doubtEdit(edit: Edit): Doubt {
 }
 
 /** Leaves out the edits inside the tasks that have a notice. */
-function withoutNoticed(edits: readonly Edit[], claimants: readonly Claimant[]): readonly Edit[] {
+function withoutNoticed(
+  edits: readonly Edit[],
+  claimants: readonly Claimant<WordedComparison>[],
+): readonly Edit[] {
   const notices = groupedBy(
     claimants.flatMap(({ comparison }) => comparison?.taskNotices ?? []),
     ({ span }) => span.source.path,
@@ -141,7 +148,7 @@ function distinct(files: readonly ChangedFile[]): readonly ChangedFile[] {
 }
 
 /** The changed files that a review names as a whole, because they are not compared or cannot be read. */
-function listWholeFiles({ doubts, changes, tasks }: Comparison): readonly string[] {
+function listWholeFiles({ doubts, changes, tasks }: WordedComparison): readonly string[] {
   return [
     ...listNamedFiles(doubts),
     ...doubts.flatMap((doubt) => (doubt.kind === 'version-change' ? doubt.file : [])),

@@ -7,24 +7,16 @@ import { splitUnpicked } from './account/unpicked-files.js';
 import { listAssumptions } from './account/assumptions.js';
 import { listRetaggedFiles } from './account/retagged-tasks.js';
 import type { Both } from './both.js';
-import { doubtUncompared, type Comparison, type LineHiding } from './comparison.js';
+import { doubtUncompared, type Comparison } from './comparison.js';
 import type { Evidence } from './evidence.js';
 import type { Diff, UncomparedFile } from './model.js';
 import type { ChangedFile } from './plays/changed-files.js';
 import type { PlaySide } from './plays/play-side.js';
-import { createPathPrinter } from './publish/rendered-secrets.js';
-import { nameGuests } from './stand-ins/name-guests.js';
-import { describeWrites } from './tasks/changed-writes.js';
 import { compareCatalogs, type WorkRequest } from './tasks/compare-catalogs.js';
-import { describeRenames } from './tasks/describe-renames.js';
-import { findEditedValues } from './tasks/edited-values.js';
-import { findEdits, type EditedFile, type EditRequest } from './tasks/edits.js';
+import { findEditedValues, type EditedValue } from './tasks/edited-values.js';
+import { findEdits, type EditedFile, type EditRequest, type Edits } from './tasks/edits.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
-import { listCallChanges, listTaskNotices } from './tasks/list-changes.js';
-import { listUnreadChanges } from './tasks/unread-changes.js';
-import { listRefusedChanges } from './failures/refused-changes.js';
-import { describeSkippedTasks } from './tasks/skipped-tasks.js';
-import { doubtBumped } from './versions/doubt-entries.js';
+import { listRefusedChanges, type RefusedChanges } from './failures/refused-changes.js';
 import type { Bump } from './versions/find-bumps.js';
 import { listLoadFailures } from './failures/load-failures.js';
 import { addFailures } from './failures/add-failures.js';
@@ -34,8 +26,14 @@ import type { GateWarning } from './gate-warning.js';
 import { listUnparsableFiles } from './warnings/unparsable-files.js';
 import { pairChangedWrites } from './tasks/pair-writes.js';
 import type { WritePair } from './files/pair-files.js';
-import { listEditedFacts } from './tasks/edited-facts.js';
-import { openPresentation, type FoundChange } from './tasks/open-presentation.js';
+import type { CatalogDiff } from './tasks/differences.js';
+import {
+  type PlayVariables,
+  findPlayVariables,
+  selectMissingRoles,
+} from './tasks/play-variables.js';
+import { type AddedRoles, findAddedRoles } from './tasks/role-settings.js';
+import { type SkippedTask, findSkippedTasks } from './tasks/skipped-tasks.js';
 
 export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 'secrets'> {
   /** The changes of the inventory and of the plays' variables. */
@@ -51,96 +49,77 @@ export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 
   readonly findsWarnings: boolean;
 }
 
-export interface CallFindings extends Pick<
-  Comparison,
-  'files' | 'tasks' | 'loadFailures' | 'taskNotices' | 'doubts' | 'secrets'
-> {
-  /** Undefined if tasks were not compared. */
+/** All that differs in the tasks and files of hosts. It holds secrets, and has no words for them. */
+export interface ComparedCalls {
+  readonly sides: Both<PlaySide>;
+  readonly request: CallRequest;
+  readonly edits: Edits;
+  readonly compared: CatalogDiff;
+  readonly writes: readonly WritePair[];
+  readonly editedValues: readonly EditedValue[];
+  /** The changed variables of the plays that gain a role which is not installed. */
+  readonly playVariables: PlayVariables;
+  /** Undefined for programs, which do not get the settings of roles. */
+  readonly addedRoles: AddedRoles | undefined;
+  readonly skipped: readonly SkippedTask[];
+  readonly refused: RefusedChanges;
+}
+
+export interface CallFindings extends Pick<Comparison, 'loadFailures' | 'doubts'> {
+  /** These two are undefined if tasks were not compared. */
+  readonly calls: ComparedCalls | undefined;
   readonly evidence: Evidence | undefined;
   /** The changed files that only fit a computed name, and that no host picks. */
   readonly unpicked?: readonly EditedFile[];
-  readonly hiding?: LineHiding;
   /** Empty unless the request `findsWarnings`. */
-  readonly warnings?: readonly GateWarning[];
-}
-
-interface ComparedChange extends FoundChange {
-  readonly request: CallRequest;
-  readonly writes: readonly WritePair[];
+  readonly warnings: readonly GateWarning[];
 }
 
 export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallFindings {
-  const edits = findEdits(sides, request);
-  const compared = compareCatalogs(sides, edits, request);
-  const judged = addFailures(sides, compared, request.findsWarnings);
-  const writes = pairChangedWrites(sides, judged);
-  const editedValues = findEditedValues(sides, edits, judged, request.diff.changes);
-  return findFilesAndTasks(sides, { request, edits, compared: judged, writes, editedValues });
-}
-
-function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallFindings {
-  const { request, edits, compared, writes: pairs } = change;
-  const { differences, digests } = compared;
-  const { secrets, replacedTexts, noted, ...ofCalls } = openPresentation(sides, change, pairs);
-  const { publicity, details } = ofCalls;
-  const showPath = createPathPrinter(publicity);
-  const { files, shownFailures } = describeWrites(
-    sides,
-    pairs,
-    { ...publicity, digests, showPath },
-    { details, differences },
-  );
-  const skipped = describeSkippedTasks(sides, compared, publicity);
-  const refused = listRefusedChanges(sides, edits, compared);
-  const tasks = [
-    ...refused.changes,
-    ...describeRenames(sides),
-    ...listCallChanges(sides, compared, { ...ofCalls, shownFailures }),
-    ...listEditedFacts(sides, compared, edits.origins, publicity),
-    ...skipped.changes,
-    ...listUnreadChanges(sides, edits, compared),
-  ];
-  const entries = doubtBumped({ files, tasks }, differences, request.bumps, edits.origins);
+  const calls = findCalls(sides, request);
+  const { edits, compared, writes, skipped, refused } = calls;
+  const { differences } = compared;
+  const doubtful = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
   return {
-    files: nameGuests(entries.files, differences),
-    tasks: nameGuests(entries.tasks, differences),
+    calls,
     loadFailures: listLoadFailures(sides, edits, differences),
-    taskNotices: [...listTaskNotices(compared), ...skipped.notices],
     warnings: request.findsWarnings
       ? [
           ...listConditionalFailures(differences),
           ...listLostValues(sides, differences),
-          ...listUnparsableFiles(sides, pairs, showPath),
+          ...listUnparsableFiles(sides, writes),
         ]
       : [],
-    ...listDoubts(sides, change, tasks),
-    secrets,
-    hiding: { replacedTexts, hiddenSides: [...noted], describeWith: describeAgain(sides, change) },
+    ...listDoubts(calls),
     evidence: gatherEvidence(sides, {
       ...request,
-      ...change,
-      entries: { files, tasks },
-      doubtful: skipped.doubtful,
+      ...calls,
+      doubtful: new Set(doubtful.map(({ step }) => step)),
       refused: refused.files,
     }),
   };
 }
 
-/** The texts that other inventories of a review hide are known only after all of them are compared. */
-function describeAgain(sides: Both<PlaySide>, change: ComparedChange): LineHiding['describeWith'] {
-  const { request } = change;
-  return (texts) => {
-    const diff = { ...request.diff, replacedTexts: [...request.diff.replacedTexts, ...texts] };
-    const { files, tasks } = findFilesAndTasks(sides, { ...change, request: { ...request, diff } });
-    return { files, tasks };
+function findCalls(sides: Both<PlaySide>, request: CallRequest): ComparedCalls {
+  const { diff, secrets, findsWarnings } = request;
+  const edits = findEdits(sides, request);
+  const compared = addFailures(sides, compareCatalogs(sides, edits, request), findsWarnings);
+  return {
+    sides,
+    request,
+    edits,
+    compared,
+    writes: pairChangedWrites(sides, compared),
+    editedValues: findEditedValues(sides, edits, compared, diff.changes),
+    playVariables: findPlayVariables(compared, edits, diff.changes, selectMissingRoles(compared)),
+    addedRoles: secrets && findAddedRoles(compared, edits, diff.changes),
+    skipped: findSkippedTasks(sides, compared),
+    refused: listRefusedChanges(sides, edits, compared),
   };
 }
 
-function listDoubts(
-  sides: Both<PlaySide>,
-  { request, edits, compared }: ComparedChange,
-  tasks: CallFindings['tasks'],
-): Pick<CallFindings, 'doubts' | 'unpicked'> {
+function listDoubts(calls: ComparedCalls): Pick<CallFindings, 'doubts' | 'unpicked'> {
+  const { sides, request, edits, compared } = calls;
   const uncovered = withoutCovered(request.uncompared, edits, compared);
   const { uncompared, unpicked } = splitUnpicked(uncovered, edits, compared);
   const listed = new Set(uncompared.map(({ file }) => file));
@@ -149,7 +128,7 @@ function listDoubts(
   );
   const doubts = [
     ...doubtUncompared([...uncompared, ...retagged]),
-    ...listAssumptions(sides, edits, compared, new Set(tasks.flatMap(({ hosts }) => hosts))),
+    ...listAssumptions(sides.new, compared),
   ];
   return { doubts, unpicked };
 }

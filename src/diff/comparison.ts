@@ -1,6 +1,6 @@
 /** All that `diff` has found out about one inventory. It may hold secrets, so no printer imports it. */
 import type { NeededSetting } from '../analysis/playbooks/model.js';
-import type { Span } from '../base/source/source.js';
+import type { Source, Span } from '../base/source/source.js';
 import type { Both } from './both.js';
 import type { FileChange } from './file-changes.js';
 import type { DescribedWarning } from './gate-warning.js';
@@ -27,17 +27,44 @@ export interface Comparison extends Diff, Remainder {
   readonly notices: readonly Change[];
   /** True if a host that `add_host` creates may get a changed variable. Its tasks are compared without its values. */
   readonly mayReachCreatedHosts?: boolean;
-  readonly files: readonly FileChange[];
-  readonly tasks: readonly CallChange[];
+  /** Set if tasks were to be compared, and could not be. */
+  readonly uncomparedTasks?: UncomparedTasks | undefined;
   readonly loadFailures: readonly LoadFailure[];
-  readonly taskNotices: readonly TaskNotice[];
-  /** Only `--fail-on warning` looks for them. */
+  /** Only `--fail-on warning` looks for them. Those about the plays are added when they are worded. */
   readonly warnings?: readonly DescribedWarning[] | undefined;
   /** The variables that templates use as secrets. Undefined if they were not looked for, which only programs may see. */
   readonly secrets: readonly SecretPath[] | undefined;
-  /** Set if tasks were compared. */
-  readonly hiding?: LineHiding | undefined;
 }
+
+export interface UncomparedTasks {
+  /** Either only one side has the inventory, or the old side has an error. */
+  readonly cause: 'only old' | 'only new' | 'broken old side';
+  /** The inventory, or the file with the error. */
+  readonly file: Pick<Source, 'path' | 'name'>;
+  readonly hosts: readonly string[];
+}
+
+/** What `publish/` makes of the tasks and files that differ. */
+export interface Entries {
+  readonly files: readonly FileChange[];
+  readonly tasks: readonly CallChange[];
+  readonly taskNotices: readonly TaskNotice[];
+  /** The sides on which a line, or a part of one, was hidden because it may be a secret. */
+  readonly hiddenSides: Diff['exposedSides'];
+  /** The words in the lines, by which the ledger knows that an edit is shown. */
+  readonly printedWords: ReadonlySet<string>;
+}
+
+export const noEntries: Entries = {
+  files: [],
+  tasks: [],
+  taskNotices: [],
+  hiddenSides: [],
+  printedWords: new Set(),
+};
+
+/** Its entries may be published, but its variables still hold secrets. */
+export interface WordedComparison extends Comparison, Entries {}
 
 /** A reason why the differences may not be all. `verdict.ts` weighs each kind, and `output/unknowns.ts` gives it a place. */
 export type Doubt =
@@ -112,12 +139,14 @@ export interface UnreadSource {
   readonly cause: 'not run' | 'missing' | 'private' | 'submodule';
 }
 
-/** An edit as the ledger names it. It has no value. */
+/** An edit as the ledger names it. */
 export interface Edit {
   readonly span: Span;
   /** The variable, keyword or argument. Empty for a whole file. */
   readonly key: string;
   readonly reason: string;
+  /** The condition of a template on which the effect depends, as it is written. It may hold a secret, so a review lacks it. */
+  readonly guard?: string | undefined;
   /** True if the reason only says that no effect was found. */
   readonly isBare?: boolean | undefined;
   /** The display name of the folder of its role. */
@@ -130,15 +159,7 @@ export function doubtUncompared(files: readonly UncomparedFile[]): readonly Doub
 
 /** The comparison of two inventories of which nothing else is known. */
 export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
-  const nothing = {
-    notices: [],
-    files: [],
-    tasks: [],
-    loadFailures: [],
-    taskNotices: [],
-    doubts: [],
-    idleEdits: [],
-  };
+  const nothing = { notices: [], loadFailures: [], doubts: [], idleEdits: [] };
   return { ...diff, ...nothing, names, comparesTasks: false, secrets: [] };
 }
 
@@ -166,12 +187,13 @@ export interface InventoryEntry<Result> {
     | { readonly status: 'compared'; readonly result: Result };
 }
 
-/** What was hidden in the lines of files and tasks, which are worded during the comparison. */
-export interface LineHiding {
-  /** Those of the variables, and those that only the lines show. */
-  readonly replacedTexts: Diff['replacedTexts'];
-  /** The sides on which a line, or a part of one, was hidden because it may be a secret. */
-  readonly hiddenSides: Diff['exposedSides'];
-  /** Words the lines again, without the texts that other inventories hide. */
-  readonly describeWith: (texts: Diff['replacedTexts']) => Pick<Comparison, 'files' | 'tasks'>;
+export function mapResult<From, To>(
+  { outcome, ...entry }: InventoryEntry<From>,
+  convert: (result: From) => To,
+): InventoryEntry<To> {
+  if (outcome.status === 'unaffected') return { ...entry, outcome };
+  if (outcome.status === 'compared')
+    return { ...entry, outcome: { ...outcome, result: convert(outcome.result) } };
+  const result = outcome.result === undefined ? undefined : convert(outcome.result);
+  return { ...entry, outcome: { ...outcome, result } };
 }

@@ -60,8 +60,6 @@ export interface Evidence {
   readonly comparedKeywords: ReadonlySet<string>;
   /** True if an entry of the review says that a task or a play runs in another order. */
   readonly showsMove: boolean;
-  /** The words in the entries of the review. */
-  readonly printedWords: ReadonlySet<string>;
 }
 
 export function keyOfPlace(path: string, start: number): string {

@@ -5,7 +5,6 @@
 import { displayName } from '../base/source/display-name.js';
 import type { System } from '../base/platform/system.js';
 import { positionAt } from '../base/source/position.js';
-import { startOf } from '../base/source/source.js';
 import type { Claimant } from './account-for-change.js';
 import { mapBoth, type Both } from './both.js';
 import { compareInventories } from './compare.js';
@@ -15,7 +14,7 @@ import { openLoadedSides } from './plays/open-sides.js';
 import type { OpenLinter } from './side-linter.js';
 import { listStoppingErrors } from './sides/load-sides.js';
 import type { LoadedSide, SideOrigin } from './sides/side.js';
-import { toUnreadChange, type LoadFailure } from './task-changes.js';
+import type { LoadFailure } from './task-changes.js';
 
 interface Repair {
   readonly origins: Both<SideOrigin>;
@@ -40,9 +39,7 @@ export async function judgeRepair(
     listStoppingErrors(loaded.old)
       .map(({ span }) => span.source.path)
       .find(Boolean) ?? origins.old.target;
-  const name = displayName(system, path);
-  const reason = `the old side has an error in \`${name}\`, so nothing is compared; the gate has only looked for errors in the edited files`;
-  const span = startOf({ path, name, text: '' });
+  const file = { path, name: displayName(system, path) };
   const all = inGit.map(onBothSides);
   const names = mapBoth(loaded, (each) => each.name);
   return {
@@ -50,7 +47,7 @@ export async function judgeRepair(
     comparison: {
       ...toComparison(compareInventories(side, side, undefined), names),
       comparesTasks: true,
-      tasks: [toUnreadChange({ span, name, reason, hosts: inventory?.listHosts() ?? [] })],
+      uncomparedTasks: { cause: 'broken old side', file, hosts: inventory?.listHosts() ?? [] },
       loadFailures: await listEditedErrors(system, repair),
     },
     claims: { all, claimed: new Set(inGit), unclaimed: all },

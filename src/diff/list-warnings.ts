@@ -1,6 +1,6 @@
 /**
  * Gathers the warnings of one inventory: the new findings of `lint`, and those that `diff` finds itself. It leaves
- * out what the new side accepts, what is no part of the repository, and what the review says elsewhere.
+ * out what the new side accepts, and what is no part of the repository.
  * Loads late: only `--fail-on warning` needs it.
  */
 import { join } from 'node:path';
@@ -10,22 +10,17 @@ import { walkProject } from '../analysis/playbooks/project-walk.js';
 import { hasWord } from '../analysis/playbooks/word-search.js';
 import { varsKinds } from '../inventory/vars-files/vars-folder.js';
 import { once } from '../base/data/memo.js';
-import { byCodeUnit } from '../base/data/order.js';
-import { summarizeCode } from '../base/diagnostics/catalogue.js';
 import { isWithin } from '../base/source/relative-path.js';
-import { isNowhere, textAt } from '../base/source/source.js';
-import { listLeftOut } from '../inventory/model/disabled-hosts.js';
+import { isNowhere } from '../base/source/source.js';
 import { mapBoth, type Both } from './both.js';
 import type { Comparison } from './comparison.js';
-import { keepDistinct } from './distinct-warnings.js';
-import type { DescribedWarning, GateWarning } from './gate-warning.js';
+import type { GateWarning } from './gate-warning.js';
 import { findNewFindings } from './new-findings.js';
 import type { ChangedFile } from './plays/changed-files.js';
 import type { ChangedFiles } from './account/unclaimed-files.js';
 import type { PlaySide } from './plays/play-side.js';
-import type { LintFinding, OpenLinter } from './side-linter.js';
+import type { LintFinding, OpenLinter, SideLinter } from './side-linter.js';
 import type { LoadedSide, SideOrigin } from './sides/side.js';
-import { withoutOfferedSlip } from './warnings/offered-slips.js';
 import { listProjectWarnings } from './warnings/project-warnings.js';
 
 export interface WarningRequest {
@@ -43,14 +38,21 @@ interface ComparedChange {
   readonly ofCalls: readonly GateWarning[];
 }
 
+export interface FoundWarnings
+  extends Pick<Comparison, 'loadFailures'>, Pick<SideLinter, 'isAboutUnreadableFile'> {
+  /** Several may be about one mistake, or about a failure. */
+  readonly warnings: readonly GateWarning[];
+  readonly hasPrivateSources: boolean;
+}
+
 export async function listWarnings(
   sides: Both<PlaySide>,
   { openLinter, machine, origins, loaded }: WarningRequest,
   { comparison, changed, ofCalls }: ComparedChange,
-): Promise<readonly DescribedWarning[]> {
+): Promise<FoundWarnings | undefined> {
   const others = listProjectWarnings(sides, { changed, ofCalls });
   const causes = [changed.reachable, changed.owners, changed.sources, comparison.changes, others];
-  if (causes.every(({ length }) => length === 0)) return [];
+  if (causes.every(({ length }) => length === 0)) return undefined;
   const linter = await openLinter({
     sides: mapBoth(sides, (side, key) => ({
       ...side,
@@ -74,15 +76,12 @@ export async function listWarnings(
       .filter(isOwn)
       .filter(({ code, subject = '' }) => !isExcused({ code, text: subject })),
   ];
-  const hide = createNameHider(origins.new, sides.new);
-  return keepDistinct(warnings, comparison, linter)
-    .map(hide)
-    .map((warning) => withoutOfferedSlip(sides, warning))
-    .map(describe)
-    .sort(
-      ({ span: left }, { span: right }) =>
-        byCodeUnit(left.source.path, right.source.path) || left.start - right.start,
-    );
+  return {
+    warnings,
+    loadFailures: comparison.loadFailures,
+    isAboutUnreadableFile: linter.isAboutUnreadableFile,
+    hasPrivateSources: origins.new.privateSources !== undefined,
+  };
 }
 
 /** False for a private source, the variables files beside one, and an installed role. */
@@ -116,30 +115,4 @@ function listProjectFiles(machine: Files, root: string): readonly string[] {
   const { files, varsParents } = walkProject(machine, root);
   const varsFolders = varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)));
   return [...files, ...machine.walk(varsFolders, { maxEntries }).files];
-}
-
-/** Beside a private source, a name of a host or group is shown only if the place of the warning has it. */
-function createNameHider(
-  { privateSources }: SideOrigin,
-  { inventory }: PlaySide,
-): (warning: GateWarning) => GateWarning {
-  if (privateSources === undefined) return (warning) => warning;
-  const names = new Set([
-    ...inventory.listHosts(),
-    ...(inventory.loaded ? listLeftOut(inventory.loaded.inventory) : []).map(({ name }) => name),
-    ...inventory.listGroups().map(({ name }) => name),
-  ]);
-  return (warning) => {
-    const show = (name: string | undefined): string | undefined =>
-      name !== undefined && names.has(name) && !hasWord(textAt(warning.span), name)
-        ? undefined
-        : name;
-    return { ...warning, subject: show(warning.subject), suggestion: show(warning.suggestion) };
-  };
-}
-
-/** Takes only the fields that may be published. */
-function describe(warning: GateWarning): DescribedWarning {
-  const { code, span, subject, suggestion, remark, description = summarizeCode(code) } = warning;
-  return { code, span, subject, suggestion, remark, description };
 }

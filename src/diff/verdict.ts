@@ -1,6 +1,6 @@
 /** Judges a comparison. The exit code, the field `equal` and the first line all come from here. */
 import { oncePerObject } from '../base/data/memo.js';
-import type { Comparison, Doubt, InventoryEntry, Remainder } from './comparison.js';
+import type { Doubt, InventoryEntry, Remainder, WordedComparison } from './comparison.js';
 import type { FileChange } from './file-changes.js';
 import { findUncertainty, type Outcome } from './task-changes.js';
 
@@ -65,7 +65,7 @@ export function weigh(doubt: Doubt, { comparesTasks, doubts }: Remainder): Weigh
 }
 
 type Findings = Pick<
-  Comparison,
+  WordedComparison,
   'changes' | 'notices' | 'files' | 'tasks' | 'taskNotices' | 'mayReachCreatedHosts'
 >;
 
@@ -86,10 +86,14 @@ export function judge(comparison: Remainder & Findings): Verdict {
   return {
     outcome: isDifferent ? 'different' : quiet,
     exitCode: givesUp || unknownHosts?.isAccepted === false ? 2 : ofDifferences,
-    areHostsKnown: unknownHosts === undefined,
+    areHostsKnown: areHostsKnown(comparison),
     restsOnAssumption: weights.has('assumption'),
     isExhaustive,
   };
+}
+
+export function areHostsKnown({ doubts }: Remainder): boolean {
+  return findUnknownHosts(doubts) === undefined;
 }
 
 const findUnknownHosts = oncePerObject((doubts: readonly Doubt[]) =>
@@ -116,7 +120,7 @@ export const hasUnclaimedContent = oncePerObject((doubts: readonly Doubt[]): boo
 
 /** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes, or may have. */
 export function judgeSeveral(
-  entries: readonly InventoryEntry<Comparison>[],
+  entries: readonly InventoryEntry<WordedComparison>[],
   rest: Remainder,
 ): 0 | 1 | 2 {
   const codes = entries.map(({ outcome, causes, isReached }) => {

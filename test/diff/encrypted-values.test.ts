@@ -1,7 +1,6 @@
 /** A value that is encrypted on one side of a diff is redacted on both. */
 import { expect } from 'chai';
-import { toComparison } from '../../src/diff/comparison.js';
-import { publish } from '../../src/diff/publish/publish.js';
+import { publishDiff } from '../../src/diff/publish/publish.js';
 import { diffOf, linesOf, reviewOf } from '../support/diff-sides.js';
 
 const vault = '!vault "6162"';
@@ -10,7 +9,7 @@ const withExport = (value: string): string => `hosts: []\nexports: {db: {value: 
 
 function expectRedacted(plain: string, encrypted: string): void {
   for (const diff of [diffOf(plain, encrypted), diffOf(encrypted, plain)]) {
-    const values = publish(toComparison(diff, reviewOf(diff).names), 'programs').changes;
+    const values = publishDiff(diff, reviewOf(diff).names, 'programs').changes;
     expect(JSON.stringify([linesOf(diff), values]))
       .to.include('<redacted>')
       .and.not.include('hunter');

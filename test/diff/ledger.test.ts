@@ -3,7 +3,8 @@ import { expect } from 'chai';
 import { openAnalysis } from '../../src/analysis/questions/analysis.js';
 import { findSides } from '../../src/cli/diff/find-sides.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
-import { compare, review } from '../../src/diff/review-change.js';
+import { compare } from '../../src/diff/compare-sides.js';
+import { review } from '../../src/diff/make-review.js';
 import { comparisonOf } from '../../src/diff/sides/operands.js';
 import { diffFolders, diffWorkingTree } from '../support/diff-edits.js';
 import { testRepository } from '../support/repository.js';
@@ -109,12 +110,12 @@ describe('a review', () => {
       const origins = await findSides(machine, comparisonOf(system, [], false), {
         ...request,
         onDisk: undefined,
-        purpose: { depth: 'tasks', playbooks: [], isPublished: false },
+        purpose: { asksForTasks: true, playbooks: [], isPublished: false },
         mayLackHistory: false,
       });
       if (!origins.ok) throw new Error('The sides were not found');
       const flags = readPlayFlags(system, { 'playbook-dir': undefined });
-      const play = { ...flags, takesAll: true, depth: 'tasks', audience } as const;
+      const play = { ...flags, asksForTasks: true, audience } as const;
       const changed = ['group_vars/all.yml', ...Object.keys(misspelled)];
       const result = await compare(
         machine,

@@ -5,7 +5,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   yaml: ['formats/yaml'],
   'js-yaml': ['formats/yaml'],
   'jsonc-parser': ['formats/yaml/read/json.ts'],
-  diff: ['diff/file-lines.ts'],
+  diff: ['diff/publish/file-lines.ts'],
   '@inventory-script/report-page/shape': ['query/report'],
   '@inventory-script/jinja': ['formats/jinja'],
   '@inventory-script/jinja/open-templates': [

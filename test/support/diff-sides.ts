@@ -1,8 +1,7 @@
 /** Builds the sides of a diff from source text or resolved inventories. */
 import { dirname } from 'node:path';
 import { compareInventories } from '../../src/diff/compare.js';
-import { toComparison } from '../../src/diff/comparison.js';
-import { publish } from '../../src/diff/publish/publish.js';
+import { publishDiff } from '../../src/diff/publish/publish.js';
 import type { Review } from '../../src/diff/review.js';
 import type { Diff, Side } from '../../src/diff/model.js';
 import { composePage } from '../../src/diff/output/compose-page.js';
@@ -51,7 +50,7 @@ export function reviewOf(
   diff: Diff,
   names: Review['names'] = { old: someSide, new: someSide },
 ): Review {
-  return publish(toComparison(diff, names), 'people');
+  return publishDiff(diff, names, 'people');
 }
 
 /** Returns the lines of a diff, including section titles. */

@@ -4,7 +4,8 @@ import type { DiffOptions } from '../../src/cli/diff/choice.js';
 import { chooseSides } from '../../src/cli/diff/choose-sides.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
 import { askGitForChanges } from '../../src/diff/plays/changed-files.js';
-import { compare, review } from '../../src/diff/review-change.js';
+import { compare } from '../../src/diff/compare-sides.js';
+import { review } from '../../src/diff/make-review.js';
 import type { Review } from '../../src/diff/review.js';
 import { memorySystem } from './memory-system.js';
 

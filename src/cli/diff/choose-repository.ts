@@ -120,7 +120,7 @@ function refuseToPublish(system: System, { root }: Repository): GitFailure {
 }
 
 /** "No differences" in the inventory's repository must not seem to speak for the one that the user is in. */
-export async function doubtOtherRepository<Findings extends Remainder>(
+export async function doubtOtherRepository<Findings extends Pick<Remainder, 'doubts'>>(
   system: System,
   compared: Repository | undefined,
   findings: Findings,

@@ -10,22 +10,23 @@ import { escapeControls } from '../../base/text/terminal.js';
 import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
 import { onBothSides } from '../../diff/plays/changed-files.js';
 import { reachesEnvironment } from '../../diff/account/reaches-environment.js';
-import type { Comparison, InventoryEntry, Remainder } from '../../diff/comparison.js';
+import type { InventoryEntry } from '../../diff/comparison.js';
 import { explainUnfetched, findSourceSubmodule } from '../../diff/sides/absent-submodules.js';
 import { failureText } from '../../diff/sides/revision-range.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
 import { hasUnreadSources, listRefusals, loadSide } from '../../diff/sides/side.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
 import { canReadAny, canReadNamed } from '../../analysis/discover/skip-unread.js';
-import { accountForChange, type Claimant } from '../../diff/account-for-change.js';
+import type { Claimant } from '../../diff/account-for-change.js';
 import {
   compare,
   type ComparedSides,
   withoutRunning,
   type CompareSettings,
-} from '../../diff/review-change.js';
+  type ComparedInventory,
+} from '../../diff/compare-sides.js';
 import type { SideOutcome } from '../../diff/sides/load-sides.js';
-import { judge } from '../../diff/verdict.js';
+import { areHostsKnown } from '../../diff/verdict.js';
 import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
 import {
   dropEmptyFolders,
@@ -44,16 +45,14 @@ import {
   type OtherEnvironments,
 } from './unread-environments.js';
 import { enterUnrun, listLoneEdits, mayBeUnrun } from './unrun-folders.js';
+import type { SeveralComparisons } from '../../diff/make-review.js';
 
 export interface SeveralSettings
   extends DiffOptions, Pick<SeveralInventories, 'mainSources' | 'isImplied'> {
   readonly colour: boolean | undefined;
 }
 
-export interface SeveralDiffs {
-  readonly inventories: readonly InventoryEntry<Comparison>[];
-  /** The changed files that none of them is known to use. */
-  readonly rest: Remainder;
+export interface SeveralDiffs extends Omit<SeveralComparisons, 'doubts'> {
   readonly stderr: string;
   readonly ignoredPassword: string | undefined;
 }
@@ -83,7 +82,8 @@ export async function diffSeveral(
   );
   return ok({
     inventories: inOrder.map(({ inventory }) => inventory),
-    rest: accountForChange(system, claimants, comparesTasks, []),
+    claimants,
+    comparesTasks,
     stderr: [...notes, ...messages].join(''),
     ignoredPassword: explainIgnoredPassword(system, comparisons, settings),
   });
@@ -132,9 +132,9 @@ async function compareEntries(
 interface ComparedEntry {
   /** A line for standard error. */
   readonly note?: string;
-  readonly inventory: InventoryEntry<Comparison>;
+  readonly inventory: InventoryEntry<ComparedInventory>;
   /** An unrun folder has none. */
-  readonly claimant?: Claimant;
+  readonly claimant?: ComparedInventory | Claimant<never>;
   /** The sides whose errors fail the command, and those whose errors are only printed. */
   readonly counted: readonly SideOutcome[];
   readonly advisory: readonly SideOutcome[];
@@ -144,7 +144,7 @@ interface ComparedEntry {
 function claimIfRead({ inventory: { outcome }, claimant }: ComparedEntry): Claimant | [] {
   const isRead =
     outcome.status === 'compared'
-      ? judge(outcome.result).areHostsKnown
+      ? areHostsKnown(outcome.result.comparison)
       : outcome.status === 'unaffected';
   return (isRead ? claimant : undefined) ?? [];
 }
@@ -154,7 +154,7 @@ function enterUnfetched(
   settings: SeveralSettings,
   { problem: reason }: GitFailure,
   isMainInventory: boolean,
-): InventoryEntry<Comparison> {
+): InventoryEntry<ComparedInventory> {
   return {
     file: pair.file,
     causes: pair.causes ?? [],
@@ -194,16 +194,17 @@ async function compareEntry(
       ? await comparePair(machine, pair, { ...settings, standIns })
       : undefined;
   if (compared?.ok === false) return compared;
-  const { compared: result, sides } = compared?.value ?? untouched;
+  const { compared: findings, sides } = compared?.value ?? untouched;
+  const result = findings && {
+    ...findings,
+    comparison: warnOfLostInventory(pair, findings.comparison, settings),
+  };
   const isUnaffected =
     compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair));
   if (result !== undefined || isUnaffected) {
     const claimant = result ?? claimCauses(machine, pair);
     const outcome = result
-      ? ({
-          status: 'compared',
-          result: warnOfLostInventory(pair, result.comparison, settings),
-        } as const)
+      ? ({ status: 'compared', result } as const)
       : ({ status: 'unaffected' } as const);
     const filesOfOtherHosts = result ? listFilesOfOtherHosts(machine.system, pair, result) : [];
     return ok({
@@ -229,7 +230,7 @@ function isInUntouchedSubmodule({ system }: Machine, pair: InventoryPair): boole
 }
 
 interface UnreadEntry extends Obstacle {
-  readonly entry: Omit<InventoryEntry<Comparison>, 'outcome'>;
+  readonly entry: Omit<InventoryEntry<ComparedInventory>, 'outcome'>;
   readonly sides: readonly SideOutcome[];
 }
 
@@ -251,7 +252,7 @@ async function enterUnread(
   const isExplained =
     ofStandIns !== undefined && (settings.isImplied || pair.new.privateSources !== undefined);
   return {
-    inventory: { ...entry, outcome: { status: 'errors', reason, result: ofStandIns?.comparison } },
+    inventory: { ...entry, outcome: { status: 'errors', reason, result: ofStandIns } },
     claimant: ofStandIns ?? claimant,
     counted: isExplained ? [] : sides,
     advisory: [],
@@ -294,7 +295,7 @@ function mayFail(isReached: boolean, { play, isImplied }: SeveralSettings): bool
 }
 
 /** The line of an inventory that is not compared names the files that affect it. */
-function claimCauses({ system }: Machine, pair: InventoryPair): Claimant {
+function claimCauses({ system }: Machine, pair: InventoryPair): Claimant<never> {
   const claimed = new Set(
     pair.causes?.map(({ file }) => resolve(system.realPath(system.cwd), file)),
   );

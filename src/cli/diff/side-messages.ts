@@ -3,7 +3,7 @@ import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { Comparison } from '../../diff/comparison.js';
-import type { CompareSettings } from '../../diff/review-change.js';
+import type { CompareSettings } from '../../diff/compare-sides.js';
 import { distinctWarnings, type SideOutcome } from '../../diff/sides/load-sides.js';
 import { describeIgnoredSetting } from '../inventory/passwords.js';
 import { besideValuesText } from '../terminal/beside-values.js';

@@ -8,7 +8,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Claimant } from '../../diff/account-for-change.js';
 import { reachesEnvironment } from '../../diff/account/reaches-environment.js';
-import type { Comparison, InventoryEntry } from '../../diff/comparison.js';
+import type { InventoryEntry } from '../../diff/comparison.js';
 import { findSourceSubmodule } from '../../diff/sides/absent-submodules.js';
 import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
 import { isKeptOutOfGit } from '../../diff/sides/private-sources.js';
@@ -62,10 +62,7 @@ export function listLoneEdits(
 }
 
 /** The entry for an unrun folder, which names it and says that it was not compared. */
-export function enterUnrun(
-  system: System,
-  { file, member }: InventoryPair,
-): InventoryEntry<Comparison> {
+export function enterUnrun(system: System, { file, member }: InventoryPair): InventoryEntry<never> {
   const folder = dirname(member.environment.config ?? '');
   const reason = `it exists on neither side, so the folder \`${displayName(system, folder)}\` is taken to be never run`;
   return {

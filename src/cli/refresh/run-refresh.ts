@@ -7,8 +7,7 @@ import { renderJson } from '../../base/diagnostics/render-json.js';
 import { renderDiffJson } from '../../diff/output/render-json.js';
 import { composePage } from '../../diff/output/compose-page.js';
 import { renderText } from '../../diff/output/render-text.js';
-import { toComparison } from '../../diff/comparison.js';
-import { publish } from '../../diff/publish/publish.js';
+import { publishDiff } from '../../diff/publish/publish.js';
 import { resolvePath } from '../../inventory/pipeline.js';
 import { isolateFetch } from '../../ansible/fetch/isolate-fetch.js';
 import { refreshSources, type Refreshed } from '../../tools/refresh/refresh.js';
@@ -93,7 +92,7 @@ function print(
     const document = renderJson(diagnostics, { written: isWritten, sources: data, diff: null });
     // The diff is inserted as text, so that its numbers keep all their digits.
     const inserted = diff
-      ? renderDiffJson(publish(toComparison(diff, names), 'programs'))
+      ? renderDiffJson(publishDiff(diff, names, 'programs'))
           .trimEnd()
           .replaceAll('\n', '\n  ')
       : 'null';
@@ -104,7 +103,7 @@ function print(
     new: { ...side, path: `${inventory} (sources)` },
   };
   const changes = diff?.changes.length
-    ? `${renderText(composePage(publish(toComparison(diff, names), 'people')), { paint: painter(system, colour) })}\n`
+    ? `${renderText(composePage(publishDiff(diff, names, 'people')), { paint: painter(system, colour) })}\n`
     : '';
   const lines = sources.map(
     (source) => `${source.hostSource.name}: ${describeSource(source, isWritten, system.cwd)}\n`,

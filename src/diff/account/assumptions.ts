@@ -24,8 +24,21 @@ import { findRespelled, identifyTask } from '../tasks/edited-tasks.js';
 import type { Edits } from '../tasks/edits.js';
 import { doubtVault } from './locked-files.js';
 
-/** `named` has the hosts of the tasks that the review lists. */
-export function listAssumptions(
+/** The missing code and the encrypted files, which are taken to change nothing. */
+export function listAssumptions(side: PlaySide, compared: CatalogDiff): readonly Doubt[] {
+  const { project } = side.plays();
+  return [
+    ...distinctGaps(listMissing(project)).map((gap): Doubt => ({
+      kind: 'missing-code',
+      name: gap.name,
+      requirements: findRequirements(project, gap),
+    })),
+    ...listAssumedVaults(side, compared),
+  ];
+}
+
+/** Why the other hosts may change too. `named` has the hosts of the tasks that the review lists. */
+export function doubtOtherHosts(
   sides: Both<PlaySide>,
   edits: Edits,
   compared: CatalogDiff,
@@ -36,16 +49,7 @@ export function listAssumptions(
     ['unread-reader', namesAll ? [] : listUnreadReaders(sides.new, edits)],
     ['assumed-undefined', listAssumingTasks(sides, compared, named)],
   ] as const;
-  const { project } = sides.new.plays();
-  return [
-    ...distinctGaps(listMissing(project)).map((gap): Doubt => ({
-      kind: 'missing-code',
-      name: gap.name,
-      requirements: findRequirements(project, gap),
-    })),
-    ...names.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name }))),
-    ...listAssumedVaults(sides.new, compared),
-  ];
+  return names.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name })));
 }
 
 /** The roles and the encrypted code that may read a changed value or group from any host. */

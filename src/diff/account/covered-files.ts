@@ -5,7 +5,7 @@ import { wordOfPath } from '../../analysis/questions/catalog/words.js';
 import { writesFiles } from '../../analysis/questions/host-files/task-files.js';
 import { once } from '../../base/data/memo.js';
 import type { UncomparedFile } from '../model.js';
-import { inputsOfArguments } from '../tasks/describe-calls.js';
+import { inputsOfArguments } from '../tasks/call-inputs.js';
 import type { EditedFile, Edits } from '../tasks/edits.js';
 import { listLoadedPaths, listReads } from '../../analysis/questions/catalog/flows.js';
 import { resolve } from 'node:path';

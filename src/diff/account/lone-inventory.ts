@@ -1,10 +1,8 @@
 /** An inventory that only one side has is compared without its plays. */
-import { startOf } from '../../base/source/source.js';
 import type { Both } from '../both.js';
-import type { Comparison } from '../comparison.js';
+import type { Comparison, UncomparedTasks } from '../comparison.js';
 import { onBothSides } from '../plays/changed-files.js';
 import type { LoadedSide } from '../sides/side.js';
-import { toUnreadChange, type CallChange } from '../task-changes.js';
 import type { Claims } from './unclaimed-files.js';
 
 /** `changed` has the paths that Git shows as changed. */
@@ -24,22 +22,23 @@ export function compareLoneInventory(
   const all = changed.map(onBothSides);
   return {
     comparison: comparesTasks
-      ? { ...ofInventories, comparesTasks, tasks: listUncomparedTasks(sides) }
+      ? { ...ofInventories, comparesTasks, uncomparedTasks: findUncomparedTasks(sides) }
       : ofInventories,
     claims: { all, claimed, unclaimed: all },
     evidence: undefined,
   };
 }
 
-/** One entry stands for all its tasks. */
-function listUncomparedTasks({ old: before, new: after }: Both<LoadedSide>): readonly CallChange[] {
+function findUncomparedTasks({
+  old: before,
+  new: after,
+}: Both<LoadedSide>): UncomparedTasks | undefined {
   const {
     inventory,
     name: { path: name },
   } = after.inventory ? after : before;
   const hosts = inventory?.listHosts() ?? [];
-  if (inventory === undefined || hosts.length === 0) return [];
-  const span = startOf({ path: inventory.path, name, text: '' });
-  const reason = `\`${name}\` is only on the ${after.inventory ? 'new' : 'old'} side, so the tasks of its hosts are not compared; \`tasks HOST\` lists them`;
-  return [toUnreadChange({ span, name, reason, hosts })];
+  if (inventory === undefined || hosts.length === 0) return undefined;
+  const cause = after.inventory ? 'only new' : 'only old';
+  return { cause, file: { path: inventory.path, name }, hosts };
 }

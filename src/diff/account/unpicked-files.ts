@@ -12,7 +12,7 @@ import { knownText } from '../../analysis/questions/host-files/model.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import type { SideKey, UncomparedFile } from '../model.js';
 import { commonOf, noCauses, type Causes } from '../tasks/causes.js';
-import { inputsOfArguments } from '../tasks/describe-calls.js';
+import { inputsOfArguments } from '../tasks/call-inputs.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/edits.js';
 

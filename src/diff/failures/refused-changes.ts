@@ -9,40 +9,41 @@ import {
   findRefusalsOfPlaybook,
   listRefusedCalls,
 } from '../../analysis/questions/catalog/refused.js';
-import { otherHost } from '../../analysis/questions/plays/steps.js';
 import type { Play } from '../../analysis/playbooks/model.js';
+import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { keyOfValue } from '../../analysis/playbooks/nodes.js';
 import { isEvidentPlaybook } from '../../analysis/playbooks/play-signs.js';
 import { checkFile } from '../../analysis/playbooks/refusals/check-file.js';
-import {
-  describeRefusal,
-  judgeRefusals,
-  type JudgedRefusal,
-} from '../../analysis/playbooks/refusals/judge.js';
+import { judgeRefusals, type JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
 import type { Findings, Form } from '../../analysis/playbooks/refusals/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { showCondition } from '../../query/render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
-import { toEntry, toUnreadChange, type CallChange } from '../task-changes.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/edits.js';
-import { namePlaybook } from '../tasks/list-changes.js';
-import { judgeRefusal } from './judge-call.js';
+import { namePlaybook } from '../tasks/name-playbook.js';
 import { listUnmatched, type Located } from './match-refusals.js';
 import type { PlaybookPair } from '../tasks/pair-playbooks.js';
 import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
-import { publishGuards } from '../publish/publish-conditions.js';
 
 export interface RefusedChanges {
-  readonly changes: readonly CallChange[];
-  /** The changed files that these entries are about. */
+  readonly loadings: readonly RefusedLoading[];
+  /** The playbooks that are no valid YAML on the new side alone. */
+  readonly unread: readonly { readonly gap: Gap; readonly hosts: readonly string[] }[];
+  /** The changed files that these are about. */
   readonly files: readonly EditedFile[];
+}
+
+/** One refusal, for all playbooks or includes that load it. */
+export interface RefusedLoading extends Omit<Finding, 'loading'>, Pick<Loading, 'module'> {
+  /** Display names. */
+  readonly playbooks: readonly string[];
+  readonly reached: ReturnType<Loading['listHosts']>;
 }
 
 /** A playbook or an include on one side, with all that Ansible refuses in what it loads. */
@@ -101,22 +102,36 @@ export function listRefusedChanges(
     findings,
     ({ side, loading, refusal }) => `${side} ${loading.module} ${formatLocation(refusal.span)}`,
   );
-  const described = Array.from(alike.values(), (group) => ({
-    path: realPathOf(group[0].side, group[0].refusal),
-    changes: describe(sides, group),
-  }));
-  const paths = new Set(described.flatMap(({ path, changes }) => (changes.length > 0 ? path : [])));
+  // A playbook without hosts counts too, but an include that no host gets to does not.
+  const refused = Array.from(alike.values(), joinFindings).filter(
+    ({ module, reached }) => module === 'playbook' || reached.length > 0,
+  );
+  const paths = new Set(refused.map(({ side, refusal }) => realPathOf(side, refusal)));
   const unread = listNewlyUnread(sides, edits);
-  for (const { span } of unread)
-    paths.add(sides.new.inventory.files.system.realPath(span.source.path));
+  for (const { gap } of unread)
+    paths.add(sides.new.inventory.files.system.realPath(gap.span.source.path));
   return {
-    changes: [...described.flatMap(({ changes }) => changes), ...unread],
+    loadings: refused,
+    unread,
     files: edits.files.filter((file) => paths.has(file.paths.old) || paths.has(file.paths.new)),
   };
 }
 
+function joinFindings(group: readonly [Finding, ...Finding[]]): RefusedLoading {
+  const [{ side, loading, refusal, count }] = group;
+  return {
+    side,
+    module: loading.module,
+    refusal,
+    count,
+    isFurther: group.every(({ isFurther }) => isFurther),
+    playbooks: [...new Set(group.map((finding) => finding.loading.playbook))].filter(Boolean),
+    reached: group.flatMap((finding) => finding.loading.listHosts()),
+  };
+}
+
 /** The playbooks that are no valid YAML on the new side alone. One that a play is known to need is listed as not compared. */
-function listNewlyUnread(sides: Both<PlaySide>, { files }: Edits): readonly CallChange[] {
+function listNewlyUnread(sides: Both<PlaySide>, { files }: Edits): RefusedChanges['unread'] {
   const { old, new: current } = mapBoth(sides, (side) => side.plays().project);
   const { system } = current.files;
   const hostsByPath = new Map<string, () => readonly string[]>();
@@ -130,8 +145,7 @@ function listNewlyUnread(sides: Both<PlaySide>, { files }: Edits): readonly Call
     if (gap?.kind !== 'invalid') return [];
     const oldPath = resolve(sides.old.root, sides.new.identify(path));
     if (old.files.system.kindOf(oldPath) && old.files.parseIf(oldPath).gap) return [];
-    const hosts = inHostOrder(sides.new, listHosts());
-    return toUnreadChange({ span: gap.span, name: gap.name, reason: gap.message, hosts });
+    return { gap, hosts: inHostOrder(sides.new, listHosts()) };
   });
 }
 
@@ -279,45 +293,4 @@ function listIncludes(
         ),
     };
   });
-}
-
-/** One entry for each set of conditions. A playbook without hosts has one too, but an include that no host gets to has none. */
-function describe(
-  sides: Both<PlaySide>,
-  group: readonly [Finding, ...Finding[]],
-): readonly CallChange[] {
-  const [{ side, loading, refusal, count }] = group;
-  const { module } = loading;
-  const subject = { playbook: 'the playbook', include_role: 'the role' }[module] ?? 'the file';
-  const further = count === 1 ? ' at one more place' : ` at ${count} more places, such as this one`;
-  const forWhat = group.every(({ isFurther }) => isFurther) ? further : '';
-  const reached = group.flatMap((finding) => finding.loading.listHosts());
-  const byConditions = [
-    ...groupedBy(reached, ({ conditions }) => showAll(conditions).join('\n')).values(),
-  ];
-  const playbooks = [...new Set(group.map((finding) => finding.loading.playbook))].filter(Boolean);
-  const reason = describeRefusal(
-    refusal,
-    side === 'new' ? subject + forWhat : `${subject} on the old side`,
-  );
-  return (module === 'playbook' ? [reached] : byConditions).map((entries) => {
-    const conditions = entries.at(0)?.conditions ?? [];
-    const outcome = judgeRefusal(refusal, side, conditions);
-    const hosts = entries.flatMap(({ host }) => (host === otherHost ? [] : host));
-    return {
-      ...toEntry(
-        module === 'playbook'
-          ? { kind: 'playbook', ...outcome }
-          : { kind: 'task', module, ...outcome },
-        { span: refusal.span, name: undefined, reason, hosts: inHostOrder(sides.new, hosts) },
-      ),
-      playbooks,
-      conditions: showAll(conditions),
-      ...publishGuards(conditions),
-    };
-  });
-}
-
-function showAll(conditions: readonly OpenCondition[]): readonly string[] {
-  return conditions.map(({ written }) => showCondition(written));
 }

@@ -48,6 +48,8 @@ export interface LedgerRequest {
   readonly changed: readonly ChangedFile[];
   /** One for each inventory whose tasks were compared. */
   readonly evidence: readonly Evidence[];
+  /** The words in the entries of the review. */
+  readonly printedWords: ReadonlySet<string>;
   /** The display names of the files that the review lists as a whole, such as those that are not compared. */
   readonly listed: ReadonlySet<string>;
   /** The paths of the files that need no fate, because they belong to an inventory whose tasks were not compared. */
@@ -71,7 +73,7 @@ interface Judged {
 
 export function accountForEdits(request: LedgerRequest): Ledger {
   const { files, listed } = request;
-  const evidence = openEvidence(request.evidence);
+  const evidence = openEvidence(request.evidence, request.printedWords);
   const listProjects = once(request.listProjects);
   const judged: Judged[] = [];
   const inUnits = new Map<ChangedFile, Matching>();
@@ -283,7 +285,13 @@ function listEdits(
 ): readonly Edit[] {
   const edits = judged.flatMap(({ fate, span, key }) =>
     'reason' in fate && fate.kind === kind
-      ? { span, key, reason: fate.reason, isBare: 'isBare' in fate }
+      ? {
+          span,
+          key,
+          reason: fate.reason,
+          isBare: 'isBare' in fate,
+          guard: 'guard' in fate ? fate.guard : undefined,
+        }
       : [],
   );
   const byKey = groupedBy(edits, ({ span, key }) => `${newPathOf(span.source.path)}\n${key}`);

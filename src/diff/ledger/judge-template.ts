@@ -1,5 +1,4 @@
 /** The fate of an edited template whose files are the same on all hosts. It goes by the edited lines. */
-import { showCondition } from '../../query/render/show-content.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
@@ -9,7 +8,6 @@ import {
   idle,
   rewritten,
   shown,
-  unexplained,
   withoutEffect,
   type Fate,
 } from './model.js';
@@ -91,7 +89,7 @@ export function judgeWithoutHosts(
     listHiddenBranches(lines[side], edited[side], renderings[side], isPrinted),
   );
   if (hidden !== undefined)
-    return unexplained(`it may change a file, depending on \`${showCondition(hidden.guard)}\``);
+    return { kind: 'unexplained', reason: 'it may change a file', guard: hidden.guard };
   return isShown ? shown : rewritten;
 }
 

@@ -40,7 +40,12 @@ export interface Leaf {
 export type Fate =
   | { readonly kind: 'shown' | 'harmless' | 'rewritten' }
   | { readonly kind: 'idle'; readonly reason: string; readonly isUnreached: boolean }
-  | { readonly kind: 'unexplained'; readonly reason: string; readonly isBare?: boolean };
+  | {
+      readonly kind: 'unexplained';
+      readonly reason: string;
+      readonly isBare?: boolean;
+      readonly guard?: string;
+    };
 
 export const shown: Fate = { kind: 'shown' };
 export const harmless: Fate = { kind: 'harmless' };

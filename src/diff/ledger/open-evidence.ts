@@ -34,7 +34,10 @@ export interface JoinedEvidence {
   readonly showsMove: boolean;
 }
 
-export function openEvidence(all: readonly Evidence[]): JoinedEvidence {
+export function openEvidence(
+  all: readonly Evidence[],
+  printedWords: ReadonlySet<string>,
+): JoinedEvidence {
   const join = (find: (evidence: Evidence) => Finding | undefined): Finding | undefined =>
     all
       .flatMap((evidence) => find(evidence) ?? [])
@@ -76,7 +79,7 @@ export function openEvidence(all: readonly Evidence[]): JoinedEvidence {
         [...assumingRoles].some((role) => role === undefined || path.startsWith(`${role}/`)),
       ),
     isCompared: (keyword) => all.every(({ comparedKeywords }) => comparedKeywords.has(keyword)),
-    isPrinted: (word) => all.some(({ printedWords }) => printedWords.has(word)),
+    isPrinted: (word) => printedWords.has(word),
     showsMove: all.some(({ showsMove }) => showsMove),
   };
 }

@@ -1,6 +1,6 @@
 /** Finds the undecided `if` or `for` around a changed line of a file. */
 import { showCondition } from '../../query/render/show-content.js';
-import type { FileLine } from '../file-lines.js';
+import type { FileLine } from './file-lines.js';
 
 /**
  * Returns a function that gives the marker of the innermost open branch in which a line starts, such as

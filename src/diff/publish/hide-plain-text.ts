@@ -17,7 +17,7 @@ import {
 import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
 import { otherOf } from '../both.js';
 import type { Diff, ReplacedText, Side, SideKey, DerivedValue } from '../model.js';
-import { createCopyHiders, type HideCopies } from '../replaced-text.js';
+import { createCopyHiders, type HideCopies } from './replaced-text.js';
 
 /** Formats the values of a diff. `hiddenSides` are those of its exposed sides that had something to hide. */
 export function hidePlainText({ changes, sides, exposedSides: exposed, replacedTexts }: Diff): {

@@ -5,7 +5,7 @@
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
-import { compareLines, type ChangedLine, type FileLine } from '../file-lines.js';
+import { compareLines, type ChangedLine, type FileLine } from './file-lines.js';
 import type { SideKey } from '../model.js';
 import { splitWords } from './lost-words.js';
 import { findSwappedLines } from './swapped-lines.js';

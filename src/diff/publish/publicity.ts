@@ -13,7 +13,7 @@ import { createSecretTest, type SecretPath } from '../secret-paths.js';
 import { createWithheldTest } from './withheld-inputs.js';
 import type { Publicity } from './publish-lines.js';
 import { listOwnSecrets } from './replaced-lines.js';
-import { createCopyHiders } from '../replaced-text.js';
+import { createCopyHiders } from './replaced-text.js';
 
 /** `exposed` counts only if the change edits encrypted text. `noted` gets the sides of the lines that are hidden as possible secrets. */
 export function openPublicity(

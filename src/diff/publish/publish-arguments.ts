@@ -24,7 +24,7 @@ import {
 } from '../change-line.js';
 import { nameOf } from '../../analysis/questions/host-files/contents.js';
 import { type Published, isUndefinedName, publishLines, type Publicity } from './publish-lines.js';
-import { splitLines } from '../file-lines.js';
+import { splitLines } from './file-lines.js';
 import { actionOf, type SideKey } from '../model.js';
 import { listChain } from '../../analysis/questions/plays/steps.js';
 import { openTemplates } from './looked-up-templates.js';

@@ -21,13 +21,13 @@ import {
   type ChangedLine,
   type FileLine,
   type Piece,
-} from '../file-lines.js';
+} from './file-lines.js';
 import { createBranchFinder } from './find-branch.js';
 import { isCutFrom, losesNoSecret, splitWords, type Successor } from './lost-words.js';
 import { withoutMovedLines } from './moved-lines.js';
 import { isBarePath } from './written-code.js';
 import { obstacleOf } from '../../analysis/templates/obstacles.js';
-import type { HideCopies } from '../replaced-text.js';
+import type { HideCopies } from './replaced-text.js';
 
 export interface Publicity {
   /** The sides that may have the plain text of a secret of the other one. */

@@ -1,15 +1,26 @@
 /**
  * The door between a comparison and the printers. It hides the secrets that an audience may not see, and leaves only
- * plain data. The other files of this room hold all rules on what `diff` hides.
+ * plain data. `word-comparisons.ts` has done that for the tasks and files before.
  */
 import { isStandInName } from '../../base/text/stand-in-names.js';
+import { showCondition } from '../../query/render/show-content.js';
 import { createAllowance, type Allowance } from '../derived/allowance.js';
-import type { Audience, Comparison, InventoryEntry, Remainder } from '../comparison.js';
-import type { Change } from '../model.js';
-import { createCopyHiders } from '../replaced-text.js';
+import {
+  type Audience,
+  type Edit,
+  type WordedComparison,
+  type InventoryEntry,
+  type Remainder,
+  noEntries,
+  toComparison,
+  mapResult,
+} from '../comparison.js';
+import type { Change, Diff, SideName } from '../model.js';
+import { createCopyHiders } from './replaced-text.js';
 import type {
   ChangesForPeople,
   ChangesForPrograms,
+  Placed,
   Review,
   SeveralReviews,
   ShownRemainder,
@@ -19,8 +30,9 @@ import { judge, judgeRemainder, judgeSeveral, weigh, type Verdict } from '../ver
 import { displayChange, type DisplayedChange } from './display.js';
 import { listChanges } from './for-programs.js';
 import { showChanges } from './for-people.js';
-import { hidePlainText, listSuspectedTexts } from './hide-plain-text.js';
+import { hidePlainText } from './hide-plain-text.js';
 import { withPlace } from './places.js';
+import type { Both } from '../both.js';
 
 export type ChangesFor<Reader extends Audience> = {
   people: ChangesForPeople;
@@ -45,7 +57,7 @@ const publishers: { readonly [Reader in Audience]: Publisher<Reader> } = {
 };
 
 export function publish<Reader extends Audience>(
-  comparison: Comparison,
+  comparison: WordedComparison,
   audience: Reader,
   shared: Shared = share([comparison], audience),
 ): Review<ChangesFor<Reader>> {
@@ -65,7 +77,7 @@ export function publish<Reader extends Audience>(
     hosts,
     isOrdinary,
     hiddenSides: (['old', 'new'] as const).filter(
-      (key) => hiddenSides.includes(key) || comparison.hiding?.hiddenSides.includes(key),
+      (key) => hiddenSides.includes(key) || comparison.hiddenSides.includes(key),
     ),
     changes: publishers[audience](changes, comparison.notices.map(displayChange), shared),
     files: files
@@ -85,16 +97,16 @@ export function publish<Reader extends Audience>(
   };
 }
 
-function listOutsideHosts({ sides, files, tasks }: Comparison): readonly string[] {
+function listOutsideHosts({ sides, files, tasks }: WordedComparison): readonly string[] {
   const hosts = new Set([...tasks, ...files].flatMap((entry) => entry.hosts));
   for (const { resolved } of [sides.old, sides.new])
     for (const { host } of resolved.hosts) hosts.delete(host.name);
   return [...hosts].filter((host) => !isStandInName(host));
 }
 
-/** The inventories share one output, so a variable or a text that is hidden in one of them is hidden in all. */
+/** The inventories share one output, so a variable that is hidden in one of them is hidden in all. */
 export function publishSeveral<Reader extends Audience>(
-  entries: readonly InventoryEntry<Comparison>[],
+  entries: readonly InventoryEntry<WordedComparison>[],
   rest: Remainder,
   audience: Reader,
 ): SeveralReviews<ChangesFor<Reader>> {
@@ -102,42 +114,22 @@ export function publishSeveral<Reader extends Audience>(
     'result' in outcome ? (outcome.result ?? []) : [],
   );
   const shared = share(comparisons, audience);
-  const hiddenTexts = new Map(
-    comparisons.map((comparison) => [
-      comparison,
-      [...comparison.replacedTexts, ...listSuspectedTexts(comparison)],
-    ]),
-  );
-  const publishEntry = (comparison: Comparison): Review<ChangesFor<Reader>> => {
-    const hidden = new Set(hiddenTexts.get(comparison)?.map(({ text }) => text));
-    const ofOthers = [...hiddenTexts].flatMap(([other, texts]) =>
-      other === comparison ? [] : texts.filter(({ text }) => !hidden.has(text)),
-    );
-    return publish(withHidden(comparison, ofOthers), audience, shared);
-  };
-  const publishOutcome = (
-    outcome: InventoryEntry<Comparison>['outcome'],
-  ): InventoryEntry<Review<ChangesFor<Reader>>>['outcome'] => {
-    if (outcome.status === 'unaffected') return outcome;
-    return outcome.status === 'compared'
-      ? { ...outcome, result: publishEntry(outcome.result) }
-      : { ...outcome, result: outcome.result && publishEntry(outcome.result) };
-  };
   return {
-    inventories: entries.map(({ outcome, ...entry }) => ({
-      ...entry,
-      outcome: publishOutcome(outcome),
-    })),
+    inventories: entries.map((entry) =>
+      mapResult(entry, (comparison) => publish(comparison, audience, shared)),
+    ),
     rest: publishRemainder(rest, judgeRemainder(rest)),
     exitCode: judgeSeveral(entries, rest),
   };
 }
 
-/** The comparison without the copies of more texts. */
-function withHidden(comparison: Comparison, added: Comparison['replacedTexts']): Comparison {
-  if (added.length === 0) return comparison;
-  const replacedTexts = [...comparison.replacedTexts, ...added];
-  return { ...comparison, ...comparison.hiding?.describeWith(added), replacedTexts };
+/** For two inventories of which nothing else is compared. */
+export function publishDiff<Reader extends Audience>(
+  diff: Diff,
+  names: Both<SideName>,
+  audience: Reader,
+): Review<ChangesFor<Reader>> {
+  return publish({ ...toComparison(diff, names), ...noEntries }, audience);
 }
 
 /** For changes that belong to no comparison of inventories, such as those of a state. */
@@ -148,7 +140,7 @@ export function publishChanges<Reader extends Audience>(
   return publishers[audience](changes.map(displayChange), [], share([], audience));
 }
 
-function share(comparisons: readonly Comparison[], audience: Audience): Shared {
+function share(comparisons: readonly WordedComparison[], audience: Audience): Shared {
   if (audience === 'people' && comparisons.some(({ secrets }) => secrets === undefined))
     throw new Error('a comparison for programs cannot be shown to people');
   return {
@@ -163,9 +155,15 @@ function publishRemainder(remainder: Remainder, verdict: Verdict): ShownRemainde
     comparesTasks,
     verdict,
     doubts: doubts.map((doubt) => ({
-      ...('span' in doubt ? withPlace(doubt) : doubt),
+      ...('span' in doubt ? publishEdit(doubt) : doubt),
       weight: weigh(doubt, remainder),
     })),
-    idleEdits: idleEdits.map(withPlace),
+    idleEdits: idleEdits.map(publishEdit),
   };
+}
+
+function publishEdit<Shown extends Edit>(edit: Shown): Placed<Shown> {
+  const { guard, reason } = edit;
+  const condition = guard === undefined ? '' : `, depending on \`${showCondition(guard)}\``;
+  return withPlace<Shown>({ ...edit, guard: undefined, reason: reason + condition });
 }

@@ -4,7 +4,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { secretHint } from '../../base/secrecy/secret-names.js';
 import { listInputs, type Inputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, otherOf, type Both } from '../both.js';
-import { compareLines, splitLines, type FileLine } from '../file-lines.js';
+import { compareLines, splitLines, type FileLine } from './file-lines.js';
 import type { ReplacedText, SideKey } from '../model.js';
 import { listLostWords, splitWords, type Successor } from './lost-words.js';
 

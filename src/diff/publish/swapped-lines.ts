@@ -8,7 +8,7 @@
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, type Both } from '../both.js';
-import type { ChangedLine, FileLine } from '../file-lines.js';
+import type { ChangedLine, FileLine } from './file-lines.js';
 import { splitWords } from './lost-words.js';
 
 /**

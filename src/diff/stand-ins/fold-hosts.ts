@@ -50,8 +50,7 @@ export function foldStandIns(
     },
     changes: comparison.changes.map(foldChange),
     notices: comparison.notices.map(foldChange),
-    files: comparison.files.map(foldEntry),
-    tasks: comparison.tasks.map(foldEntry),
+    uncomparedTasks: comparison.uncomparedTasks && foldEntry(comparison.uncomparedTasks),
     loadFailures: comparison.loadFailures.map(foldEntry),
     doubts: comparison.doubts.map(foldDoubt),
   };
@@ -65,7 +64,7 @@ function withoutMadeUpPlace(side: Change['old']): Change['old'] {
  * A list with all hosts but the guests becomes "any host". Otherwise it loses each stand-in that another one includes, as
  * `⟦web⟧` includes `⟦web:&prod⟧`.
  */
-function createFolder(
+export function createFolder(
   standIns: UnknownHosts['standIns'],
   allHosts: readonly string[],
 ): (hosts: readonly string[]) => readonly string[] {

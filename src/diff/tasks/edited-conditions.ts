@@ -1,4 +1,4 @@
-/** Finds the edited `when` because of which a task starts or stops running, and the conditions that are new. */
+/** Finds the edited `when` because of which a task starts or stops running. */
 import type { Catalog } from '../../analysis/questions/catalog/catalog.js';
 import { mayRunTask } from '../../analysis/questions/catalog/stops.js';
 import { fromWhen, listChain, type Step } from '../../analysis/questions/plays/steps.js';
@@ -13,11 +13,6 @@ import type { Row } from './align-stops.js';
 import type { Difference, EditedCondition } from './differences.js';
 import { patternOf } from '../../analysis/playbooks/model.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import type { Digests } from '../../analysis/questions/host-files/digests.js';
-import { publishWhen } from '../publish/publish-conditions.js';
-import type { SideKey } from '../model.js';
 
 /** `calls` has a call on one side. */
 export type ConditionFinder = (
@@ -93,73 +88,16 @@ function whenOf({ node }: Step): string {
   return itemsOf(nodeAt(node, 'when')).map(keyOfValue).join('\n');
 }
 
-/** Says how the conditions differ under which both sides may make a call. */
-export function compareConditions(
-  digests: Digests,
-  calls: Both<Call>,
-  publicity: Publicity,
-): readonly string[] {
-  if (digests.ofConditions(calls.old.conditions) === digests.ofConditions(calls.new.conditions))
-    return [];
-  const listOpen = (key: SideKey, omitted: readonly unknown[]): readonly string[] =>
-    calls[key].conditions.flatMap(({ kind, written }) => (omitted.includes(kind) ? [] : written));
-  if (!publicity.isForPeople)
-    return [
-      publishWhen(
-        mapBoth(calls, (_call, key) => listOpen(key, ['never'])),
-        publicity,
-      ) ?? [],
-    ].flat();
-  // Without the decided conditions, one that replaces an open one would seem to be no condition at all.
-  const edited = listEditedConditions(mapBoth(calls, ({ step }) => step));
-  // An edit of `run_once` has a line of its own.
-  const whole = mapBoth(edited, (codes, key) => [
-    ...new Set([...listOpen(key, ['never', 'play', 'once']), ...codes]),
-  ]);
-  return [publishWhen(whole, publicity) ?? [], compareHostsOfPlay(calls)].flat();
-}
-
-/** For example, `hosts: web` becomes `web[0]`, and the order of the hosts is not known. */
-function compareHostsOfPlay(calls: Both<Call>): readonly string[] {
-  const isOpen = mapBoth(calls, ({ conditions }) => conditions.some(({ kind }) => kind === 'play'));
-  if (isOpen.old === isOpen.new) return [];
-  return [`may ${isOpen.new ? 'no longer' : 'newly'} run here, because the play gets other hosts`];
-}
-
-/** The conditions that only one of two steps has, with those of the blocks, includes and role entries around it. */
-function listEditedConditions(steps: Both<Step>): Both<readonly string[]> {
-  const conditions = mapBoth(steps, (step) => new Set(listConditions(step)));
-  return mapBoth(conditions, (codes, key) =>
-    [...codes].filter((code) => !conditions[otherOf(key)].has(code)),
-  );
-}
-
-/** The conditions that the change gives the new call, whether or not they are decided. They may hold secrets. */
-export function listNewConditions(
-  { calls, comparer }: Difference,
-  { isEdited }: Pick<Publicity, 'isEdited'>,
-): readonly string[] {
-  const step = calls.new?.step;
-  if (step === undefined) return [];
-  if (calls.old) return listEditedConditions({ old: calls.old.step, new: step }).new;
-  const ofEditedTask =
-    step.task && comparer.isEdited(step, 'new') ? itemsOf(nodeAt(step.node, 'when')) : [];
-  const added = listWhenNodes(step).filter(({ source, start, end }) =>
-    isEdited(source.text.slice(start, end).trim(), 'new'),
-  );
-  return codesOf([...added, ...ofEditedTask], step);
-}
-
 /** Outermost first. */
-const listWhenNodes = oncePerObject((step: Step): readonly Node[] =>
+export const listWhenNodes = oncePerObject((step: Step): readonly Node[] =>
   listChain(step).flatMap(({ scope, task }) => [
     ...scope.conditions.flatMap(({ when = [] }) => when),
     ...itemsOf(nodeAt(task?.node, 'when')),
   ]),
 );
 
-const listConditions = oncePerObject((step: Step) => codesOf(listWhenNodes(step), step));
+export const listConditions = oncePerObject((step: Step) => codesOf(listWhenNodes(step), step));
 
-function codesOf(nodes: readonly Node[], step: Step): readonly string[] {
+export function codesOf(nodes: readonly Node[], step: Step): readonly string[] {
   return [...new Set(nodes.map((node) => fromWhen(node, step).written))];
 }

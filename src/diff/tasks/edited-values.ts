@@ -15,7 +15,6 @@ import { listLayersAt } from '../../analysis/questions/catalog/stops.js';
 import { findGivenValue } from '../../analysis/questions/plays/given-value.js';
 import { listChain, type Step } from '../../analysis/questions/plays/steps.js';
 import { mapsOf } from '../../analysis/playbooks/fields.js';
-import { lineOf } from '../../analysis/playbooks/model.js';
 import { keyOfValue } from '../../analysis/playbooks/nodes.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
@@ -25,14 +24,11 @@ import type { Layer } from '../../inventory/resolve/layer.js';
 import { mapBoth, type Both } from '../both.js';
 import type { Change, SideKey } from '../model.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import { publishEditedValue } from '../publish/publish-written.js';
-import type { EditedSetting } from '../task-changes.js';
-import { inputsOfCall, toReader, variableOf, withPrivateReads } from './call-inputs.js';
+import { inputsOfCall, variableOf } from './call-inputs.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import type { EditedFile, Edits } from './edits.js';
 
-/** One edited definition. It may hold a secret, so only `describeEditedValues` may print it. */
+/** One edited definition. It may hold a secret. */
 interface Edit {
   readonly entry: Entry;
   /** Undefined if the change adds the definition. */
@@ -176,47 +172,4 @@ function listComparedNames(differences: readonly Difference[]): ReadonlySet<stri
     ),
   );
   return new Set([...calls].flatMap(listUsedNames));
-}
-
-/**
- * Returns a function that lists the edited values which the new call of a difference reads. Each value is worded once,
- * for all calls and hosts.
- */
-export function describeEditedValues(
-  compared: CatalogDiff,
-  values: readonly EditedValue[],
-  publicity: Publicity,
-): (difference: Difference) => readonly EditedSetting[] {
-  const byReader = new Map<Call | undefined, Map<string, EditedSetting[]>>();
-  for (const value of values) {
-    const setting = describeValue(compared, value, publicity);
-    if (setting === undefined) continue;
-    for (const { calls, host } of value.readers)
-      memo(
-        memo(byReader, calls.new, () => new Map()),
-        host,
-        () => [],
-      ).push(setting);
-  }
-  return ({ calls, host }) => byReader.get(calls.new)?.get(host) ?? [];
-}
-
-function describeValue(
-  compared: CatalogDiff,
-  { entry, old, readers }: EditedValue,
-  publicity: Publicity,
-): EditedSetting | undefined {
-  const [first] = readers;
-  if (first?.calls.new === undefined) return undefined;
-  const reader = toReader(compared, first.calls.new.step, first.host);
-  const nodes = { old, new: entry.value };
-  const lines = publishEditedValue(reader, entry.key, nodes, withPrivateReads(publicity, readers));
-  if (lines.length === 0) return undefined;
-  return {
-    kind: 'edited value',
-    name: entry.key,
-    isAdded: old === undefined,
-    at: lineOf(entry),
-    lines,
-  };
 }

@@ -35,7 +35,6 @@ export interface EvidenceRequest {
   readonly sources: readonly ChangedFile[];
   readonly owners: readonly OwnerFiles[];
   readonly diff: Pick<Comparison, 'changes'>;
-  readonly entries: Pick<Comparison, 'files' | 'tasks'>;
   readonly editedValues: readonly EditedValue[];
   /** The skipped steps that the review lists, because they may run. */
   readonly doubtful: ReadonlySet<Step>;
@@ -44,7 +43,7 @@ export interface EvidenceRequest {
 }
 
 export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest): Evidence {
-  const { edits, compared, entries } = request;
+  const { edits, compared } = request;
   const realPaths = mapBoth(sides, ({ inventory: { files } }) =>
     oncePerObject(({ path }: Source) => files.system.realPath(path)),
   );
@@ -59,9 +58,6 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     }),
   );
   const steps = mapBoth(inChangedFiles, ({ findings }) => findings);
-  const lines = [...entries.tasks, ...entries.files].flatMap((entry) =>
-    entry.lines.map(({ text }) => text),
-  );
   const followed = followCauses(sides, edits, compared, request.diff.changes);
   return {
     ...followed,
@@ -98,9 +94,6 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     assumingRoles: findAssumingRoles(compared, edits),
     comparedKeywords: new Set(inheritedKeywords.filter((keyword) => keyword !== 'collections')),
     showsMove: compared.differences.some(({ hasMoved }) => hasMoved !== 'no'),
-    printedWords: new Set(
-      [...lines, ...entries.files.flatMap(({ remarks }) => remarks)].join(' ').match(/\w+/g),
-    ),
   };
 }
 

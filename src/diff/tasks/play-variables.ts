@@ -11,13 +11,9 @@ import type { Span } from '../../base/source/source.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { mapBoth, type Both } from '../both.js';
-import type { ChangeLine } from '../change-line.js';
 import type { Change, SideKey } from '../model.js';
 import { findChangedInMaps } from '../plays/changed-names.js';
 import { pairBy } from '../plays/pair-plays.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import { publishPlayVariables } from '../publish/publish-role-inputs.js';
-import { listChangedParts } from '../call-parts.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import type { Edits } from './edits.js';
 import { patternOf } from '../../analysis/playbooks/model.js';
@@ -95,19 +91,6 @@ export function findPlayVariables(
 function listMapsOfPlay(step: Step, host: string): readonly MapNode[] {
   const { below, above } = listLayersAt(step, host);
   return [...below, ...above].flatMap(({ kind, vars }) => (layersOfPlays.has(kind) ? vars : []));
-}
-
-/** The lines below the role. Empty for any other difference. */
-export function describePlayVariables(
-  variables: PlayVariables,
-  difference: Difference,
-  publicity: Publicity,
-): readonly ChangeLine[] {
-  const calls = variables.get(difference);
-  const role = difference.calls.new;
-  if (calls === undefined || role === undefined) return [];
-  const parts = listChangedParts(difference.comparer.digests, calls);
-  return publishPlayVariables(role, calls, parts, publicity);
 }
 
 /** For each run of a play on the new side, the start of the same play on the old side. */

@@ -2,16 +2,8 @@
  * Compares the calls that have a condition which the newest versions of Ansible refuse. For example, `when: packages`
  * gives a list, and fails from ansible-core 2.19 on. If the version is not known, the task only may change.
  */
-import { needsBoolean } from '../../analysis/questions/catalog/faults/describe-fault.js';
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import { shorten } from '../../base/text/shorten.js';
-import { line } from '../change-line.js';
-import { publishCondition } from '../publish/publish-conditions.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import { mayChange, type Finding } from '../task-changes.js';
-import type { Difference } from './differences.js';
-import { areRefusedAlike } from '../call-parts.js';
 import type { CallPair, PlacedCall } from './call-comparer.js';
 
 /**
@@ -37,39 +29,3 @@ const withoutRefusal = oncePerObject((call: Call): Call => ({
   refusal: undefined,
   fault: call.fault?.kind === 'no boolean' ? undefined : call.fault,
 }));
-
-/** Adds to a finding that only one side refuses a condition of the task. Undefined if nothing is left to say. */
-export function withRefusal(
-  difference: Difference,
-  finding: Finding,
-  publicity: Publicity,
-): Finding | undefined {
-  const { calls, comparer, failure } = difference;
-  const key = calls.new?.refusal ? 'new' : 'old';
-  const call = calls[key];
-  if (call?.refusal === undefined || areRefusedAlike(calls)) return finding;
-  const { written, type, isCertain } = call.refusal;
-  const code = shorten(publishCondition(written, key, publicity), 80);
-  const remark = `the condition \`${code}\` ${key === 'new' ? 'gives' : 'gave'} ${type}, ${needsBoolean}`;
-  const lines = call.isIdle ? [] : finding.lines;
-  // The tasks below one edited condition are folded, and then only their lines are shown.
-  const isOfRole = lines.length === 0 && !comparer.isEdited(call.step, key);
-  const withRemark = { lines: [...lines, line(' ', [remark])], isOfRole };
-  if (key === 'new' && call.fault?.kind === 'no boolean' && failure?.isShown === true)
-    return {
-      status: 'fails',
-      missingName: failure.missingName,
-      isNewFailure: failure.isNewFailure,
-      ...(isOfRole ? withRemark : { lines, reason: remark }),
-    };
-  if (isOnlyStartOrStop(difference, call)) return call.isIdle ? undefined : finding;
-  const isChanged = isCertain || (finding.status === 'changed' && !call.isIdle);
-  return { ...(isChanged ? { status: 'changed' } : mayChange), ...withRemark };
-}
-
-/**
- * Whether the review says only that the host starts or stops running the task or its role, and leaves out the refusal.
- */
-function isOnlyStartOrStop({ calls, isOfRole }: Difference, { isIdle }: Call): boolean {
-  return (calls.old === undefined || calls.new === undefined) && (!isIdle || isOfRole === true);
-}

@@ -10,25 +10,12 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mapBoth } from '../both.js';
-import { line, type ChangeLine } from '../change-line.js';
 import type { Change } from '../model.js';
-import { listExposedSides } from '../publish/publicity.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import { mayBePrivate, publishSettings } from '../publish/publish-written.js';
-import type { RoleSettings } from '../task-changes.js';
-import { toReader, withPrivateReads } from './call-inputs.js';
-import { inputsOfArguments } from './describe-calls.js';
 import type { CatalogDiff, Difference } from './differences.js';
 import type { Edits } from './edits.js';
-import {
-  findOldStarts,
-  describePlayVariables,
-  findPlayVariables,
-  type PlayVariables,
-} from './play-variables.js';
+import { findOldStarts, findPlayVariables, type PlayVariables } from './play-variables.js';
 
-/** The roles whose tasks start to run. Their values may be secrets, so only `describeSettings` may print them. */
+/** The roles whose tasks start to run. Their values may be secrets. */
 export interface AddedRoles {
   /** Maps the start of each role to the differences of its new calls, with those of the roles inside it. */
   readonly differences: ReadonlyMap<Step, readonly Difference[]>;
@@ -79,61 +66,14 @@ function findOldStart(compared: CatalogDiff, start: Step): Step | undefined {
   );
 }
 
-/** Returns a function that gives the settings of the roles around a new call. They are the same for all hosts. */
-export function describeSettings(
-  compared: CatalogDiff,
-  { differences, oldStarts, playVariables }: AddedRoles,
-  publicity: Publicity,
-): (difference: Difference) => readonly RoleSettings[] {
-  const withVariables = groupedBy(playVariables, ([{ calls }]) => calls.new?.step);
-  const describeRole = oncePerObject((start: Step): RoleSettings | [] => {
-    const ofRole = differences.get(start);
-    const host = ofRole?.[0]?.host;
-    if (ofRole === undefined || host === undefined) return [];
-    // A role with `no_log` hides all its settings.
-    const isSecret = mayBePrivate(start)
-      ? () => true
-      : withPrivateReads(publicity, ofRole).isSecret;
-    const ofPlay = (withVariables.get(start) ?? []).map(([difference, calls]) => {
-      const exposed = listExposedSides(mapBoth(calls, inputsOfArguments));
-      const hiddenSides = new Set([...publicity.hiddenSides, ...exposed]);
-      return describePlayVariables(playVariables, difference, {
-        ...publicity,
-        isSecret,
-        hiddenSides,
-      });
-    });
-    const oldStart = oldStarts.get(start);
-    const given = { old: oldStart && readGiven(oldStart), new: readGiven(start) };
-    const lines = [
-      ...publishSettings(toReader(compared, start, host), given, { ...publicity, isSecret }),
-      ...joinHosts(ofPlay),
-    ];
-    const isAdded = oldStart === undefined;
-    return lines.length === 0
-      ? []
-      : { kind: 'role', role: start.use?.role.name ?? '', isAdded, lines };
-  });
-  return (difference) => listStarts(difference).flatMap(describeRole);
-}
-
-/** The lines of the first host stand for all, so that a value such as a host's name does not split the entries. */
-function joinHosts(byHost: readonly (readonly ChangeLine[])[]): readonly ChangeLine[] {
-  const [first = []] = byHost;
-  const variants = new Set(byHost.map((lines) => JSON.stringify(lines)));
-  return variants.size > 1
-    ? [...first, line(' ', ['(on one host; others get other values)'])]
-    : first;
-}
-
 /** The starts of the roles around a call that only the new side makes, outermost first. */
-function listStarts({ calls }: Difference): readonly Step[] {
+export function listStarts({ calls }: Difference): readonly Step[] {
   return calls.old || !calls.new
     ? []
     : listChain(calls.new.step).filter(({ kind }) => kind === 'role');
 }
 
-const readGiven = oncePerObject(({ use }: Step): ReadonlyMap<string, Node> => {
+export const readGiven = oncePerObject(({ use }: Step): ReadonlyMap<string, Node> => {
   const entries = [...(use?.vars ?? []), use?.params].flatMap((map) => entriesOf(map));
   return new Map(entries.map(({ key, value }) => [key, value]));
 });

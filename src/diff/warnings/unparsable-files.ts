@@ -11,14 +11,12 @@ import type { Both } from '../both.js';
 import type { WritePair } from '../files/pair-files.js';
 import type { GateWarning } from '../gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { ShowPath } from '../publish/rendered-secrets.js';
 import { chooseSyntax } from './syntax-faults.js';
 
 /** One warning for each template, or for each task that has none. */
 export function listUnparsableFiles(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
-  showPath: ShowPath,
 ): readonly GateWarning[] {
   const warnings = new Map<string, GateWarning>();
   // Hosts that get the same file share its write.
@@ -32,7 +30,12 @@ export function listUnparsableFiles(
     partners.add(old);
     if (!breaksFile(old, current)) continue;
     const span = locate(sides.new, current);
-    warnings.set(origin, { code: 'lint/unparsable-output', span, subject: showPath(current) });
+    warnings.set(origin, {
+      code: 'lint/unparsable-output',
+      span,
+      subject: undefined,
+      write: current,
+    });
   }
   return [...warnings.values()];
 }

@@ -3,22 +3,22 @@
  * side may show values that no host ever has. That also holds for the roles that the bumped one brings in, and
  * for any task whose old value is a default of that version.
  */
-import { keyOfSpan } from '../../analysis/questions/answers/join-answers.js';
-import { findReceiver } from '../../analysis/questions/catalog/files-of-hosts.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { otherHost, type Step } from '../../analysis/questions/plays/steps.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import { pathAndParents } from '../../base/source/path-and-parents.js';
-import type { Span } from '../../base/source/source.js';
-import { type ChangeLine, line } from '../change-line.js';
-import type { FileChange } from '../file-changes.js';
-import { mayChange, startsOrStops, type CallChange } from '../task-changes.js';
-import type { Difference } from '../tasks/differences.js';
-import type { VersionChange } from '../version-changes.js';
-import type { Bump } from './find-bumps.js';
-import type { Origins } from '../tasks/causes.js';
-import { findGivenValue } from '../../analysis/questions/plays/given-value.js';
+import { keyOfSpan } from '../../../analysis/questions/answers/join-answers.js';
+import { findReceiver } from '../../../analysis/questions/catalog/files-of-hosts.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { pathAndParents } from '../../../base/source/path-and-parents.js';
+import type { Span } from '../../../base/source/source.js';
+import { type ChangeLine, line } from '../../change-line.js';
+import type { FileChange } from '../../file-changes.js';
+import { mayChange, startsOrStops, type CallChange } from '../../task-changes.js';
+import type { Difference } from '../../tasks/differences.js';
+import type { VersionChange } from '../../version-changes.js';
+import type { Bump } from '../../versions/find-bumps.js';
+import type { Origins } from '../../tasks/causes.js';
+import { findGivenValue } from '../../../analysis/questions/plays/given-value.js';
 
 interface Entries {
   readonly files: readonly FileChange[];

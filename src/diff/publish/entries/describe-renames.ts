@@ -1,15 +1,15 @@
 /** A renamed playbook is a change even if its tasks stay, because a command with the old name no longer works. */
-import type { Play } from '../../analysis/playbooks/model.js';
-import { displayName } from '../../base/source/display-name.js';
-import { startOf } from '../../base/source/source.js';
-import { mapBoth, type Both } from '../both.js';
-import { remarkLine, line } from '../change-line.js';
-import { inHostOrder, type PlaySide } from '../plays/play-side.js';
-import { listReachedHosts } from '../plays/side-users.js';
-import { toEntry, type CallChange } from '../task-changes.js';
+import type { Play } from '../../../analysis/playbooks/model.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { startOf } from '../../../base/source/source.js';
+import { mapBoth, type Both } from '../../both.js';
+import { remarkLine, line } from '../../change-line.js';
+import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
+import { listReachedHosts } from '../../plays/side-users.js';
+import { toEntry, type CallChange } from '../../task-changes.js';
 import { dirname, join, resolve } from 'node:path';
-import { relativePath } from '../../base/source/relative-path.js';
-import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
+import { relativePath } from '../../../base/source/relative-path.js';
+import { varsKinds } from '../../../inventory/vars-files/vars-folder.js';
 
 /** One entry for each renamed playbook that is compared, with the hosts of its plays. */
 export function describeRenames(sides: Both<PlaySide>): readonly CallChange[] {

@@ -1,12 +1,12 @@
 /** Finds the calls and files that differ because hosts come, go or change their groups. */
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { playHosts } from '../../analysis/questions/catalog/words.js';
-import type { FileWrite } from '../../analysis/questions/host-files/model.js';
-import { keyOfValue } from '../../analysis/playbooks/nodes.js';
-import { oncePerObject } from '../../base/data/memo.js';
-import type { Both } from '../both.js';
-import { commonOf, noCauses, type Origins } from './causes.js';
-import type { CatalogDiff, Difference } from './differences.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { playHosts } from '../../../analysis/questions/catalog/words.js';
+import type { FileWrite } from '../../../analysis/questions/host-files/model.js';
+import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { Both } from '../../both.js';
+import { commonOf, noCauses, type Origins } from '../../tasks/causes.js';
+import type { CatalogDiff, Difference } from '../../tasks/differences.js';
 
 /** A call, or the `span` of a file that it writes. */
 type Part = Call | FileWrite['span'];

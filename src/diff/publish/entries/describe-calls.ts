@@ -1,57 +1,58 @@
 /** What changes between two calls, in words that may be published. */
-import { listOpenInputs } from '../../analysis/questions/catalog/compared-calls.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { listUnrendered } from '../../analysis/questions/catalog/unknown.js';
-import { certainlyDiffer, type Digests } from '../../analysis/questions/host-files/digests.js';
+import { listOpenInputs } from '../../../analysis/questions/catalog/compared-calls.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { listUnrendered } from '../../../analysis/questions/catalog/unknown.js';
+import { certainlyDiffer, type Digests } from '../../../analysis/questions/host-files/digests.js';
 import {
   knownText,
   type Argument,
   type Segment,
-} from '../../analysis/questions/host-files/model.js';
-import { showCondition, showCode } from '../../query/render/show-content.js';
-import { mapBoth, type Both } from '../both.js';
-import { listExposedSides } from '../publish/publicity.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import { pairBy } from '../plays/pair-plays.js';
-import { openTemplates } from '../publish/looked-up-templates.js';
-import { publishPath } from '../publish/rendered-secrets.js';
-import { writtenName } from '../../analysis/questions/catalog/picked-handlers.js';
+} from '../../../analysis/questions/host-files/model.js';
+import { showCondition, showCode } from '../../../query/render/show-content.js';
+import { mapBoth, type Both } from '../../both.js';
+import { listExposedSides } from '../publicity.js';
+import type { Publicity } from '../publish-lines.js';
+import { pairBy } from '../../plays/pair-plays.js';
+import { openTemplates } from '../looked-up-templates.js';
+import { publishPath } from '../rendered-secrets.js';
+import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
 import {
   areRefusedAlike,
   listChangedParts,
   hasNeverTag,
   withEditedAssertion,
   type PartChange,
-} from '../call-parts.js';
-import { conditionLine, line, listSome, remarkLine } from '../change-line.js';
-import { isPrivate } from '../../analysis/questions/catalog/make-call.js';
-import { listNotified } from '../../analysis/questions/catalog/stops.js';
-import { inputsOf, type Inputs } from '../../formats/jinja/template-files.js';
-import { listLeaves, textOfArgument } from '../../analysis/questions/host-files/arguments.js';
-import { compareContents, type Description } from '../files/describe-change.js';
+} from '../../call-parts.js';
+import { conditionLine, line, listSome, remarkLine } from '../../change-line.js';
+import { isPrivate } from '../../../analysis/questions/catalog/make-call.js';
+import { listNotified } from '../../../analysis/questions/catalog/stops.js';
+import { inputsOf } from '../../../formats/jinja/template-files.js';
+import { listLeaves, textOfArgument } from '../../../analysis/questions/host-files/arguments.js';
+import { compareContents, type Description } from './describe-change.js';
 import {
   mayChange,
   type CallDescription,
   type Finding,
   type Subject,
   type UnreadPart,
-} from '../task-changes.js';
-import { publishPart } from '../publish/publish-arguments.js';
-import { publishGuards } from '../publish/publish-conditions.js';
-import { otherHost } from '../../analysis/questions/plays/steps.js';
+} from '../../task-changes.js';
+import { publishPart } from '../publish-arguments.js';
+import { publishGuards } from '../publish-conditions.js';
+import { otherHost } from '../../../analysis/questions/plays/steps.js';
 import { describeMove } from './describe-order.js';
-import type { Difference, Move } from './differences.js';
-import { compareConditions } from './edited-conditions.js';
-import type { FileEdits } from '../files/delivered-files.js';
+import type { Difference, Move } from '../../tasks/differences.js';
+import { compareConditions } from './describe-conditions.js';
+import type { FileEdits } from './delivered-files.js';
 import { withDeliveries } from './name-deliveries.js';
 import { listOtherChanges } from './other-changes.js';
-import { withRefusal } from './refusals.js';
-import { describeRenamedSource } from './renamed-sources.js';
-import type { EditedText } from '../publish/replaced-lines.js';
-import { isCommandKey } from '../../query/tasks/show-arguments.js';
-import { hasUnread } from '../../analysis/questions/host-files/unread.js';
-import { describeReason } from '../files/changed-inputs.js';
+import { withRefusal } from './describe-refusal.js';
+import { describeRenamedSource } from '../../tasks/renamed-sources.js';
+import type { EditedText } from '../replaced-lines.js';
+import { isCommandKey } from '../../../query/tasks/show-arguments.js';
+import { hasUnread } from '../../../analysis/questions/host-files/unread.js';
+import { describeReason } from './changed-inputs.js';
 import { signLines, describeLone } from './describe-lone.js';
+import { inputsOfArguments } from '../../tasks/call-inputs.js';
 
 /**
  * Words one difference. `isInFiles` says that the review shows the files of the call elsewhere, so they are left out
@@ -235,10 +236,10 @@ function describeUnequal(
   );
   const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
   const ofParts = parts.flatMap((part) => {
-    const [own, [key = '']] = [publishPart(calls, part, publicity), part.keys];
-    return isHidden && own.length > 0 && !/^(?:no_log|diff)$/.test(key)
+    const [ofPart, [key = '']] = [publishPart(calls, part, publicity), part.keys];
+    return isHidden && ofPart.length > 0 && !/^(?:no_log|diff)$/.test(key)
       ? line(' ', [key, 'changed (not shown)'])
-      : own.map((shown) => ({ ...shown, key }));
+      : ofPart.map((shown) => ({ ...shown, key }));
   });
   const certain = [
     ...listOtherChanges(difference, calls),
@@ -248,7 +249,7 @@ function describeUnequal(
   const ofFiles = isInFiles ? [] : describeContents(calls, { ...publicity, digests });
   const lines = [
     ...ofParts,
-    ...ofFiles.flatMap((one) => one.lines),
+    ...ofFiles.flatMap((file) => file.lines),
     ...remarks.map(remarkLine),
     ...(isInFiles ? [] : compareConditions(digests, calls, publicity).map(conditionLine)),
     ...(isInFiles ? [] : [describeRenamedSource(calls) ?? []].flat().map(remarkLine)),
@@ -334,10 +335,6 @@ export function pairArguments(calls: Both<Call | undefined>): readonly EditedTex
   }));
 }
 
-export function inputsOfArguments({ args, keywords }: Call): Inputs {
-  return [...args.values(), ...keywords.values()].flatMap(listLeaves).map(inputsOf);
-}
-
 function isCertainChange(
   digests: Digests,
   { old, new: current, keys }: PartChange,
@@ -352,7 +349,7 @@ function isCertainChange(
       : certainlyDiffer(before, after);
   }
   // A hole as a whole may be any value, or `omit`.
-  const isHole = (one: Argument | undefined): boolean =>
-    one?.kind === 'leaf' && one.segments.length === 1 && knownText(one.segments) === undefined;
+  const isHole = (leaf: Argument | undefined): boolean =>
+    leaf?.kind === 'leaf' && leaf.segments.length === 1 && knownText(leaf.segments) === undefined;
   return !isHole(old) && !isHole(current);
 }

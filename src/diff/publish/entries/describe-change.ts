@@ -1,9 +1,9 @@
 /** What changes between two writes of one destination. */
-import { describeSourceFault } from '../../analysis/questions/catalog/faults/describe-fault.js';
-import { oncePerObject, memo } from '../../base/data/memo.js';
-import { listSome } from '../change-line.js';
-import { nameOf } from '../../analysis/questions/host-files/contents.js';
-import { certainlyDiffer, type Digests } from '../../analysis/questions/host-files/digests.js';
+import { describeSourceFault } from '../../../analysis/questions/catalog/faults/describe-fault.js';
+import { oncePerObject, memo } from '../../../base/data/memo.js';
+import { listSome } from '../../change-line.js';
+import { nameOf } from '../../../analysis/questions/host-files/contents.js';
+import { certainlyDiffer, type Digests } from '../../../analysis/questions/host-files/digests.js';
 import {
   inBrackets,
   knownText,
@@ -11,21 +11,21 @@ import {
   type FileWrite,
   type Inputs,
   type Segment,
-} from '../../analysis/questions/host-files/model.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { isSecretFile } from '../../base/secrecy/secret-files.js';
-import { formatLocation } from '../../base/source/position.js';
-import { counted } from '../../base/text/counted.js';
-import { shorten } from '../../base/text/shorten.js';
-import { listInputs } from '../../formats/jinja/template-files.js';
-import { describeConditions } from '../../query/render/describe-conditions.js';
-import { showCode, showCondition } from '../../query/render/show-content.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+} from '../../../analysis/questions/host-files/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { isSecretFile } from '../../../base/secrecy/secret-files.js';
+import { formatLocation } from '../../../base/source/position.js';
+import { counted } from '../../../base/text/counted.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { listInputs } from '../../../formats/jinja/template-files.js';
+import { describeConditions } from '../../../query/render/describe-conditions.js';
+import { showCode, showCondition } from '../../../query/render/show-content.js';
+import { mapBoth, otherOf, type Both } from '../../both.js';
 import { splitLines } from '../file-lines.js';
-import type { FileChange } from '../file-changes.js';
-import { openTemplates, type OpenedTemplates } from '../publish/looked-up-templates.js';
-import { publishName } from '../publish/rendered-secrets.js';
-import { publishLines, type Publicity } from '../publish/publish-lines.js';
+import type { FileChange } from '../../file-changes.js';
+import { openTemplates, type OpenedTemplates } from '../looked-up-templates.js';
+import { publishName } from '../rendered-secrets.js';
+import { publishLines, type Publicity } from '../publish-lines.js';
 import { describeReason, explainOnce } from './changed-inputs.js';
 import {
   describeDeliveries,
@@ -66,7 +66,7 @@ function describeWrites(
       lines: [],
     };
   // `pairFiles` has left these failing, so the new side lacks a name that the old one does not.
-  if ([old?.content, content].every((one) => one?.kind === 'fails' && one.withHoles))
+  if ([old?.content, content].every((version) => version?.kind === 'fails' && version.withHoles))
     return {
       status: 'fails',
       remarks: ['it now reads another name that is not defined'],
@@ -80,7 +80,7 @@ function describeWrites(
     ...compareAttributes(writes, tools),
     ...compareConditions(writes, tools.digests),
     ...compareNotes(writes, ofContent !== undefined),
-  ].filter((one) => one !== undefined);
+  ].filter((part) => part !== undefined);
   if (all.length === 0) return undefined;
   const isCertain =
     all.some(({ status }) => status === 'changed') && !all.some(({ isOfWriting }) => isOfWriting);
@@ -198,7 +198,7 @@ interface Unknown {
 function listUnknown(segments: readonly Segment[]): readonly Unknown[] {
   return segments.flatMap((segment) => {
     if (segment.kind === 'open')
-      return segment.branches.flatMap((one) => [one, ...listUnknown(one.segments)]);
+      return segment.branches.flatMap((branch) => [branch, ...listUnknown(branch.segments)]);
     return segment.kind === 'hole' ? segment : [];
   });
 }
@@ -209,19 +209,21 @@ function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): rea
     groupedBy(listUnknown(segments), ({ written }) => written),
   );
   const reasons = [...holes.new].flatMap(([written, current]) => {
-    const lists = mapBoth({ old: holes.old.get(written) ?? [], new: current }, (own) =>
-      own.map(({ inputs }) => inputs),
+    const lists = mapBoth({ old: holes.old.get(written) ?? [], new: current }, (ofSide) =>
+      ofSide.map(({ inputs }) => inputs),
     );
-    const keys = mapBoth(lists, (own) => new Set(own.map(digests.ofInputs)));
-    const own = mapBoth(lists, (all, key) =>
+    const keys = mapBoth(lists, (ofSide) => new Set(ofSide.map(digests.ofInputs)));
+    const differing = mapBoth(lists, (all, key) =>
       all.filter((inputs) => !keys[otherOf(key)].has(digests.ofInputs(inputs))),
     );
-    return own.old.length > 0 && own.new.length > 0 ? { written, reason: describeReason(own) } : [];
+    return differing.old.length > 0 && differing.new.length > 0
+      ? { written, reason: describeReason(differing) }
+      : [];
   });
   return Array.from(
     groupedBy(reasons, ({ reason }) => reason),
-    ([reason, own]) =>
-      `${listSome(own.map(({ written }) => inBrackets(shorten(showCode(written, true), 60))))} may change, because ${reason}`,
+    ([reason, alike]) =>
+      `${listSome(alike.map(({ written }) => inBrackets(shorten(showCode(written, true), 60))))} may change, because ${reason}`,
   );
 }
 
@@ -238,7 +240,7 @@ function compareAttributes(
       (segments) => publishName(segments, isSecret) || 'not set',
     );
     const isSymbolic = key === 'mode' && !/^\d+$/.test(old + current);
-    const isCertain = !isSymbolic && [values.old, values.new].every((own) => knownText(own));
+    const isCertain = !isSymbolic && [values.old, values.new].every((value) => knownText(value));
     return remark(
       isCertain,
       old === current ? `${key} ${old} may change` : `${key} ${old} → ${current}`,
@@ -250,7 +252,7 @@ function compareConditions(writes: Both<FileWrite>, digests: Digests): readonly 
   const texts = mapBoth(writes, ({ conditions }) =>
     conditions.map(({ written }) => showCondition(written)),
   );
-  const inputs = mapBoth(writes, (write) => write.conditions.map((one) => one.inputs));
+  const inputs = mapBoth(writes, (write) => write.conditions.map((condition) => condition.inputs));
   const places = mapBoth(writes, (write) => write.inputs);
   const differ = (both: Both<Inputs>): boolean =>
     digests.ofInputs(both.old) !== digests.ofInputs(both.new);

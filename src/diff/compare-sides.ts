@@ -1,7 +1,4 @@
-/**
- * The whole way from two sides to a review. `compare` loads the sides and finds their differences, which may hold
- * secrets. `review` accounts for the changed files and edits, and publishes the result without those secrets.
- */
+/** Loads the two sides of one inventory, and finds their differences. The result holds secrets, and nothing here prints it. */
 import { basename } from 'node:path';
 import { listMissingValues, isOfEncryptedFile } from '../analysis/questions/missing-values.js';
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
@@ -12,29 +9,21 @@ import type { System } from '../base/platform/system.js';
 import { isNowhere } from '../base/source/source.js';
 import { anyHost } from '../base/text/stand-in-names.js';
 import { withoutUnpicked } from './account/unclaimed-files.js';
-import { accountForChange, type Claimant } from './account-for-change.js';
+import type { Claimant } from './account-for-change.js';
 import { listLockedFiles } from './account/locked-files.js';
 import { compareLoneInventory } from './account/lone-inventory.js';
 import { listOwnLookups } from './account/own-lookups.js';
 import { compareSearchPaths } from './account/search-paths.js';
 import { mapBoth, type Both } from './both.js';
-import { compareCalls, type CallFindings } from './compare-calls.js';
+import { compareCalls, type CallFindings, type ComparedCalls } from './compare-calls.js';
 import { compareInventories } from './compare.js';
 import { comparePlaybooks, decryptVariables, type DiffPlayOptions } from './compare-playbooks.js';
-import {
-  doubtUncompared,
-  toComparison,
-  type Audience,
-  type Comparison,
-  type Doubt,
-} from './comparison.js';
+import { doubtUncompared, toComparison, type Comparison, type Doubt } from './comparison.js';
 import { findUses } from './inventory/consumers.js';
 import type { Diff, SideName } from './model.js';
 import { openLoadedSides } from './plays/open-sides.js';
 import type { PlaySide } from './plays/play-side.js';
 import { addUntrackedFiles } from './plays/untracked-files.js';
-import { publish, type ChangesFor } from './publish/publish.js';
-import type { Review } from './review.js';
 import { findLabelledVariables } from './secrets/find-labelled.js';
 import { listTemplates } from './secrets/list-templates.js';
 import { checkExtraFiles } from './sides/extra-files.js';
@@ -53,9 +42,8 @@ import type { Machine } from './sides/snapshots.js';
 import { startReviewWork, type ReviewWork } from './tasks/work-limit.js';
 import { findBumps } from './versions/find-bumps.js';
 import { mayStopGate } from './warnings/may-stop-gate.js';
-import { withGate } from './gate.js';
 import { isRepair, judgeRepair } from './judge-repair.js';
-import { listWarnings, type WarningRequest } from './list-warnings.js';
+import { listWarnings, type WarningRequest, type FoundWarnings } from './list-warnings.js';
 import type { OpenLinter } from './side-linter.js';
 import { mayReachCreatedHosts } from './plays/possible-changes.js';
 import { listNewMistakes } from './failures/new-mistakes.js';
@@ -74,14 +62,23 @@ export interface CompareSettings extends LoadOptions, StandInSettings {
 
 export interface ComparedSides {
   /** Undefined if a side has errors. */
-  readonly compared:
-    | (Findings & Pick<Claimant, 'origins'> & { readonly hosts: readonly string[] })
-    | undefined;
+  readonly compared: ComparedInventory | undefined;
   /** The old side comes first. */
   readonly sides: readonly SideOutcome[];
 }
 
-type Findings = Pick<Claimant, 'claims' | 'evidence'> & { readonly comparison: Comparison };
+export interface ComparedInventory extends Findings, Pick<Claimant, 'origins'> {
+  /** Those of the new side. */
+  readonly hosts: readonly string[];
+}
+
+export interface Findings extends Pick<Claimant, 'claims' | 'evidence'> {
+  readonly comparison: Comparison;
+  /** Set if tasks were compared. */
+  readonly calls?: ComparedCalls | undefined;
+  /** Only `--fail-on warning` looks for them. */
+  readonly warnings?: FoundWarnings | undefined;
+}
 
 /** Undefined if the inventory does not exist on either side. `changed` is what Git says, as soon as it knows. */
 export async function compare(
@@ -166,17 +163,7 @@ function listHosts(
   const hosts = inventory?.listHosts() ?? [];
   const unknownHosts = inventory?.unknownHosts;
   if (unknownHosts === undefined) return { comparison, hosts };
-  const fold = (entries: Partial<Comparison>): Comparison =>
-    foldStandIns({ ...comparison, ...entries }, unknownHosts, hosts);
-  const { hiding } = comparison;
-  const folded: Comparison['hiding'] = hiding && {
-    ...hiding,
-    describeWith(texts) {
-      const { files, tasks } = fold(hiding.describeWith(texts));
-      return { files, tasks };
-    },
-  };
-  return { comparison: fold({ hiding: folded }), hosts: [anyHost] };
+  return { comparison: foldStandIns(comparison, unknownHosts, hosts), hosts: [anyHost] };
 }
 
 /** The warnings of the sides as doubts. If tasks are compared, an encrypted file is an assumption. */
@@ -206,7 +193,7 @@ function listUnread(
   ];
 }
 
-const noEntries = { files: [], tasks: [], loadFailures: [], taskNotices: [] };
+const noCalls = { calls: undefined, evidence: undefined, loadFailures: [], warnings: [] };
 
 interface ProjectChange {
   /** The diff of the inventories. */
@@ -234,7 +221,14 @@ async function compareProjects(
       ? findLabelledVariables(diff.changes, () => listTemplates(sides, changed.all))
       : undefined;
   if (comparesTasks) await decryptVariables(sides, options.openKeyring);
-  const { evidence, doubts, unpicked, ...onHosts }: CallFindings = comparesTasks
+  const {
+    calls,
+    evidence,
+    doubts,
+    unpicked,
+    loadFailures,
+    warnings: ofCalls,
+  }: CallFindings = comparesTasks
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,
@@ -248,13 +242,12 @@ async function compareProjects(
         bumps,
         secrets,
       })
-    : { ...noEntries, doubts: doubtUncompared(uncompared), secrets, evidence: undefined };
+    : { ...noCalls, doubts: doubtUncompared(uncompared) };
   const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
   const comparison: Comparison = {
     ...diff,
-    ...onHosts,
-    warnings: undefined,
-    replacedTexts: (onHosts.hiding ?? diff).replacedTexts,
+    loadFailures,
+    secrets,
     names,
     comparesTasks,
     notices,
@@ -267,31 +260,10 @@ async function compareProjects(
     ],
     idleEdits: [],
   };
-  const compared = { comparison, changed, ofCalls: onHosts.warnings ?? [] };
-  const warnings = forWarnings && (await listWarnings(sides, forWarnings, compared));
+  const warnings =
+    forWarnings && (await listWarnings(sides, forWarnings, { comparison, changed, ofCalls }));
   const uses = withoutUnpicked(sides, { claims, evidence }, unpicked);
-  return { value: { comparison: { ...comparison, warnings }, ...uses }, diagnostics };
-}
-
-/** For one inventory. With several, `publishSeveral` takes what `accountForChange` says about all of them. */
-export function review<Reader extends Audience>(
-  system: System,
-  compared: NonNullable<ComparedSides['compared']>,
-  { failOn }: DiffPlayOptions,
-  audience: Reader,
-): Review<ChangesFor<Reader>> {
-  const { comparison, hosts } = compared;
-  const { doubts, idleEdits } = accountForChange(
-    system,
-    [compared],
-    comparison.comparesTasks,
-    hosts,
-  );
-  const shown = publish(
-    { ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits },
-    audience,
-  );
-  return failOn ? withGate(shown, failOn) : shown;
+  return { value: { comparison, calls, warnings, ...uses }, diagnostics };
 }
 
 /** With `--without-hosts`, no source runs, even if it gets no stand-ins. Without such a source, nothing changes. */

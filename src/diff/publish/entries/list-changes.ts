@@ -1,18 +1,17 @@
 /** Turns the differences of single hosts into one entry for each task and result, and into notices. */
-import { listOpenInputs } from '../../analysis/questions/catalog/compared-calls.js';
-import { listProducers } from '../../analysis/questions/host-files/trace-writers.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import { displayName } from '../../base/source/display-name.js';
-import { formatLocation } from '../../base/source/position.js';
-import type { Node } from '../../formats/yaml/node.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { otherHost, type PlayRun, type Step } from '../../analysis/questions/plays/steps.js';
-import { mapBoth, type Both } from '../both.js';
-import { distinctLines } from '../change-line.js';
-import type { FileEdits } from '../files/delivered-files.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import { inHostOrder, type PlaySide } from '../plays/play-side.js';
+import { listOpenInputs } from '../../../analysis/questions/catalog/compared-calls.js';
+import { listProducers } from '../../../analysis/questions/host-files/trace-writers.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { formatLocation } from '../../../base/source/position.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { otherHost, type PlayRun, type Step } from '../../../analysis/questions/plays/steps.js';
+import { mapBoth, type Both } from '../../both.js';
+import { distinctLines } from '../../change-line.js';
+import type { FileEdits } from './delivered-files.js';
+import type { Publicity } from '../publish-lines.js';
+import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import type { Details } from './details.js';
 import {
   describeDifference,
@@ -27,14 +26,20 @@ import {
   type CallChange,
   type CallDescription,
   type TaskNotice,
-} from '../task-changes.js';
-import { joinConditions, keepShared } from '../../query/render/describe-conditions.js';
-import { patternOf } from '../../analysis/playbooks/model.js';
-import { describePlayVariables, type PlayVariables } from './play-variables.js';
-import { resolve } from 'node:path';
-import { type Difference, type CatalogDiff, type Failure, keyOfFailure } from './differences.js';
-import { isNewFailure } from '../verdict.js';
-import { mayBeAnyItem } from './pair-items.js';
+} from '../../task-changes.js';
+import { joinConditions, keepShared } from '../../../query/render/describe-conditions.js';
+import { patternOf } from '../../../analysis/playbooks/model.js';
+import { describePlayVariables } from './describe-settings.js';
+import type { PlayVariables } from '../../tasks/play-variables.js';
+import {
+  type Difference,
+  type CatalogDiff,
+  type Failure,
+  keyOfFailure,
+} from '../../tasks/differences.js';
+import { isNewFailure } from '../../verdict.js';
+import { mayBeAnyItem } from '../../tasks/pair-items.js';
+import { namePlaybook } from '../../tasks/name-playbook.js';
 
 export interface Presentation {
   readonly publicity: Publicity & FileEdits;
@@ -67,8 +72,9 @@ export function listCallChanges(
   const placeOf = ({ calls }: Difference): Node | undefined => (calls.new ?? calls.old)?.step.node;
   const onRealHosts = new Set(differences.filter(({ host }) => host !== otherHost).map(placeOf));
   const shown = differences.filter(
-    (one) =>
-      one.hiddenBy === undefined && (one.host !== otherHost || !onRealHosts.has(placeOf(one))),
+    (difference) =>
+      difference.hiddenBy === undefined &&
+      (difference.host !== otherHost || !onRealHosts.has(placeOf(difference))),
   );
   for (const [host, ofHost] of groupedBy(shown, (difference) => difference.host)) {
     // Ansible never visits a removed host again, so nothing may change there, whatever could not be read of its old tasks.
@@ -126,25 +132,6 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
     labels: keepShared(all.map(({ labels }) => labels)),
     notifies: [...new Set(all.flatMap(({ notifies }) => notifies))],
   };
-}
-
-/**
- * The name under which the playbook of a run is shown, which is its path on the new side, even for a run of the old
- * side. Empty for a service.
- */
-export function namePlaybook(
-  { old, new: current }: Both<PlaySide>,
-  { playbook, play, interpreter }: PlayRun,
-): string {
-  const path = playbook || (play.service ? '' : play.node.source.path);
-  const isOld = interpreter.project === old.plays().project;
-  return (
-    path &&
-    displayName(
-      current.inventory.files.system,
-      isOld ? resolve(current.root, old.identify(path)) : path,
-    )
-  );
 }
 
 function createDescriber(

@@ -1,10 +1,10 @@
 /** Splits the content of a file into lines, and finds those that differ between two. */
 import { diffArrays } from 'diff';
-import { inBrackets, type Segment } from '../analysis/questions/host-files/model.js';
-import type { SecretRange } from '../base/secrecy/redact-text.js';
-import { createSecretFinder, cutRanges } from '../query/render/show-content.js';
-import type { SideKey } from './model.js';
-import { oncePerObject } from '../base/data/memo.js';
+import { inBrackets, type Segment } from '../../analysis/questions/host-files/model.js';
+import type { SecretRange } from '../../base/secrecy/redact-text.js';
+import { createSecretFinder, cutRanges } from '../../query/render/show-content.js';
+import type { SideKey } from '../model.js';
+import { oncePerObject } from '../../base/data/memo.js';
 
 /** The part of a segment that lies on one line, or the marker of a hole or a block. */
 export interface Piece {

@@ -2,22 +2,22 @@
  * The edited `set_fact` tasks whose values only a run knows. Such a task makes no call, and those that read it show
  * only a hole such as `⟦workers⟧`. So it gets an entry with its edit, as that is written.
  */
-import { writtenName } from '../../analysis/questions/catalog/picked-handlers.js';
-import { listPossibleValues } from '../../analysis/questions/catalog/possible-values.js';
-import { mayRunTask } from '../../analysis/questions/catalog/stops.js';
-import { otherHost, type Step } from '../../analysis/questions/plays/steps.js';
-import { listAssigned } from '../../analysis/playbooks/tasks.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { showCode } from '../../query/render/show-content.js';
-import { mapBoth, type Both } from '../both.js';
-import type { SideKey } from '../model.js';
-import { inHostOrder, type PlaySide } from '../plays/play-side.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import { toEntry, type CallChange } from '../task-changes.js';
-import { commonOf, noCauses, type Origins } from './causes.js';
-import type { CatalogDiff } from './differences.js';
-import { findEdited } from './edited-tasks.js';
-import { namePlaybook } from './list-changes.js';
+import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import { listPossibleValues } from '../../../analysis/questions/catalog/possible-values.js';
+import { mayRunTask } from '../../../analysis/questions/catalog/stops.js';
+import { otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+import { listAssigned } from '../../../analysis/playbooks/tasks.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { showCode } from '../../../query/render/show-content.js';
+import { mapBoth, type Both } from '../../both.js';
+import type { SideKey } from '../../model.js';
+import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
+import type { Publicity } from '../publish-lines.js';
+import { toEntry, type CallChange } from '../../task-changes.js';
+import { commonOf, noCauses, type Origins } from '../../tasks/causes.js';
+import type { CatalogDiff } from '../../tasks/differences.js';
+import { findEdited } from '../../tasks/edited-tasks.js';
+import { namePlaybook } from '../../tasks/name-playbook.js';
 import { describeEdits } from './skipped-edits.js';
 
 /** Empty for JSON, which has the calls alone. */

@@ -1,31 +1,36 @@
 /** Words the changed files of hosts, and finds the secrets in them. */
-import type { Digests } from '../../analysis/questions/host-files/digests.js';
-import type { FileWrite, Segment } from '../../analysis/questions/host-files/model.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo } from '../../base/data/memo.js';
-import { byCodePoint } from '../../base/data/order.js';
-import { isSecretFile } from '../../base/secrecy/secret-files.js';
-import { displayName } from '../../base/source/display-name.js';
-import { inputsOf } from '../../formats/jinja/template-files.js';
-import { showCondition } from '../../query/render/show-content.js';
-import { mapBoth, type Both } from '../both.js';
-import type { SideKey } from '../model.js';
-import { inHostOrder, type PlaySide } from '../plays/play-side.js';
-import { describeChange, type Description } from '../files/describe-change.js';
-import type { FileChange } from '../file-changes.js';
-import type { WritePair } from '../files/pair-files.js';
-import { listExposedSides } from '../publish/publicity.js';
-import type { Publicity } from '../publish/publish-lines.js';
+import type { Digests } from '../../../analysis/questions/host-files/digests.js';
+import type { FileWrite, Segment } from '../../../analysis/questions/host-files/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo } from '../../../base/data/memo.js';
+import { byCodePoint } from '../../../base/data/order.js';
+import { isSecretFile } from '../../../base/secrecy/secret-files.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { inputsOf } from '../../../formats/jinja/template-files.js';
+import { showCondition } from '../../../query/render/show-content.js';
+import { mapBoth, type Both } from '../../both.js';
+import type { SideKey } from '../../model.js';
+import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
+import { describeChange, type Description } from './describe-change.js';
+import type { FileChange } from '../../file-changes.js';
+import type { WritePair } from '../../files/pair-files.js';
+import { listExposedSides } from '../publicity.js';
+import type { Publicity } from '../publish-lines.js';
 import {
   listRenderedSecrets,
   listSecretsOfSecretFile,
   type ShowPath,
-} from '../publish/rendered-secrets.js';
-import type { SecretPath } from '../secret-paths.js';
+} from '../rendered-secrets.js';
+import type { SecretPath } from '../../secret-paths.js';
 import type { Details } from './details.js';
-import { keyOfFailure, listWrites, type Difference, type Failure } from './differences.js';
-import { publishGuards } from '../publish/publish-conditions.js';
-import { hostOf } from './pair-writes.js';
+import {
+  keyOfFailure,
+  listWrites,
+  type Difference,
+  type Failure,
+} from '../../tasks/differences.js';
+import { publishGuards } from '../publish-conditions.js';
+import { hostOf } from '../../tasks/pair-writes.js';
 
 /** Returns a function that says whether a difference writes a file that `pairs` has already, on the same host. */
 export function createFileTest(
@@ -35,9 +40,11 @@ export function createFileTest(
   const shown = new Set(
     pairs.map(({ host, writes }) => `${host}\n${(writes.new ?? writes.old)?.path ?? ''}`),
   );
-  return (one) =>
-    !one.switches &&
-    listWrites(one).some((write) => shown.has(`${hostOf(sides, one, write)}\n${write.path}`));
+  return (difference) =>
+    !difference.switches &&
+    listWrites(difference).some((write) =>
+      shown.has(`${hostOf(sides, difference, write)}\n${write.path}`),
+    );
 }
 
 /** The distinct pairs of contents. */
@@ -46,7 +53,9 @@ export function listContents(
 ): readonly Both<readonly Segment[] | undefined>[] {
   const distinct = [
     ...groupedBy(pairs, ({ writes }) => writes.old?.content ?? null).values(),
-  ].flatMap((own) => [...groupedBy(own, ({ writes }) => writes.new?.content ?? null).values()]);
+  ].flatMap((sameOld) => [
+    ...groupedBy(sameOld, ({ writes }) => writes.new?.content ?? null).values(),
+  ]);
   return distinct.map(([{ writes }]) =>
     mapBoth(
       writes,

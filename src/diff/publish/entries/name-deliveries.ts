@@ -1,15 +1,15 @@
 /** Adds to the entry of a task the names of the files that it starts or stops to read, or that are edited. */
 import { isAbsolute } from 'node:path';
-import { isPrivate } from '../../analysis/questions/catalog/make-call.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { listLeaves, textOfArgument } from '../../analysis/questions/host-files/arguments.js';
-import type { Inputs } from '../../analysis/questions/host-files/model.js';
-import { listProducers } from '../../analysis/questions/host-files/trace-writers.js';
-import { oncePerObject } from '../../base/data/memo.js';
-import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
-import { mapBoth } from '../both.js';
-import { remarkLine } from '../change-line.js';
+import { isPrivate } from '../../../analysis/questions/catalog/make-call.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { listLeaves, textOfArgument } from '../../../analysis/questions/host-files/arguments.js';
+import type { Inputs } from '../../../analysis/questions/host-files/model.js';
+import { listProducers } from '../../../analysis/questions/host-files/trace-writers.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { isWithin, relativePath } from '../../../base/source/relative-path.js';
+import { inputsOf, listInputs } from '../../../formats/jinja/template-files.js';
+import { mapBoth } from '../../both.js';
+import { remarkLine } from '../../change-line.js';
 import {
   describeDeliveries,
   listDeliveries,
@@ -17,10 +17,10 @@ import {
   withoutNamed,
   type Delivery,
   type FileEdits,
-} from '../files/delivered-files.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import type { Finding } from '../task-changes.js';
-import type { Difference } from './differences.js';
+} from './delivered-files.js';
+import type { Publicity } from '../publish-lines.js';
+import type { Finding } from '../../task-changes.js';
+import type { Difference } from '../../tasks/differences.js';
 
 export function withDeliveries(
   difference: Difference,

@@ -1,15 +1,15 @@
 /** Lists one mistake once. A warning yields to a failure, or to a more exact warning, for the same task or name. */
-import type { Code } from '../base/diagnostics/codes.js';
-import { overlapTest } from '../base/source/ranges.js';
-import type { Span } from '../base/source/source.js';
-import { areTwins } from '../base/text/twins.js';
-import type { Comparison } from './comparison.js';
-import type { GateWarning } from './gate-warning.js';
-import type { SideLinter } from './side-linter.js';
-import { findMissingName } from './task-changes.js';
-import { isNewFailure } from './verdict.js';
+import type { Code } from '../../../base/diagnostics/codes.js';
+import { overlapTest } from '../../../base/source/ranges.js';
+import type { Span } from '../../../base/source/source.js';
+import { areTwins } from '../../../base/text/twins.js';
+import type { GateWarning } from '../../gate-warning.js';
+import type { SideLinter } from '../../side-linter.js';
+import { findMissingName } from '../../task-changes.js';
+import { isNewFailure } from '../../verdict.js';
+import type { WordedComparison } from '../../comparison.js';
 
-type Failures = Pick<Comparison, 'tasks' | 'files' | 'loadFailures'>;
+type Failures = Pick<WordedComparison, 'tasks' | 'files' | 'loadFailures'>;
 
 /** These name only an effect, so each yields to all other codes, and to those before it. */
 const ofEffects: readonly Code[] = ['lint/left-undefined', 'lint/conditional-failure'];
@@ -17,7 +17,7 @@ const ofEffects: readonly Code[] = ['lint/left-undefined', 'lint/conditional-fai
 export function keepDistinct(
   warnings: readonly GateWarning[],
   failures: Failures,
-  linter: SideLinter,
+  linter: Pick<SideLinter, 'isAboutUnreadableFile'>,
 ): readonly GateWarning[] {
   const isFailure = createFailureTest(failures, linter);
   // A role with a slip in its name is not in Git either.
@@ -55,7 +55,7 @@ function widenToLines({ source, start, end }: Span): Span {
 /** Only a failure that stops the gate takes the place of a warning. */
 function createFailureTest(
   { tasks, files, loadFailures }: Failures,
-  { isAboutUnreadableFile }: SideLinter,
+  { isAboutUnreadableFile }: Pick<SideLinter, 'isAboutUnreadableFile'>,
 ): (warning: GateWarning) => boolean {
   const calls = [...tasks, ...files].filter(isNewFailure);
   const isListed = createListedTest(

@@ -1,25 +1,25 @@
 /** Pairs the two versions of each edited task that no host runs, and words their edit. */
-import { traceName } from '../../analysis/questions/catalog/stops.js';
-import { callOf } from '../../analysis/questions/catalog/keywords.js';
-import { writtenName } from '../../analysis/questions/catalog/picked-handlers.js';
-import type { Step } from '../../analysis/questions/plays/steps.js';
-import { findLoop, listLoopVariables } from '../../analysis/playbooks/tasks.js';
-import { textsIn } from '../../base/secrecy/redact-text.js';
-import { holdsRedacted } from '../../base/secrecy/secrecy.js';
-import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
-import type { Node } from '../../formats/yaml/node.js';
-import { listInputs, type Input, type Inputs } from '../../formats/jinja/template-files.js';
-import { mapBoth, type Both } from '../both.js';
-import type { ChangeLine } from '../change-line.js';
-import type { SideKey } from '../model.js';
-import { pairBy } from '../plays/pair-plays.js';
-import type { PlaySide } from '../plays/play-side.js';
-import { listExposedSides } from '../publish/publicity.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import { publishEdit } from '../publish/publish-written.js';
-import { listReadPaths, type ReadPath } from '../publish/written-code.js';
-import type { CatalogDiff } from './differences.js';
-import { findEdited, keyOfTask } from './edited-tasks.js';
+import { traceName } from '../../../analysis/questions/catalog/stops.js';
+import { callOf } from '../../../analysis/questions/catalog/keywords.js';
+import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import type { Step } from '../../../analysis/questions/plays/steps.js';
+import { findLoop, listLoopVariables } from '../../../analysis/playbooks/tasks.js';
+import { textsIn } from '../../../base/secrecy/redact-text.js';
+import { holdsRedacted } from '../../../base/secrecy/secrecy.js';
+import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { listInputs, type Input, type Inputs } from '../../../formats/jinja/template-files.js';
+import { mapBoth, type Both } from '../../both.js';
+import type { ChangeLine } from '../../change-line.js';
+import type { SideKey } from '../../model.js';
+import { pairBy } from '../../plays/pair-plays.js';
+import type { PlaySide } from '../../plays/play-side.js';
+import { listExposedSides } from '../publicity.js';
+import type { Publicity } from '../publish-lines.js';
+import { publishEdit } from '../publish-written.js';
+import { listReadPaths, type ReadPath } from '../written-code.js';
+import type { CatalogDiff } from '../../tasks/differences.js';
+import { findEdited, keyOfTask } from '../../tasks/edited-tasks.js';
 
 /** Maps the node of each task to its edit. If both sides have the task, only the new node is a key. */
 export function describeEdits(

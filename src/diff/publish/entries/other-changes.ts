@@ -1,14 +1,14 @@
 /** What certainly changes between two calls beside their arguments, keywords and conditions. */
-import { endsRun } from '../../analysis/questions/catalog/faults/model.js';
-import { gathersOnlyIfAsked } from '../../analysis/questions/catalog/implicit-calls.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { listNotified } from '../../analysis/questions/catalog/stops.js';
-import { otherOf, mapBoth, type Both } from '../both.js';
-import { listSome } from '../change-line.js';
-import { hasNeverTag, haveSameModule, partsOfCall } from '../call-parts.js';
-import type { Difference } from './differences.js';
-import { keyWithoutHandler } from './align-stops.js';
-import { showCode } from '../../query/render/show-content.js';
+import { endsRun } from '../../../analysis/questions/catalog/faults/model.js';
+import { gathersOnlyIfAsked } from '../../../analysis/questions/catalog/implicit-calls.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { listNotified } from '../../../analysis/questions/catalog/stops.js';
+import { otherOf, mapBoth, type Both } from '../../both.js';
+import { listSome } from '../../change-line.js';
+import { hasNeverTag, haveSameModule, partsOfCall } from '../../call-parts.js';
+import type { Difference } from '../../tasks/differences.js';
+import { keyWithoutHandler } from '../../tasks/align-stops.js';
+import { showCode } from '../../../query/render/show-content.js';
 
 export function listOtherChanges(
   { comparer: { handlersOf } }: Difference,

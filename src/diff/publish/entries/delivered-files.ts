@@ -8,17 +8,17 @@ import {
   type Content,
   type FileWrite,
   type Inputs,
-} from '../../analysis/questions/host-files/model.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
-import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
-import { displayName } from '../../base/source/display-name.js';
-import type { Publicity } from '../publish/publish-lines.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
-import { listSome } from '../change-line.js';
-import { actionOf, type SideKey } from '../model.js';
-import type { PlaySide } from '../plays/play-side.js';
+} from '../../../analysis/questions/host-files/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import { inputsOf, listInputs } from '../../../formats/jinja/template-files.js';
+import { displayName } from '../../../base/source/display-name.js';
+import type { Publicity } from '../publish-lines.js';
+import { mapBoth, otherOf, type Both } from '../../both.js';
+import { listSome } from '../../change-line.js';
+import { actionOf, type SideKey } from '../../model.js';
+import type { PlaySide } from '../../plays/play-side.js';
 
 type FileAction = ReturnType<typeof actionOf>;
 

@@ -1,79 +1,53 @@
 /** Collects the secrets in all that a review will print of tasks and files, since what is a secret in one entry is hidden in all. */
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { inputsOf } from '../../formats/jinja/template-files.js';
-import { mapBoth, type Both } from '../both.js';
-import type { Comparison } from '../comparison.js';
-import { openFileEdits } from '../files/delivered-files.js';
-import type { Diff, SideKey } from '../model.js';
-import type { ChangedFile } from '../plays/changed-files.js';
-import type { PlaySide } from '../plays/play-side.js';
-import { listSecretsOfCall } from '../publish/publish-arguments.js';
-import { listExposedSides, openPublicity } from '../publish/publicity.js';
-import { findReplacedInLines, type EditedText } from '../publish/replaced-lines.js';
-import { findSuspectedValues } from '../publish/suspected-values.js';
-import { findLabelledNames } from '../secrets/find-labelled.js';
-import { listTemplates } from '../secrets/list-templates.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { inputsOf } from '../../../formats/jinja/template-files.js';
+import { mapBoth, type Both } from '../../both.js';
+import type { Comparison } from '../../comparison.js';
+import type { SideKey } from '../../model.js';
+import type { ChangedFile } from '../../plays/changed-files.js';
+import type { PlaySide } from '../../plays/play-side.js';
+import { listSecretsOfCall } from '../publish-arguments.js';
+import { listExposedSides } from '../publicity.js';
+import { findReplacedInLines, type EditedText } from '../replaced-lines.js';
+import { findSuspectedValues } from '../suspected-values.js';
+import { findLabelledNames } from '../../secrets/find-labelled.js';
+import { listTemplates } from '../../secrets/list-templates.js';
 import {
   createFileTest,
   listContents,
   listExposedByFiles,
   listSecretsOfFiles,
 } from './changed-writes.js';
-import { inputsOfArguments, pairArguments } from './describe-calls.js';
-import { openDetails } from './details.js';
-import { listWrites, type CatalogDiff } from './differences.js';
-import type { EditedValue } from './edited-values.js';
-import type { Edits } from './edits.js';
-import type { Presentation } from './list-changes.js';
-import { findPlayVariables, selectMissingRoles } from './play-variables.js';
+import { inputsOfArguments } from '../../tasks/call-inputs.js';
+import { pairArguments } from './describe-calls.js';
+import { listWrites, type CatalogDiff } from '../../tasks/differences.js';
 import { findTasksOfMovedHosts, type FindTask } from './moved-hosts.js';
-import { findAddedRoles, type AddedRoles } from './role-settings.js';
+import type { AddedRoles } from '../../tasks/role-settings.js';
 import { listSetNames } from './skipped-edits.js';
-import type { WritePair } from '../files/pair-files.js';
+import type { WritePair } from '../../files/pair-files.js';
+import type { ComparedCalls } from '../../compare-calls.js';
 
-/** The results of the comparison, before they are put into words. */
-export interface FoundChange {
-  readonly request: Pick<Comparison, 'secrets'> & {
-    readonly diff: Diff;
-    readonly all: readonly ChangedFile[];
-  };
-  readonly edits: Edits;
-  readonly compared: CatalogDiff;
-  readonly editedValues: readonly EditedValue[];
+/** What must be hidden in the whole review because of some tasks and files. */
+export interface LineSecrets extends Pick<Comparison, 'secrets' | 'replacedTexts'> {
+  /** The sides that lack a secret which a file or a play of the other side reads. */
+  readonly exposed: readonly SideKey[];
 }
 
-/**
- * Prepares the wording of tasks and files: finds the secrets, and sets up what hides them. `noted` is filled later,
- * with the sides on which a line was hidden as a possible secret.
- */
-export function openPresentation(
-  sides: Both<PlaySide>,
-  { request, edits, compared, editedValues }: FoundChange,
-  pairs: readonly WritePair[],
-): Omit<Presentation, 'shownFailures'> &
-  Pick<Comparison, 'secrets' | 'replacedTexts'> & { readonly noted: ReadonlySet<SideKey> } {
+/** The result includes what is hidden because of the variables. */
+export function collectSecrets(change: ComparedCalls): LineSecrets {
+  const { sides, request, edits, compared, writes, addedRoles, editedValues } = change;
   const differences = [...compared.differences, ...compared.dormant];
-  const isInFiles = createFileTest(sides, pairs);
-  const playVariables = findPlayVariables(
-    compared,
-    edits,
-    request.diff.changes,
-    selectMissingRoles(compared),
-  );
-  const ofPlays = [...playVariables.values()];
-  const addedRoles = request.secrets
-    ? findAddedRoles(compared, edits, request.diff.changes)
-    : undefined;
+  const ofPlays = [...change.playVariables.values()];
   const secrets = request.secrets && [
     ...request.secrets,
     ...(addedRoles
       ? listSecretsOfSettings(sides, request.all, compared, { ofPlays, addedRoles, editedValues })
       : []),
-    ...listPrintedSecrets(pairs, differences, isInFiles),
+    ...listPrintedSecrets(writes, differences, createFileTest(sides, writes)),
   ];
   const edited = listEditedTexts(
-    pairs,
+    writes,
     [...differences.map(({ calls }) => calls), ...ofPlays],
     () => findTasksOfMovedHosts(compared, edits.origins),
   );
@@ -83,24 +57,10 @@ export function openPresentation(
     ...findReplacedInLines([...edited, ...joinRoleInputs(compared, ofPlays)]),
   ];
   const exposed = [
-    ...listExposedByFiles(pairs),
+    ...listExposedByFiles(writes),
     ...ofPlays.flatMap((calls) => listExposedSides(mapBoth(calls, inputsOfArguments))),
   ];
-  const noted = new Set<SideKey>();
-  const diff = { ...request.diff, replacedTexts };
-  const publicity = {
-    ...openPublicity(sides, { diff, secrets }, request.all, { exposed, noted }),
-    ...openFileEdits(sides, edits.files),
-  };
-  const details =
-    addedRoles &&
-    openDetails(
-      compared,
-      edits.origins,
-      { roles: addedRoles, values: editedValues, playVariables },
-      publicity,
-    );
-  return { secrets, replacedTexts, noted, publicity, isInFiles, playVariables, details };
+  return { secrets, replacedTexts, exposed };
 }
 
 /**
@@ -169,7 +129,7 @@ function listSecretsOfSettings(
     ofPlays,
     addedRoles,
     editedValues,
-  }: Pick<FoundChange, 'editedValues'> & {
+  }: Pick<ComparedCalls, 'editedValues'> & {
     ofPlays: readonly Both<Call>[];
     addedRoles: AddedRoles;
   },

@@ -1,32 +1,34 @@
 /** What a review for people adds to the entry of a task or file: new conditions, the settings of its role, and its causes. */
-import { listOpenInputs } from '../../analysis/questions/catalog/compared-calls.js';
-import type { Call } from '../../analysis/questions/catalog/model.js';
-import type { FileWrite } from '../../analysis/questions/host-files/model.js';
-import type { Step } from '../../analysis/questions/plays/steps.js';
-import { keyOfValue } from '../../analysis/playbooks/nodes.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
-import { formatLocation } from '../../base/source/position.js';
-import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
-import type { Node } from '../../formats/yaml/node.js';
-import { mapBoth, type Both } from '../both.js';
-import type { ChangeLine } from '../change-line.js';
-import type { FileChange } from '../file-changes.js';
-import { listChangedInputs } from '../files/changed-inputs.js';
-import { publishCondition } from '../publish/publish-conditions.js';
-import type { Publicity } from '../publish/publish-lines.js';
+import { listOpenInputs } from '../../../analysis/questions/catalog/compared-calls.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import type { FileWrite } from '../../../analysis/questions/host-files/model.js';
+import type { Step } from '../../../analysis/questions/plays/steps.js';
+import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
+import { formatLocation } from '../../../base/source/position.js';
+import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { mapBoth, type Both } from '../../both.js';
+import type { ChangeLine } from '../../change-line.js';
+import type { FileChange } from '../../file-changes.js';
+import { listChangedInputs } from './changed-inputs.js';
+import { publishCondition } from '../publish-conditions.js';
+import type { Publicity } from '../publish-lines.js';
 import {
   findUncertainty,
   startsOrStops,
   type CallDescription,
   type Setting,
-} from '../task-changes.js';
-import type { Origins } from './causes.js';
+} from '../../task-changes.js';
+import type { Origins } from '../../tasks/causes.js';
 import { forLoneCalls } from './describe-calls.js';
-import type { CatalogDiff, Difference } from './differences.js';
-import { listNewConditions } from './edited-conditions.js';
-import { describeEditedValues, type EditedValue } from './edited-values.js';
-import type { PlayVariables } from './play-variables.js';
-import { describeSettings, type AddedRoles } from './role-settings.js';
+import type { CatalogDiff, Difference } from '../../tasks/differences.js';
+import { listNewConditions } from './describe-conditions.js';
+import { describeEditedValues } from './describe-values.js';
+import type { EditedValue } from '../../tasks/edited-values.js';
+import type { PlayVariables } from '../../tasks/play-variables.js';
+import { describeSettings } from './describe-settings.js';
+import type { AddedRoles } from '../../tasks/role-settings.js';
 import { describeEdit } from './skipped-edits.js';
 
 export interface Details {

@@ -1,10 +1,10 @@
 /** Keeps a warning from suggesting the very name that the change has misspelled. */
-import { isIntroducedSlip } from '../../analysis/questions/names/slips.js';
-import type { Code } from '../../base/diagnostics/codes.js';
-import { mapBoth, type Both } from '../both.js';
-import type { GateWarning } from '../gate-warning.js';
-import type { PlaySide } from '../plays/play-side.js';
-import { toNameScope } from '../plays/side-users.js';
+import { isIntroducedSlip } from '../../../analysis/questions/names/slips.js';
+import type { Code } from '../../../base/diagnostics/codes.js';
+import { mapBoth, type Both } from '../../both.js';
+import type { GateWarning } from '../../gate-warning.js';
+import type { PlaySide } from '../../plays/play-side.js';
+import { toNameScope } from '../../plays/side-users.js';
 
 const aboutVariables: ReadonlySet<Code> = new Set<Code>([
   'lint/left-undefined',

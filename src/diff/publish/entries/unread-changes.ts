@@ -1,20 +1,21 @@
 /** The entries for what was not compared: changed files that cannot be read, unread playbooks, and the limits on the work. */
-import { listUnreadPlaybooks } from '../../analysis/questions/catalog/catalog.js';
-import { scanReadsOfHosts } from '../../analysis/questions/catalog/host-words.js';
-import { isPlay } from '../../analysis/questions/file-users.js';
-import { otherHost } from '../../analysis/questions/plays/steps.js';
-import { hasWrongShape } from '../../analysis/playbooks/project-files.js';
-import { oncePerObject } from '../../base/data/memo.js';
-import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
-import { startOf } from '../../base/source/source.js';
-import type { Both } from '../both.js';
-import { inHostOrder, type PlaySide } from '../plays/play-side.js';
-import { listReachedHosts } from '../plays/side-users.js';
-import { mayChange, toEntry, toUnreadChange, type CallChange } from '../task-changes.js';
-import { type CatalogDiff } from './differences.js';
-import type { Edits } from './edits.js';
-import { createTextTest } from './pair-playbooks.js';
-import type { WorkCounter, WorkLimit } from './work-limit.js';
+import { listUnreadPlaybooks } from '../../../analysis/questions/catalog/catalog.js';
+import { scanReadsOfHosts } from '../../../analysis/questions/catalog/host-words.js';
+import { isPlay } from '../../../analysis/questions/file-users.js';
+import { otherHost } from '../../../analysis/questions/plays/steps.js';
+import { hasWrongShape } from '../../../analysis/playbooks/project-files.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';
+import { startOf } from '../../../base/source/source.js';
+import type { Both } from '../../both.js';
+import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
+import { listReachedHosts } from '../../plays/side-users.js';
+import { mayChange, toEntry, toUnreadChange, type CallChange } from '../../task-changes.js';
+import type { CatalogDiff } from '../../tasks/differences.js';
+import type { Edits } from '../../tasks/edits.js';
+import { createTextTest } from '../../tasks/pair-playbooks.js';
+import type { WorkCounter, WorkLimit } from '../../tasks/work-limit.js';
+import type { UncomparedTasks } from '../../comparison.js';
 
 export function listUnreadChanges(
   sides: Both<PlaySide>,
@@ -33,6 +34,16 @@ export function listUnreadChanges(
       change.hosts.filter((host) => host !== otherHost),
     ),
   }));
+}
+
+/** One entry stands for all tasks of an inventory. */
+export function describeUncomparedTasks({ cause, file, hosts }: UncomparedTasks): CallChange {
+  const { name } = file;
+  const reason =
+    cause === 'broken old side'
+      ? `the old side has an error in \`${name}\`, so nothing is compared; the gate has only looked for errors in the edited files`
+      : `\`${name}\` is only on the ${cause === 'only new' ? 'new' : 'old'} side, so the tasks of its hosts are not compared; \`tasks HOST\` lists them`;
+  return toUnreadChange({ span: startOf({ ...file, text: '' }), name, reason, hosts });
 }
 
 function listUnreadFiles(

@@ -3,12 +3,12 @@
  * its name must say which play it has joined: `⟦prod⟧` in a play for `web` becomes `⟦web:&prod⟧`, a host of `web` that
  * is also in `prod`.
  */
-import { isGuest } from '../../analysis/questions/plays/steps.js';
-import { memo } from '../../base/data/memo.js';
-import { formatLocation } from '../../base/source/position.js';
-import type { Span } from '../../base/source/source.js';
-import { isStandInName, nameStandIn, readStandInName } from '../../base/text/stand-in-names.js';
-import type { Difference } from '../tasks/differences.js';
+import { isGuest } from '../../../analysis/questions/plays/steps.js';
+import { memo } from '../../../base/data/memo.js';
+import { formatLocation } from '../../../base/source/position.js';
+import type { Span } from '../../../base/source/source.js';
+import { isStandInName, nameStandIn, readStandInName } from '../../../base/text/stand-in-names.js';
+import type { Difference } from '../../tasks/differences.js';
 
 interface Entry {
   readonly status: string;

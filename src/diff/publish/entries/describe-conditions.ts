@@ -1,0 +1,69 @@
+/** Words how the conditions of a call change, and lists those that are new. */
+import type { Step } from '../../../analysis/questions/plays/steps.js';
+import { itemsOf } from '../../../analysis/playbooks/fields.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { mapBoth, otherOf, type Both } from '../../both.js';
+import type { Difference } from '../../tasks/differences.js';
+import type { Publicity } from '../publish-lines.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import type { Digests } from '../../../analysis/questions/host-files/digests.js';
+import { publishWhen } from '../publish-conditions.js';
+import type { SideKey } from '../../model.js';
+import { listWhenNodes, listConditions, codesOf } from '../../tasks/edited-conditions.js';
+
+/** Says how the conditions differ under which both sides may make a call. */
+export function compareConditions(
+  digests: Digests,
+  calls: Both<Call>,
+  publicity: Publicity,
+): readonly string[] {
+  if (digests.ofConditions(calls.old.conditions) === digests.ofConditions(calls.new.conditions))
+    return [];
+  const listOpen = (key: SideKey, omitted: readonly unknown[]): readonly string[] =>
+    calls[key].conditions.flatMap(({ kind, written }) => (omitted.includes(kind) ? [] : written));
+  if (!publicity.isForPeople)
+    return [
+      publishWhen(
+        mapBoth(calls, (_call, key) => listOpen(key, ['never'])),
+        publicity,
+      ) ?? [],
+    ].flat();
+  // Without the decided conditions, one that replaces an open one would seem to be no condition at all.
+  const edited = listEditedConditions(mapBoth(calls, ({ step }) => step));
+  // An edit of `run_once` has a line of its own.
+  const whole = mapBoth(edited, (codes, key) => [
+    ...new Set([...listOpen(key, ['never', 'play', 'once']), ...codes]),
+  ]);
+  return [publishWhen(whole, publicity) ?? [], compareHostsOfPlay(calls)].flat();
+}
+
+/** For example, `hosts: web` becomes `web[0]`, and the order of the hosts is not known. */
+function compareHostsOfPlay(calls: Both<Call>): readonly string[] {
+  const isOpen = mapBoth(calls, ({ conditions }) => conditions.some(({ kind }) => kind === 'play'));
+  if (isOpen.old === isOpen.new) return [];
+  return [`may ${isOpen.new ? 'no longer' : 'newly'} run here, because the play gets other hosts`];
+}
+
+/** The conditions that only one of two steps has, with those of the blocks, includes and role entries around it. */
+function listEditedConditions(steps: Both<Step>): Both<readonly string[]> {
+  const conditions = mapBoth(steps, (step) => new Set(listConditions(step)));
+  return mapBoth(conditions, (codes, key) =>
+    [...codes].filter((code) => !conditions[otherOf(key)].has(code)),
+  );
+}
+
+/** The conditions that the change gives the new call, whether or not they are decided. They may hold secrets. */
+export function listNewConditions(
+  { calls, comparer }: Difference,
+  { isEdited }: Pick<Publicity, 'isEdited'>,
+): readonly string[] {
+  const step = calls.new?.step;
+  if (step === undefined) return [];
+  if (calls.old) return listEditedConditions({ old: calls.old.step, new: step }).new;
+  const ofEditedTask =
+    step.task && comparer.isEdited(step, 'new') ? itemsOf(nodeAt(step.node, 'when')) : [];
+  const added = listWhenNodes(step).filter(({ source, start, end }) =>
+    isEdited(source.text.slice(start, end).trim(), 'new'),
+  );
+  return codesOf([...added, ...ofEditedTask], step);
+}

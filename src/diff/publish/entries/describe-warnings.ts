@@ -1,0 +1,59 @@
+/** Words the warnings of one inventory, without those that an entry of the review has already. */
+import { hasWord } from '../../../analysis/playbooks/word-search.js';
+import { byCodeUnit } from '../../../base/data/order.js';
+import { summarizeCode } from '../../../base/diagnostics/catalogue.js';
+import { textAt } from '../../../base/source/source.js';
+import { listLeftOut } from '../../../inventory/model/disabled-hosts.js';
+import type { Both } from '../../both.js';
+import { keepDistinct } from './distinct-warnings.js';
+import type { DescribedWarning, GateWarning } from '../../gate-warning.js';
+import type { PlaySide } from '../../plays/play-side.js';
+import { withoutOfferedSlip } from './offered-slips.js';
+import type { FoundWarnings } from '../../list-warnings.js';
+import type { Entries } from '../../comparison.js';
+import type { ShowPath } from '../rendered-secrets.js';
+
+export function describeWarnings(
+  sides: Both<PlaySide>,
+  gathered: FoundWarnings,
+  entries: Pick<Entries, 'files' | 'tasks'>,
+  showPath: ShowPath,
+): readonly DescribedWarning[] {
+  const named = gathered.warnings.map((warning) =>
+    warning.write ? { ...warning, subject: showPath(warning.write) } : warning,
+  );
+  const distinct = keepDistinct(
+    named,
+    { ...entries, loadFailures: gathered.loadFailures },
+    gathered,
+  );
+  return (gathered.hasPrivateSources ? distinct.map(createNameHider(sides.new)) : distinct)
+    .map((warning) => withoutOfferedSlip(sides, warning))
+    .map(describe)
+    .sort(
+      ({ span: left }, { span: right }) =>
+        byCodeUnit(left.source.path, right.source.path) || left.start - right.start,
+    );
+}
+
+/** Beside a private source, a name of a host or group is shown only if the place of the warning has it. */
+function createNameHider({ inventory }: PlaySide): (warning: GateWarning) => GateWarning {
+  const names = new Set([
+    ...inventory.listHosts(),
+    ...(inventory.loaded ? listLeftOut(inventory.loaded.inventory) : []).map(({ name }) => name),
+    ...inventory.listGroups().map(({ name }) => name),
+  ]);
+  return (warning) => {
+    const show = (name: string | undefined): string | undefined =>
+      name !== undefined && names.has(name) && !hasWord(textAt(warning.span), name)
+        ? undefined
+        : name;
+    return { ...warning, subject: show(warning.subject), suggestion: show(warning.suggestion) };
+  };
+}
+
+/** Takes only the fields that may be published. */
+function describe(warning: GateWarning): DescribedWarning {
+  const { code, span, subject, suggestion, remark, description = summarizeCode(code) } = warning;
+  return { code, span, subject, suggestion, remark, description };
+}
