@@ -19,6 +19,7 @@ import { compareCatalogs, type WorkRequest } from './tasks/compare-catalogs.js';
 import { describeRenames } from './tasks/describe-renames.js';
 import { findEditedValues } from './tasks/edited-values.js';
 import { findEdits, type EditedFile, type EditRequest } from './tasks/edits.js';
+import { followIntoRoles } from './tasks/left-out-values.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
 import { listCallChanges, listTaskNotices } from './tasks/list-changes.js';
 import { listUnreadChanges } from './tasks/unread-changes.js';
@@ -60,6 +61,8 @@ export interface CallFindings extends Pick<
   /** The changed files that only fit a computed name, and that no host picks. */
   readonly unpicked?: readonly EditedFile[];
   readonly hiding?: LineHiding;
+  /** Past the limit on the work: the changes of the request, with what they do to the variables of plays and roles. */
+  readonly changes?: Diff['changes'];
   /** Empty unless the request `findsWarnings`. */
   readonly warnings?: readonly GateWarning[];
 }
@@ -75,7 +78,11 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const judged = addFailures(sides, compared, request.findsWarnings);
   const writes = pairChangedWrites(sides, judged);
   const editedValues = findEditedValues(sides, edits, judged, request.diff.changes);
-  return findFilesAndTasks(sides, { request, edits, compared: judged, writes, editedValues });
+  const changes = followIntoRoles(sides, edits, judged, request.diff.changes);
+  return {
+    ...findFilesAndTasks(sides, { request, edits, compared: judged, writes, editedValues }),
+    ...(changes && { changes }),
+  };
 }
 
 function findFilesAndTasks(sides: Both<PlaySide>, change: ComparedChange): CallFindings {

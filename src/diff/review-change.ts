@@ -229,10 +229,11 @@ async function compareProjects(
   const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
   const { diff, notices, changed, claims, comparesTasks } = value;
   const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
-  const secrets =
+  const findSecrets = (changes: Diff['changes']): Comparison['secrets'] =>
     options.audience === 'people'
-      ? findLabelledVariables(diff.changes, () => listTemplates(sides, changed.all))
+      ? findLabelledVariables(changes, () => listTemplates(sides, changed.all))
       : undefined;
+  const secrets = findSecrets(diff.changes);
   if (comparesTasks) await decryptVariables(sides, options.openKeyring);
   const { evidence, doubts, unpicked, ...onHosts }: CallFindings = comparesTasks
     ? compareCalls(sides, {
@@ -253,6 +254,7 @@ async function compareProjects(
   const comparison: Comparison = {
     ...diff,
     ...onHosts,
+    secrets: onHosts.secrets?.concat(findSecrets(onHosts.changes ?? []) ?? []),
     warnings: undefined,
     replacedTexts: (onHosts.hiding ?? diff).replacedTexts,
     names,

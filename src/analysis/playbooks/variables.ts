@@ -53,6 +53,8 @@ export interface TemplateRunner {
   readonly open: (lookups: Lookups) => Variables;
   /** How often a template or condition was evaluated. */
   readonly countEvaluations: () => number;
+  /** How often these evaluations have looked up a variable, also for the templates in its value. */
+  readonly countReads: () => number;
 }
 
 /** One evaluation, with one option of each value. */
@@ -144,7 +146,7 @@ export function createTemplateRunner(
       overlay: (read) => open({ ...lookups, read: (name) => read(name) ?? lookups.read(name) }),
     };
   };
-  return { open, countEvaluations: levels.countEvaluations };
+  return { open, countEvaluations: levels.countEvaluations, countReads: levels.countReads };
 }
 
 interface Question {
@@ -183,7 +185,7 @@ function findCause(result: Evaluation, { span, tolerance }: Question): UnknownVa
   return isCertain ? undefined : unknownValue('unsupported', span);
 }
 
-interface Levels extends Pick<TemplateRunner, 'countEvaluations'> {
+interface Levels extends Pick<TemplateRunner, 'countEvaluations' | 'countReads'> {
   readonly run: (choices: Choices, question: Question) => Value;
 }
 
@@ -215,8 +217,10 @@ function createLevels(
   const levels = new Map<string, Evaluator>();
   let depth = 0;
   let count = 0;
+  let reads = 0;
   return {
     countEvaluations: () => count,
+    countReads: () => reads,
     run(choices, question) {
       const {
         span,
@@ -230,7 +234,11 @@ function createLevels(
           const unknown = findCause(result, question);
           return unknown && (choices.findUnknown() ?? unknown);
         };
-        const scope = evaluator.openScope('', toVariables(choices.lookups, choices.choose));
+        const choose: Choices['choose'] = (name, value) => {
+          reads++;
+          return choices.choose(name, value);
+        };
+        const scope = evaluator.openScope('', toVariables(choices.lookups, choose));
         return attempt({ evaluator, scope, written: span, notesReads, findUnknown });
       } finally {
         depth--;

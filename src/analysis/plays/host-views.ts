@@ -1,11 +1,13 @@
 /** The hosts with the `group_vars` and `host_vars` of a play, and with the groups that they have joined. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { everything } from '../../inventory/resolve/select.js';
+import { findParents } from '../../inventory/vars-files/group-ranks.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import { listAllGroupLayers, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import {
@@ -31,9 +33,16 @@ export interface FolderViews {
   listEffective(folder: PlaybookFolder): ReadonlySet<string>;
   /** False if no group but `all` can set the variable. Any host gives the same answer. */
   isOfGroups(folder: PlaybookFolder, host: string, name: string): boolean;
+  /**
+   * Returns a test that is false if no group that passes `mayJoin` can set a variable, nor any above these but `all`.
+   * Any host gives the same answer, and without one it is always true.
+   */
+  indexJoinable(folder: PlaybookFolder, host: string | undefined, mayJoin: NameTest): NameTest;
   /** Decrypts the `group_vars` and `host_vars` that were met so far. True if there were new ones to try. */
   decrypt(openKeyring: () => Keyring): Promise<boolean>;
 }
+
+export type NameTest = (name: string) => boolean;
 
 export interface SeenHost {
   readonly variables: HostVariables;
@@ -72,19 +81,16 @@ export function openFolderViews(
   const asked = once(() => new Set(resolved.hosts.map(({ host }) => host.name)));
   const selectOther = openOthers(inventory);
   const views = new Map<string, (host: string) => SeenHost>();
-  const inGroups = new Map<PlaybookFolder, (name: string) => boolean>();
+  const inGroups = new Map<PlaybookFolder, NameTest>();
   const folders: FolderViews = {
     listEffective,
     isOfGroups: (folder, host, name) =>
-      memo(inGroups, folder, () =>
-        indexGroupNames(
-          inventory,
-          folders.see(folder, host, {
-            groups: [...listEffective(folder)].filter(isJoinable),
-            links: [],
-          }),
-        ),
-      )(name),
+      memo(inGroups, folder, () => folders.indexJoinable(folder, host, () => true))(name),
+    indexJoinable(folder, host, mayJoin) {
+      if (host === undefined) return () => true;
+      const groups = [...listEffective(folder)].filter(isJoinable).filter(mayJoin);
+      return indexGroupNames(inventory, groups, folders.see(folder, host, { groups, links: [] }));
+    },
     view: (folder, hosts, request) => viewAll(folder, selectListed(resolved, hosts), request),
     see(folder, host, joined) {
       const [effective, { links }] = [keepEffective(joined, () => listEffective(folder)), joined];
@@ -156,13 +162,16 @@ function isJoinable(group: string | undefined): boolean {
   return group !== 'all';
 }
 
-/** The host has joined all groups. Its layers lack what its own groups in a typed inventory carry, which other hosts can get. */
+/** The host has joined the groups. Its layers lack what its own groups in a typed inventory carry, which other hosts can get. */
 function indexGroupNames(
   inventory: OpenInventory,
+  groups: readonly string[],
   { listLayers }: SeenHost,
-): (name: string) => boolean {
+): NameTest {
+  const parents = findParents(inventory.listGroups());
+  const joined = reachableFrom(groups, (group) => parents.get(group));
   const layers = [...listLayers(), ...listAllGroupLayers(inventory)].filter(
-    ({ kind, name }) => kind.startsWith('group') && isJoinable(name),
+    ({ kind, name = '' }) => kind.startsWith('group') && isJoinable(name) && joined.has(name),
   );
   const names = new Set(layers.flatMap(({ vars }) => vars.entries.map(({ key }) => key)));
   return layers.some(({ isUnread }) => isUnread) ? () => true : (name) => names.has(name);

@@ -16,7 +16,7 @@ import { containsTemplate } from '../templates/convert-value.js';
 import { unknownMembers } from '../templates/members.js';
 import type { ResultNote } from '../templates/notes.js';
 import { addLinks, rankGroups } from '../../inventory/vars-files/group-ranks.js';
-import type { FolderViews, SeenHost } from './host-views.js';
+import type { FolderViews, NameTest, SeenHost } from './host-views.js';
 import { listJoinable, listJoinings, viewJoinable, type JoinableView } from './joinable-layers.js';
 import type { Joined, Membership } from './joins.js';
 import { openMatcher, type Matcher } from './match-hosts.js';
@@ -47,6 +47,8 @@ export interface Hosts {
   /** The groups of a host in the inventory, without `all`. */
   readonly listGroups: (host: string) => readonly string[];
   readonly see: (folder: PlaybookFolder, host: string, membership: Membership) => HostView;
+  /** Returns a test that is false for the variables which a host cannot get from the groups that pass `mayJoin`. */
+  readonly indexJoinable: (folder: PlaybookFolder, mayJoin: NameTest) => NameTest;
 }
 
 /** One host with the `group_vars` and `host_vars` of a play. */
@@ -103,6 +105,7 @@ export function openNoHosts(): Hosts {
     isComplete: false,
     listGroups: () => [],
     see: () => unknownView,
+    indexJoinable: () => () => true,
   };
 }
 
@@ -162,6 +165,7 @@ export function openHosts(
       host === otherHost
         ? unknownView
         : memo(views(folder)(membership), host, () => openView(folder, host, membership)),
+    indexJoinable: (folder, mayJoin) => folders.indexJoinable(folder, hosts.listAll()[0], mayJoin),
   };
   return hosts;
 }

@@ -5,7 +5,7 @@
 import { isOpaque } from '../../analysis/questions/catalog/compared-calls.js';
 import { createDigests } from '../../analysis/questions/host-files/digests.js';
 import { itemAt, pushAll } from '../../base/data/arrays.js';
-import { once, memo } from '../../base/data/memo.js';
+import { once, oncePerObject, memo } from '../../base/data/memo.js';
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import { anyByLookup } from '../../analysis/questions/catalog/words.js';
 import { isGuest } from '../../analysis/questions/plays/steps.js';
@@ -92,7 +92,7 @@ export function compareCatalogs(
     causes: new Map(),
     idleHandlers: new Map(),
     playbooks: [],
-    work: createWorkCounter([catalogs.old.plays.project, catalogs.new.plays.project], work),
+    work: createWorkCounter([catalogs.old, catalogs.new], work),
     mayStopGate,
     leftOut: new Map(),
     lookupReaders: new Map(),
@@ -100,6 +100,7 @@ export function compareCatalogs(
   };
   const [compared, mayEvaluate] = [new Array<ComparedRows>(), startWork(result)];
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
+    result.work.countStops(pair.stops.old.length + pair.stops.new.length);
     const alignment = align(pair.stops);
     const { rows } = alignment;
     const job: Job = {
@@ -119,7 +120,7 @@ export function compareCatalogs(
       findEditedCondition: createConditionFinder(rows, catalogs),
       comparer: createComparer(digests, alignment, isEdited),
     };
-    result.playbooks.push(pair);
+    result.playbooks.push({ ...pair, rows });
     comparePlaybook(job);
     compared.push({ rows, byRow: job.byRow, hosts: pair.hosts, comparer: job.comparer });
   }
@@ -127,6 +128,9 @@ export function compareCatalogs(
     compareSkippedReaders(result, edits.origins, compared);
   return result;
 }
+
+/** The rows next to an edit have one reserve for all playbooks, since a single step may have spent the first. */
+const startNear = oncePerObject(startWork);
 
 function comparePlaybook(job: Job): void {
   const { edits, skips, rows, result } = job;
@@ -142,8 +146,16 @@ function comparePlaybook(job: Job): void {
     const limit = result.work.findExceeded(step, host);
     if (limit === undefined)
       pushAll(result.differences, compareHost(job, host, chooseRows(job, host, rowsOfHost)));
-    else if (limit === 'guests' || !result.mayStopGate) leaveOut(result, limit, step, host);
-    else if (job.mayEvaluate(step, host)) {
+    else if (limit === 'guests') leaveOut(result, limit, step, host);
+    else if (!result.mayStopGate) {
+      leaveOut(result, limit, step, host);
+      const near = rowsOfHost.filter((row) => job.nearRows?.has(row));
+      if (near.length > 0)
+        pushAll(
+          result.differences,
+          compareHost({ ...job, mayEvaluate: startNear(result) }, host, near),
+        );
+    } else if (job.mayEvaluate(step, host)) {
       leaveOut(result, 'shown', step, host);
       const all = compareHost(job, host, chooseRows(job, host, rowsOfHost));
       pushAll(result.differences, all.filter(result.mayStopGate));

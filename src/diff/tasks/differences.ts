@@ -9,6 +9,7 @@ import type { Step } from '../../analysis/questions/plays/steps.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Both } from '../both.js';
 import type { FileChange } from '../file-changes.js';
+import type { Row } from './align-stops.js';
 import { allOf, noCauses, type Causes, type Origins } from './causes.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import type { WorkCounter, WorkLimit } from './work-limit.js';
@@ -106,7 +107,7 @@ export interface CatalogDiff {
   readonly causes: Map<Step, Causes>;
   /** The handlers whose calls differ, each with the hosts on which nothing notifies it. */
   readonly idleHandlers: Map<Step, Set<string>>;
-  readonly playbooks: PlaybookPair[];
+  readonly playbooks: (PlaybookPair & { readonly rows: readonly Row[] })[];
   readonly isEdited: CallComparer['isEdited'];
   readonly work: WorkCounter;
   /** Set for a gate. Past the limit on calls, only the differences that pass this test are kept. */

@@ -14,6 +14,7 @@ import { mapBoth, type Both } from '../both.js';
 import { findChangedInMaps } from '../plays/changed-names.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { Edits } from './edits.js';
+import { selectJoinable } from './joinable-variables.js';
 import type { Row } from './align-stops.js';
 import { playHosts, ofOtherHost, type Words } from '../../analysis/questions/catalog/words.js';
 import { createSpread, indexReaders, type Causes, type Spread } from './causes.js';
@@ -35,6 +36,8 @@ import { liesIn } from '../../ansible/files/path-kind.js';
 export interface Reach {
   readonly byRow: readonly Causes[];
   readonly spread: Spread;
+  /** Set if the limit has stopped the search: the rows that most likely differ, because they lie next to an edit. */
+  readonly nearRows?: ReadonlySet<number>;
 }
 
 const readersOf = oncePerObject((project: Project) =>
@@ -73,10 +76,10 @@ export function findReach(
         : [],
     ),
   );
-  if (pair.standIn !== undefined || stops.some(({ step }) => step.run.joins.length > 0))
-    for (const name of edits.changedVariables)
-      spread.addVariable(name, origins.add({ kind: 'variable', name }));
+  for (const name of selectJoinable(edits.changedVariables, pair))
+    spread.addVariable(name, origins.add({ kind: 'variable', name }));
   const ofText = origins.add({ kind: 'task', name: '' });
+  let passed: readonly Causes[] = [];
   for (;;) {
     const causesOf = createCauseFinder(edits, spread, stops, (step) =>
       edited.has(step) ? ofText : 0n,
@@ -88,17 +91,32 @@ export function findReach(
           causesOf(pair.catalogs.new, row.new) |
           (isEdited[index] ? ofText : 0n),
     );
-    if (isOverLimit()) return { byRow: rows.map(() => ofText), spread };
+    if (isOverLimit())
+      return { byRow: rows.map(() => ofText), spread, nearRows: findNear(edits, rows, isEdited) };
     const grown = rows.flatMap((row, index) =>
       [row.old, row.new].filter(
         (stop) =>
-          byRow[index] !== 0n &&
+          byRow[index] !== (passed[index] ?? 0n) &&
           stop?.kind === 'step' &&
           passOn(edits, spread, stop.step, byRow[index] ?? 0n),
       ),
     );
     if (grown.length === 0) return { byRow, spread };
+    passed = byRow;
   }
+}
+
+/** The edited rows, and those of the roles with an edited template or other file for hosts. */
+function findNear(
+  { files }: Edits,
+  rows: readonly Row[],
+  isEdited: readonly boolean[],
+): ReadonlySet<number> {
+  const roles = new Set(
+    files.flatMap(({ kind, role }) => (kind === 'content' ? (role ?? []) : [])),
+  );
+  const isInRole = (row: Row): boolean => roles.has(row.new?.step.use?.role.path ?? '');
+  return new Set(rows.flatMap((row, index) => (isEdited[index] || isInRole(row) ? index : [])));
 }
 
 /** True if the row differs as it is written. The variables and hosts in which it differs are added to the spread. */

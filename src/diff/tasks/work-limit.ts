@@ -1,11 +1,11 @@
 /**
- * Counts the work of a review, and says when the rest must be left out. No host starts beyond the limit, and each stage
- * of the review stops within a reserve.
+ * Counts the work of a review, and says when the rest must be left out. Beyond the limit, only the rows next to an edit are
+ * still compared, and each stage of the review stops within a reserve.
  */
+import type { Catalog } from '../../analysis/questions/catalog/catalog.js';
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import { isGuest, type Step } from '../../analysis/questions/plays/steps.js';
 import { effortOf } from '../../analysis/questions/host-files/effort.js';
-import type { Project } from '../../analysis/playbooks/model.js';
 
 /**
  * `calls` limits the work for all hosts, and `guests` that for the stand-ins of groups and hosts which no play names.
@@ -45,14 +45,24 @@ export function startReviewWork(isAsked: boolean): ReviewWork {
 }
 
 /** How many of each take about as much time and memory as a simple call. */
-const perUnit = { expressions: 10, reads: 14, segments: 400, sharedCalls: 200, traces: 1.25 };
+const perUnit = {
+  expressions: 10,
+  reads: 14,
+  readsOfPlays: 7,
+  segments: 400,
+  sharedCalls: 200,
+  stops: 5,
+  traces: 1.25,
+};
 
 export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
   /** A call that an earlier host has made too counts far less. */
   readonly count: (call: Call, host: string) => void;
   /** Counts a step at which a host makes no call. */
   readonly countSkip: () => void;
-  /** Whether the work has passed the limit on calls, so that no host starts any more. */
+  /** Counts the places of a playbook that were traced and lined up, whichever hosts get there. */
+  readonly countStops: (count: number) => void;
+  /** Whether the work has passed the limit on calls, so that no host is compared in full any more. */
   readonly isOverLimit: () => boolean;
   /** The limit that keeps a host from being compared in the playbook of a step, if there is one. */
   readonly findExceeded: (step: Step, host: string) => WorkLimit | undefined;
@@ -64,20 +74,17 @@ export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
   readonly searchDoubts: <T>(search: () => T) => T | undefined;
 }
 
-/** The work includes all that is evaluated in these projects from now on, also for tasks that are skipped. */
-export function createWorkCounter(projects: readonly Project[], ofReview: ReviewWork): WorkCounter {
+/**
+ * The work includes all that is evaluated for these catalogs from now on, also for tasks that are skipped, and for the
+ * conditions, loops and names of files that the interpreter of plays needs.
+ */
+export function createWorkCounter(catalogs: readonly Catalog[], ofReview: ReviewWork): WorkCounter {
   const max = maxCalls[ofReview.limit];
   const left = ofReview.spent.reduce((rest, spent) => rest - spent(), max);
   const limit = Math.max(left, max * shareOfInventory);
   const reserve = limit * shareOfReserve;
   const counted = new WeakSet<Call>();
-  const efforts = [...new Set(projects)].map(effortOf);
-  const weighEfforts = (): number =>
-    efforts.reduce(
-      (sum, { expressions, reads, traces }) =>
-        sum + expressions / perUnit.expressions + reads / perUnit.reads + traces / perUnit.traces,
-      0,
-    );
+  const weighEfforts = openEfforts(catalogs);
   const earlier = weighEfforts();
   const work = { calls: 0, guests: 0, doubts: 0 };
   const total = (): number => work.calls + weighEfforts() - earlier;
@@ -95,6 +102,9 @@ export function createWorkCounter(projects: readonly Project[], ofReview: Review
     },
     countSkip() {
       work.calls += 1 / perUnit.sharedCalls;
+    },
+    countStops(count) {
+      work.calls += count / perUnit.stops;
     },
     isOverLimit: () => total() > limit,
     findExceeded(step, host) {
@@ -114,6 +124,18 @@ export function createWorkCounter(projects: readonly Project[], ofReview: Review
       return () => total() > ceiling;
     },
   };
+}
+
+/** Returns a function that weighs all that has been evaluated for the catalogs so far. */
+function openEfforts(catalogs: readonly Catalog[]): () => number {
+  const efforts = [...new Set(catalogs.map(({ plays }) => effortOf(plays.project)))];
+  const runners = [...new Set(catalogs.map(({ interpreter }) => interpreter.templates))];
+  return () =>
+    efforts.reduce(
+      (sum, { expressions, reads, traces }) =>
+        sum + expressions / perUnit.expressions + reads / perUnit.reads + traces / perUnit.traces,
+      runners.reduce((sum, { countReads }) => sum + countReads() / perUnit.readsOfPlays, 0),
+    );
 }
 
 /** The size of the files that a call writes. */
