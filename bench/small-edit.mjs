@@ -12,7 +12,7 @@ const sizes = [
 ];
 const limit = 12;
 
-/** After a `group_by`, any host may have joined the groups of a later play. */
+/** After a `group_by`, only the groups that fit its key may have gained hosts. */
 const firstPlays = {
   'only plays for tags': '',
   'a `group_by` comes first':

@@ -110,7 +110,7 @@ describe('diff, with names of templates that take long to evaluate', function ()
 
   const edits = [
     ['task', editOf('roles/app/tasks/main.yml', 'reload', 'restart'), 'reload → restart'],
-    ['file', editOf('roles/app/files/motd', 'Hello', 'Welcome'), '+ Welcome'],
+    ['file', editOf('roles/app/files/motd', 'Hello', 'Welcome'), '~ /etc/motd'],
   ] as const;
   for (const [noun, edit, expected] of edits)
     it(`still shows an edited ${noun}`, async () => {
