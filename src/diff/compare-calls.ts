@@ -15,6 +15,7 @@ import type { PlaySide } from './plays/play-side.js';
 import { compareCatalogs, type WorkRequest } from './tasks/compare-catalogs.js';
 import { findEditedValues, type EditedValue } from './tasks/edited-values.js';
 import { findEdits, type EditedFile, type EditRequest, type Edits } from './tasks/edits.js';
+import { followIntoRoles } from './tasks/left-out-values.js';
 import { gatherEvidence } from './tasks/gather-evidence.js';
 import { listRefusedChanges, type RefusedChanges } from './failures/refused-changes.js';
 import type { Bump } from './versions/find-bumps.js';
@@ -45,6 +46,8 @@ export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 
   /** The changed files whose effect is not known so far. */
   readonly uncompared: readonly UncomparedFile[];
   readonly bumps: readonly Bump[];
+  /** Gives the `secrets` for changes that have more derived values than those of `diff`. */
+  readonly findSecrets: (changes: Diff['changes']) => Comparison['secrets'];
   /** True for `--fail-on warning`. */
   readonly findsWarnings: boolean;
 }
@@ -71,6 +74,8 @@ export interface CallFindings extends Pick<Comparison, 'loadFailures' | 'doubts'
   readonly evidence: Evidence | undefined;
   /** The changed files that only fit a computed name, and that no host picks. */
   readonly unpicked?: readonly EditedFile[];
+  /** Past the limit on the work: the changes of the request, with what they do to the variables of plays and roles. */
+  readonly changes?: Diff['changes'];
   /** Empty unless the request `findsWarnings`. */
   readonly warnings: readonly GateWarning[];
 }
@@ -80,8 +85,13 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const { edits, compared, writes, skipped, refused } = calls;
   const { differences } = compared;
   const doubtful = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
+  const changes = followIntoRoles(sides, edits, compared, request.diff.changes);
   return {
     calls,
+    ...(changes && {
+      changes,
+      calls: { ...calls, request: { ...request, secrets: request.findSecrets(changes) } },
+    }),
     loadFailures: listLoadFailures(sides, edits, differences),
     warnings: request.findsWarnings
       ? [

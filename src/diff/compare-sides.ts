@@ -216,19 +216,13 @@ async function compareProjects(
   const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
   const { diff, notices, changed, claims, comparesTasks } = value;
   const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
-  const secrets =
+  const findSecrets = (changes: Diff['changes']): Comparison['secrets'] =>
     options.audience === 'people'
-      ? findLabelledVariables(diff.changes, () => listTemplates(sides, changed.all))
+      ? findLabelledVariables(changes, () => listTemplates(sides, changed.all))
       : undefined;
+  const secrets = findSecrets(diff.changes);
   if (comparesTasks) await decryptVariables(sides, options.openKeyring);
-  const {
-    calls,
-    evidence,
-    doubts,
-    unpicked,
-    loadFailures,
-    warnings: ofCalls,
-  }: CallFindings = comparesTasks
+  const { calls, evidence, doubts, unpicked, ...ofHosts }: CallFindings = comparesTasks
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,
@@ -241,12 +235,14 @@ async function compareProjects(
         uncompared,
         bumps,
         secrets,
+        findSecrets,
       })
     : { ...noCalls, doubts: doubtUncompared(uncompared) };
   const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
   const comparison: Comparison = {
     ...diff,
-    loadFailures,
+    changes: ofHosts.changes ?? diff.changes,
+    loadFailures: ofHosts.loadFailures,
     secrets,
     names,
     comparesTasks,
@@ -260,6 +256,7 @@ async function compareProjects(
     ],
     idleEdits: [],
   };
+  const ofCalls = ofHosts.warnings;
   const warnings =
     forWarnings && (await listWarnings(sides, forWarnings, { comparison, changed, ofCalls }));
   const uses = withoutUnpicked(sides, { claims, evidence }, unpicked);
