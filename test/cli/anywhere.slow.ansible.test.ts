@@ -68,7 +68,7 @@ async function follow(cwd: string, { stderr }: CommandOutput): Promise<CommandOu
   return await run(systemIn(resolve(cwd, folder)), line);
 }
 
-const brokenJinja = /main\.yml:2:\d+: warning: .*lint\/broken-jinja/;
+const brokenJinja = /main\.yml:2:\d+: error: .*lint\/broken-jinja/;
 const answers: Readonly<Record<string, RegExp>> = {
   'explain web1 app_port': /^app_port = 8080/,
   'explain app_port': /group_vars\/all\.yml:1[^]*a\.j2:1/,

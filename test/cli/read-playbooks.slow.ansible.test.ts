@@ -80,10 +80,12 @@ describe('lint and the gate find a slip in a role', function () {
   it('if -i names an inventory in another repository', () =>
     expectSlip(testRepository(broken).root, `lint --strict -i ${otherClone()}`));
 
-  it('but not in a nested project that has its own inventory', () => {
+  it('of a nested project with the inventory of that project alone', async () => {
     const nested = below('app', { ...broken, 'ansible.cfg': naming('hosts'), hosts });
     const files = { ...nested, 'ansible.cfg': naming('inventory/hosts'), 'inventory/hosts': hosts };
-    return expectPass(testRepository(files).root, 'lint --strict');
+    const { exitCode, stdout } = await run(testRepository(files).root, 'lint --strict');
+    expect(stdout).to.include('app/hosts: 1 error\ninventory/hosts: no findings\n');
+    expect(exitCode).to.equal(1);
   });
 });
 
@@ -94,7 +96,7 @@ describe('a folder as an operand', function () {
     'a default among several inventories': {
       'ansible.cfg': naming('inventories/a'),
       'inventories/a': hosts,
-      'inventories/b': '[web\n',
+      'inventories/b': hosts,
     },
     'several inventories and no default': {
       'inventories/a/hosts': hosts,

@@ -24,12 +24,12 @@ async function diff(files: Files, edit: Files, flags: string): Promise<string> {
 
 describe('the summary of diff, with Git', () => {
   it('says that no file changes if nothing reads the changed variable', async () => {
-    expect(await diff({}, port(2), '--files')).to.include(', but no file on a host changes.\n');
+    expect(await diff({}, port(2), '--files')).to.include(', but no task or file changes.\n');
   });
 
   for (const [title, files, edit, summary] of [
-    ['another task is edited', {}, play('b'), '? 1 other task'],
-    ['another task reads the variable', play('{{ port }}'), port(2), '? 1 other task'],
+    ['another task is edited', {}, play('b'), '~ lineinfile'],
+    ['another task reads the variable', play('{{ port }}'), port(2), '~ lineinfile'],
     [
       'a role is missing',
       { 'site.yml': '- {hosts: all, roles: [absent]}\n' },
@@ -52,7 +52,7 @@ describe('the summary of diff, with Git', () => {
     it(`does not say so if ${title}`, async () => {
       expect(await diff(files, edit, '--files'))
         .to.include(summary)
-        .and.not.include('no file');
+        .and.not.include('no task or file');
     });
 
   it('states that a missing role is assumed not to read a file that nothing names', async () => {
@@ -79,8 +79,8 @@ describe('the summary of diff, with Git', () => {
     it(`calls an inventory unchanged only without an edited task, with ${flags}`, async () => {
       const lab = { 'lab/inventory.yaml': 'plugin: inventory-script\nhosts: [{name: lab1}]\n' };
       expect(await diff(lab, play('b'), flags))
-        .to.include('0 changed, 2 may change')
-        .and.not.include('unchanged');
+        .to.include('2 changed')
+        .and.not.match(/[1-9] unchanged/);
       expect(await diff(lab, { 'README.md': 'a\n' }, flags)).to.include('0 changed, 2 unchanged');
     });
 });

@@ -89,9 +89,9 @@ describe('an edit of the variables that the inventory file gives a group', () =>
     expect((await diff()).stdout).to.include(changed);
   });
 
-  it('is named without --tasks', async () => {
+  it('shows without --tasks', async () => {
     const { stdout } = await runIn(edit(ini, 'group_by: key=web').root, 'main~1 main');
-    expect(stdout).to.include('? hosts.ini').and.include(doubt('group_by'));
+    expect(stdout).to.include(changed);
   });
 });
 

@@ -187,7 +187,7 @@ describe('diff --recursive', () => {
       (await diff(files, { 'old/group_vars/web.yml': 'port: 2\n' }, `HEAD~1 ${flags}`, false))
         .stdout;
     expect(await print('--markdown'))
-      .to.match(/^\*\*The compared values are the same\. .* not known/)
+      .to.match(/^\*\*Cannot tell what changes\. .* not known/)
       .and.match(/^\? .*old\/hosts/m)
       .and.include('old/group_vars/web.yml  changed, but no play is known to load it');
     expect(JSON.parse(await print('--json'))).to.have.nested.property(
@@ -233,6 +233,17 @@ describe('diff across a conversion', () => {
         .and.match(/^\+ group prod {2}on 1 host: db1/m);
     });
 
+  for (const [title, cfg] of [
+    ['changes another setting too', `${setting('inventory.yaml')}forks = 9\n`],
+    ['names another inventory than the compared one', setting('other.yaml')],
+  ] as const)
+    it(`doubts an ansible.cfg that ${title}`, async () => {
+      const edit = { ...convert('db', 1), 'ansible.cfg': cfg, 'other.yaml': typed('{name: a}') };
+      const { exitCode, stdout } = await diff(before, edit, 'HEAD~1:hosts HEAD:inventory.yaml');
+      expect(stdout).to.include('? ansible.cfg  cannot tell');
+      expect(exitCode).to.equal(1);
+    });
+
   it('shows the typed inventory as added if the old one cannot be read', async () => {
     const { exitCode, stdout } = await diff(before, convert('db', 1), '-r HEAD~1', false);
     expect(stdout).to.include('2 hosts are added').and.include('inventory.yaml (does not exist)');
@@ -275,10 +286,10 @@ describe('diff with a typed inventory and another source', () => {
     expect(report.host_sets).to.deep.equal([['a']]);
   });
 
-  it('names the other source if Ansible is missing, and passes', async () => {
+  it('names the other source if Ansible is missing, and gives no all-clear', async () => {
     const { exitCode, stdout } = await diff(mixed, edit, '-r HEAD~1 --markdown', false);
     expect(stdout).to.include('`rest.ini` are left out').and.include('<!--');
-    expect(exitCode).to.equal(0);
+    expect(exitCode).to.equal(1);
   });
 });
 

@@ -80,8 +80,10 @@ describe('diff with a file of -e that a side lacks', () => {
   it('says that an untracked one is encrypted', async () => {
     const repository = prepare();
     repository.write({ 'ci/job.yml': '$ANSIBLE_VAULT;1.1;AES256\n6162\n' });
-    const { stdout } = await diff(repository, 'HEAD~1 HEAD -e @ci/job.yml');
-    expect(stdout).to.include('job.yml` is encrypted');
+    const { stdout } = await diff(repository, 'HEAD~1 HEAD -e @ci/job.yml -v');
+    expect(stdout)
+      .to.include('Cannot tell what changes')
+      .and.match(/Encrypted files are assumed .*ci\/job\.yml/);
   });
 
   for (const [revisions, side] of [

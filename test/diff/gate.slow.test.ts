@@ -115,10 +115,10 @@ describe('diff --fail-on failure, with Git', () => {
     expect(stdout).not.to.match(/"gate"|"failures"/);
   });
 
-  it('needs --tasks', async () => {
-    const { stderr, exitCode } = await diffFolders(project, harmless, flags.slice(1));
-    expect(exitCode).to.equal(2);
-    expect(stderr).to.include('--fail-on failure needs --tasks');
+  it('needs no --tasks', async () => {
+    const plain = await diffFolders(project, harmless, flags.slice(1));
+    expect(plain.stdout).to.include('The gate passes');
+    expect(plain).to.deep.equal(await diffFolders(project, harmless, flags));
   });
 
   it('does not redact a value that is not defined', async () => {

@@ -1,4 +1,4 @@
-/** A reordered map is a difference if a result shows it, is not compared if a task may, and is nothing otherwise. */
+/** A reordered map is a difference if a result or a task shows it, and is nothing otherwise. */
 import { expect } from 'chai';
 import { ansibleVersions } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
@@ -17,11 +17,12 @@ const play = (keys: string): string => `- {hosts: all, gather_facts: false, ${ke
 const task = (code: string): string => `[debug: {msg: "{{ ${code} }}"}]`;
 const typed = (keys: string): string => `{plugin: inventory-script, hosts: [{name: h}], ${keys}}`;
 
-type Verdict = 'same' | 'not compared' | 'changes' | 'may change';
+type Verdict = 'same' | 'changes a task' | 'changes' | 'may change';
 
 interface Report {
   readonly changes: readonly { readonly derived?: readonly { results: { new: object }[] }[] }[];
-  readonly not_compared: readonly unknown[];
+  readonly tasks?: readonly unknown[];
+  readonly host_files?: readonly unknown[];
 }
 
 /** `MAPS` in a file stands for the variables whose keys are swapped. */
@@ -37,9 +38,10 @@ async function diff(files: Files, ...flags: string[]) {
 
 async function judge(files: Files, ...flags: string[]): Promise<Verdict> {
   const { stdout, stderr, exitCode } = await diff(files, '--json', ...flags);
-  const { changes, not_compared: notCompared } = JSON.parse(stdout) as Report;
-  expect(exitCode, stderr).to.equal(changes.length === 0 ? 0 : 1);
-  if (changes.length === 0) return notCompared.length === 0 ? 'same' : 'not compared';
+  const { changes, tasks = [], host_files: written = [] } = JSON.parse(stdout) as Report;
+  const changesTask = tasks.length + written.length > 0;
+  expect(exitCode, stdout + stderr).to.equal(changes.length > 0 || changesTask ? 1 : 0);
+  if (changes.length === 0) return changesTask ? 'changes a task' : 'same';
   return 'unknown' in (changes[0]?.derived?.[0]?.results[0]?.new ?? {}) ? 'may change' : 'changes';
 }
 
@@ -92,24 +94,24 @@ describe('a map whose keys are swapped', () => {
       '-i',
       'hosts.yml',
     ],
-    ['that a task reads', inPlay(`tasks: ${task('rules')}`), 'not compared'],
+    ['that a task reads', inPlay(`tasks: ${task('rules | first')}`), 'changes a task'],
+    ['that a task puts into a text', inPlay(`tasks: ${task("'x' ~ rules")}`), 'changes a task'],
+    ['that a module gets as a map', inPlay(`tasks: ${task('rules')}`), 'same'],
     ['of which a task reads a key', inPlay(`tasks: ${task("rules.a ~ deep['inner'].b")}`), 'same'],
     [
       'in a list that a task reads',
-      inPlay(`tasks: ${task('users.0')}`),
-      'not compared',
-      '--all-playbooks',
+      inPlay(`tasks: ${task('users.0 | first')}`),
+      'changes a task',
     ],
     [
       'that a task reads through a variable',
-      { ...withReader('rules | combine({})'), ...inPlay(`tasks: ${task('reader')}`) },
-      'not compared',
+      { ...withReader('rules | combine({})'), ...inPlay(`tasks: ${task('reader | first')}`) },
+      'changes a task',
     ],
     [
       "that a play's variable reads",
-      inPlay('vars: {reader: "{{ rules | first }}"}'),
-      'changes',
-      '--all-playbooks',
+      inPlay(`vars: {reader: "{{ rules | first }}"}, tasks: ${task('reader')}`),
+      'changes a task',
     ],
     [
       "in a play's vars",
@@ -117,25 +119,22 @@ describe('a map whose keys are swapped', () => {
         'inventory.yaml': typed(''),
         'site.yml': play(`vars: MAPS, tasks: ${task('rules.items()')}`),
       },
-      'not compared',
-      '--all-playbooks',
+      'changes a task',
     ],
     [
       "that a role's template reads",
-      inRole({ 'roles/app/templates/acl.j2': '{% for net in rules %}{{ net }}{% endfor %}' }),
-      'not compared',
-      '--all-playbooks',
+      inRole({ 'roles/app/tasks/main.yml': '- template: {src: acl.j2, dest: /etc/acl}', 'roles/app/templates/acl.j2': '{% for net in rules %}{{ net }}{% endfor %}' }),
+      'changes a task',
     ],
-    ['in a role that does not read it', inRole({}), 'same', '--all-playbooks'],
+    ['in a role that does not read it', inRole({}), 'same'],
     [
       'in a file of include_vars',
       {
         'inventory.yaml': typed(''),
         'vars/more.yml': 'MAPS',
-        'site.yml': play(`pre_tasks: [include_vars: more.yml], tasks: ${task('rules')}`),
+        'site.yml': play(`pre_tasks: [include_vars: more.yml], tasks: ${task('rules | first')}`),
       },
-      'not compared',
-      '--all-playbooks',
+      'changes a task',
     ],
   ];
   for (const [title, files, verdict, ...flags] of rows)
@@ -164,12 +163,10 @@ describe('a map whose keys are swapped', () => {
   it('is shown with its keys, and without its values', async () => {
     const { stdout } = await diff({
       ...withReader('rules | first'),
-      ...inPlay(`tasks: ${task('deep')}`),
+      ...inPlay(`tasks: ${task('deep.inner | first')}`),
     });
-    expect(stdout).to.include('~ rules, order of keys  ["a", "b"] → ["b", "a"]');
-    expect(stdout).to.include(
-      'group_vars/all.yml (the order of keys in deep.inner)  cannot tell what this changes on h',
-    );
+    expect(stdout).to.include('rules, order of keys  ["a", "b"] → ["b", "a"]');
+    expect(stdout).to.match(/^~ debug {2}site\.yml:1\n {4}msg /m);
   });
 });
 

@@ -16,6 +16,10 @@ import { ok, type Result } from '../../base/data/result.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
+import { isNamedBy } from '../../ansible/environments/inventory-setting.js';
+import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { haveSameSettings } from '../settings-text.js';
 import { mapBoth, type Both } from '../both.js';
 import type { OwnerFiles } from './changed-folders.js';
 import type { PlaySide } from './play-side.js';
@@ -68,7 +72,27 @@ export function listCandidates(
       owners.flatMap((own) => (own.side.isCompared(own.parent) ? own.paths[key] : [])),
     ),
   );
-  return all.filter((file) => !isCovered.old(file.old) && !isCovered.new(file.new));
+  return all.filter(
+    (file) => !isCovered.old(file.old) && !isCovered.new(file.new) && !onlyNamesSides(sides, file),
+  );
+}
+
+/** Whether an `ansible.cfg` only changes its `inventory`, from the sources of the old side to those of the new one. */
+function onlyNamesSides(sides: Both<PlaySide>, file: ChangedFile): boolean {
+  if (!file.new.endsWith('.cfg')) return false;
+  const files = mapBoth(sides, ({ inventory }) => inventory.files);
+  if (!differs(files, file) || !haveSameSettings(files, file, /^inventory\s*[=:]/)) return false;
+  const { old, new: current } = mapBoth(sides, ({ inventory, unreadSources }, key) => {
+    const { system } = inventory.files;
+    const named = readSettingsFile(system, file[key]).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+    const sources = [inventory.path, ...inventory.sourceFiles.map(({ path }) => path)];
+    return (
+      unreadSources.length === 0 &&
+      sources.every((source) => isNamedBy(system, named, source)) &&
+      named.every((one) => sources.some((source) => isNamedBy(system, [one], source)))
+    );
+  });
+  return old && current;
 }
 
 function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {

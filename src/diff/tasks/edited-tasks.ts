@@ -22,7 +22,7 @@ export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallCom
     mapBoth(sides, (side, key) =>
       once(() => {
         const roots = among.flatMap(({ paths, kind }) =>
-          kind !== 'variables' && /\.ya?ml$/.test(paths[key])
+          kind === 'tasks' || (kind !== 'variables' && /\.ya?ml$/.test(paths[key]))
             ? (side.plays().project.files.parseIf(paths[key]).root ?? [])
             : [],
         );

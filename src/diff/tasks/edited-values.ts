@@ -1,7 +1,7 @@
 /**
  * Finds the edited variables whose edit no comparison of an old and a new call shows. Such a variable is used only by a
- * part that was not read, such as a role that is not installed, or only by tasks that start to run and so have no old
- * call:
+ * part that was not read or evaluated, such as a role that is not installed or `{{ limit + ansible_memtotal_mb }}`, or
+ * only by tasks that start to run and so have no old call:
  *
  *     # defaults/main.yml
  *     has_limit: true    # was false, so every host skipped the task that reads `limit`
@@ -9,6 +9,7 @@
  *
  * The variables of the inventory are left out, because the review lists all their changes.
  */
+import { listOpenInputs } from '../../analysis/questions/catalog/compared-calls.js';
 import { listReads } from '../../analysis/questions/catalog/flows.js';
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import { listLayersAt } from '../../analysis/questions/catalog/stops.js';
@@ -55,7 +56,7 @@ export function findEditedValues(
   listed: readonly Change[],
 ): readonly EditedValue[] {
   const readers = differences.filter(
-    (difference) => difference.suspects ?? startsWithoutShownValues(difference),
+    (difference) => difference.suspects ?? (hasOpenParts(difference) || startsWithoutShownValues(difference)),
   );
   if (readers.length === 0 || files.length === 0) return [];
   const listEdited = openEditedDefinitions(sides, files);
@@ -65,7 +66,7 @@ export function findEditedValues(
     const { host, calls, suspects } = difference;
     if (calls.new === undefined) continue;
     for (const { entry, old } of listEdited(difference, calls.new.step)) {
-      const isRead = suspects?.includes(entry.key) ?? listReadNames(calls.new).has(entry.key);
+      const isRead = suspects?.includes(entry.key) ?? (calls.old ? listOpenNames : listReadNames)(calls.new).has(entry.key);
       if (!isRead || inReview.has(entry.key)) continue;
       const { span: winner } = findGivenValue(calls.new.step, host, entry.key) ?? {};
       if (winner?.source !== entry.source || winner.start !== entry.start) continue;
@@ -75,6 +76,10 @@ export function findEditedValues(
   if (values.size === 0) return [];
   const shown = listComparedNames(differences);
   return [...values.values()].filter(({ entry }) => !shown.has(entry.key));
+}
+
+function hasOpenParts({ calls }: Difference): boolean {
+  return calls.old !== undefined && calls.new !== undefined && listOpenNames(calls.new).size > 0;
 }
 
 /**
@@ -159,6 +164,11 @@ const listUsedNames = oncePerObject((call: Call): readonly string[] =>
   listInputs(inputsOfCall(call)).map(variableOf),
 );
 
+/** The variables in the parts of a call that only a run can evaluate. No entry shows their values. */
+const listOpenNames = oncePerObject(
+  (call: Call): ReadonlySet<string> => new Set(listInputs(listOpenInputs(call)).map(variableOf)),
+);
+
 /** The variables that a call uses, and those that its task and the includes around it only mention, as in `when`. */
 const listReadNames = oncePerObject(
   (call: Call): ReadonlySet<string> =>
@@ -166,7 +176,7 @@ const listReadNames = oncePerObject(
 );
 
 /**
- * The variables used by the calls that have an old counterpart. The entry of such a call shows their edit, or hides it
+ * The variables in the evaluated parts of the calls that have an old counterpart. The entry of such a call shows their edit, or hides it
  * for a reason.
  */
 function listComparedNames(differences: readonly Difference[]): ReadonlySet<string> {
@@ -175,7 +185,7 @@ function listComparedNames(differences: readonly Difference[]): ReadonlySet<stri
       calls.old && calls.new && !suspects ? calls.new : [],
     ),
   );
-  return new Set([...calls].flatMap(listUsedNames));
+  return new Set([...calls].flatMap((call) => listUsedNames(call).filter((name) => !listOpenNames(call).has(name))));
 }
 
 /**

@@ -8,7 +8,7 @@ import {
   runWithStandIn,
   type Stop,
 } from '../../analysis/questions/catalog/stops.js';
-import { otherHost, type PlannedPlay } from '../../analysis/questions/plays/steps.js';
+import { otherHost, type PlannedPlay, type PlayRun } from '../../analysis/questions/plays/steps.js';
 import { keyOfValue } from '../../analysis/playbooks/nodes.js';
 import { listFilesOfScope } from '../../analysis/playbooks/reads.js';
 import { listCreated } from '../../analysis/playbooks/run-time.js';
@@ -22,6 +22,7 @@ import { mapBoth, type Both } from '../both.js';
 import type { SideKey } from '../model.js';
 import { pairPlays, pairBy } from '../plays/pair-plays.js';
 import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
+import { listCreatedBefore, selectsCreated } from './created-hosts.js';
 import type { Edits } from './edits.js';
 import {
   playHosts,
@@ -40,7 +41,7 @@ export interface PlaybookPair {
   readonly catalogs: Both<Catalog>;
   readonly stops: Both<readonly Stop[]>;
   readonly hosts: readonly string[];
-  /** Set for a play without hosts: its pattern. */
+  /** Set for a play without hosts: its pattern. For a host that `add_host` creates, the pattern of its groups. */
   readonly standIn?: string;
 }
 
@@ -74,7 +75,7 @@ export function* pairPlaybooks(
   skips: boolean,
 ): Generator<PlaybookPair> {
   const isReached = mapBoth(catalogs, ({ plays }) => createPlayTest(plays.project, edits));
-  const played = new Set<Play>();
+  const played = new Map<Play, PlayRun[]>();
   for (const pair of pairPlanned(sides, catalogs)) {
     const isLone = pair.old.length !== pair.new.length;
     if (
@@ -88,12 +89,43 @@ export function* pairPlaybooks(
     const runs = mapBoth(pair, (planned) =>
       planned.map((one) => one.run()).filter(({ steps }) => steps.length > 0),
     );
-    for (const { play } of [...runs.old, ...runs.new]) played.add(play);
+    for (const run of [...runs.old, ...runs.new]) memo(played, run.play, () => []).push(run);
     const hosts = [...new Set([...runs.new, ...runs.old].flatMap((run) => [...run.listHosts()]))];
     yield { catalogs, hosts, stops: mapBoth(runs, (own) => own.flatMap(listStops)) };
   }
   yield pairComponents(sides);
   yield* pairPlaysWithoutHosts(sides, edits, played);
+  // The stand-ins of an inventory that is not known cover the created hosts.
+  if (!sides.new.inventory.unknownHosts) yield* pairForCreatedHosts(sides, edits, played);
+}
+
+/**
+ * Pairs the plays that use an edited file once more, for each host that `add_host` creates before them. A play that
+ * selects no host of the inventory has been followed for the other host already.
+ */
+function* pairForCreatedHosts(
+  sides: Both<PlaySide>,
+  edits: Edits,
+  played: ReadonlyMap<Play, readonly PlayRun[]>,
+): Generator<PlaybookPair> {
+  for (const pair of pairPlays(sides, (play) => !isDeploy(play))) {
+    const runs = mapBoth(pair, (play) => (play && played.get(play)) ?? []);
+    const all = [...runs.old, ...runs.new];
+    if (!all.some(({ play }) => edits.plays.has(play))) continue;
+    const created = all.flatMap((run) => (run.listHosts().has(otherHost) ? [] : listCreatedBefore(run)));
+    for (const [pattern, hosts] of groupedBy(created, ({ groups }) => groups.join(':&'))) {
+      const selecting = mapBoth(runs, (own) =>
+        own.find((run) => hosts.some((host) => selectsCreated(run, host))),
+      );
+      const { play } = selecting.new ?? selecting.old ?? {};
+      if (play === undefined) continue;
+      const catalogs = mapBoth(sides, openWithLocalhost);
+      const stops = mapBoth(selecting, (run, key) =>
+        run ? listStops(runWithStandIn(catalogs[key], run.play, hosts[0].groups)) : [],
+      );
+      yield { catalogs, stops, hosts: [otherHost], standIn: pattern || patternOf(play) };
+    }
+  }
 }
 
 /**
@@ -103,7 +135,7 @@ export function* pairPlaybooks(
 function* pairPlaysWithoutHosts(
   sides: Both<PlaySide>,
   edits: Edits,
-  played: ReadonlySet<Play>,
+  played: ReadonlyMap<Play, unknown>,
 ): Generator<PlaybookPair> {
   const reachesAll =
     edits.changedVariables.length > 0 &&

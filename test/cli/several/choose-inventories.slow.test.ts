@@ -158,7 +158,7 @@ describe('affected', () => {
     ],
     ['a link with a new target', { shared: { linkTo: 'other' } }, 'web: shared (include)'],
     ['a removed link', { shared: undefined }, 'web: shared (include)'],
-    ['the removed target of a link', { common: undefined }, 'web: shared (include)'],
+    ['the removed target of a link', { common: undefined }, 'web: common/tags.yaml (include)'],
     ['a removed service file', { 'web/nginx.yaml': undefined }, 'web: web/nginx.yaml (service)'],
     ['a template', { 'web/site.j2': 'a' }, 'web: web/site.j2 (template)'],
     ['group_vars', { 'db/group_vars/all.yml': 'a: 1\n' }, 'db: db/group_vars/all.yml (variables)'],
