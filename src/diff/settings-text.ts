@@ -3,7 +3,11 @@ import type { Files } from '../ansible/files/files.js';
 import { mapBoth, type Both } from './both.js';
 
 /** True if both sides have the file, and only its comments, its blank lines and the lines that match `ignored` differ. */
-export function haveSameSettings(files: Both<Files>, paths: Both<string>, ignored?: RegExp): boolean {
+export function haveSameSettings(
+  files: Both<Files>,
+  paths: Both<string>,
+  ignored?: RegExp,
+): boolean {
   const texts = mapBoth(paths, (path, key) => {
     const source = files[key].read(path);
     if (!source.ok) return key;

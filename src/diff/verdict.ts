@@ -74,10 +74,15 @@ export function judge(comparison: Remainder & Findings): Verdict {
   const weights = new Set(doubts.map((doubt) => weigh(doubt, comparison)));
   const isDifferent = weights.has('difference') || changes.length + files.length + tasks.length > 0;
   const isNoteworthy = notices.length + taskNotices.length > 0;
+  // A template in a file that was not read may pass a changed variable on to a task.
+  const mayPassOn =
+    changes.some(({ subject }) => subject === 'variable') &&
+    doubts.some(({ kind }) => kind === 'unread-values' || kind === 'unread-vault');
   // If tasks are compared, what a notice is about has been followed to the tasks.
   const isExhaustive =
     [...weights].every((weight) => weight === 'remark') &&
     (comparesTasks || notices.length === 0) &&
+    !mayPassOn &&
     comparison.mayReachCreatedHosts !== true;
   const quiet = isNoteworthy ? 'noteworthy' : 'equal';
   const unknownHosts = findUnknownHosts(doubts);

@@ -37,10 +37,10 @@ describe('the summary of diff, with Git', () => {
       '1 variable changes',
     ],
     [
-      'a file is encrypted',
-      { 'host_vars/web1.yml': '$ANSIBLE_VAULT;1.1;AES256\n6162\n' },
+      'a task reads what an encrypted file may set',
+      { ...play('{{ url }}'), 'host_vars/web1.yml': '$ANSIBLE_VAULT;1.1;AES256\n6162\n' },
       port(2),
-      '1 variable changes',
+      ', and no task is known to change',
     ],
     [
       'a file is not compared',

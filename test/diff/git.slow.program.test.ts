@@ -302,7 +302,7 @@ Variables
     repo.git('commit', '--quiet', '--amend', '--no-edit');
     await runCommandLine(repo.system(), ['apply', '-i', 'network', '--set', 'vpc=vpc-2']);
     const now = await runCommandLine(repo.system(), ['diff', '-i', 'web']);
-    expect(bodyOf(now), now.stdout).to.contain('~ vpc  "vpc-1" → "vpc-2"');
+    expect(bodyOf(now)).to.contain('~ vpc  "vpc-1" → "vpc-2"');
     expect(now.stdout).to.match(
       /\n~ upstream network\.vpc {2}"vpc-1" → "vpc-2" .*\n {4}network\.vpc {2}network\/inventory\.yaml:2:11 {2}state \/\S+\/network\/\.inventory\.state\.json, serial 2, applied \S+, by \S+\n/,
     );

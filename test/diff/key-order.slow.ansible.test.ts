@@ -98,11 +98,7 @@ describe('a map whose keys are swapped', () => {
     ['that a task puts into a text', inPlay(`tasks: ${task("'x' ~ rules")}`), 'changes a task'],
     ['that a module gets as a map', inPlay(`tasks: ${task('rules')}`), 'same'],
     ['of which a task reads a key', inPlay(`tasks: ${task("rules.a ~ deep['inner'].b")}`), 'same'],
-    [
-      'in a list that a task reads',
-      inPlay(`tasks: ${task('users.0 | first')}`),
-      'changes a task',
-    ],
+    ['in a list that a task reads', inPlay(`tasks: ${task('users.0 | first')}`), 'changes a task'],
     [
       'that a task reads through a variable',
       { ...withReader('rules | combine({})'), ...inPlay(`tasks: ${task('reader | first')}`) },
@@ -123,7 +119,10 @@ describe('a map whose keys are swapped', () => {
     ],
     [
       "that a role's template reads",
-      inRole({ 'roles/app/tasks/main.yml': '- template: {src: acl.j2, dest: /etc/acl}', 'roles/app/templates/acl.j2': '{% for net in rules %}{{ net }}{% endfor %}' }),
+      inRole({
+        'roles/app/tasks/main.yml': '- template: {src: acl.j2, dest: /etc/acl}',
+        'roles/app/templates/acl.j2': '{% for net in rules %}{{ net }}{% endfor %}',
+      }),
       'changes a task',
     ],
     ['in a role that does not read it', inRole({}), 'same'],

@@ -45,7 +45,7 @@ describeBothWays('a changed file that no play is known to load', (diff) => {
           files.map((entry) => entry.file.replace(/^\/old\//, '')),
         );
         expect(names).to.deep.equal(isListed ? [[file], []] : [[], [file]]);
-        expect([report.equal, exitCode]).to.deep.equal([true, 0]);
+        expect([report.equal, exitCode]).to.deep.equal(isListed ? [false, 1] : [true, 0]);
       }
     });
 });
@@ -93,18 +93,15 @@ describe('the account of changed files, with Git,', () => {
       .and.not.to.match(/not compared|not known|also changed/i);
   });
 
-  it('says in the comment what could not be read on either side', async () => {
+  it('says in the comment that a removed role could not be read', async () => {
     const files = { ...project, 'site.yml': '- {hosts: all, roles: [gone, lost]}\n' };
     const edit = { 'site.yml': '- {hosts: all, roles: [lost]}\n' };
     for (const flags of [[], ['-r']]) {
-      const { stdout } = await diffWorkingTree(files, edit, [
-        ...flags,
-        '--all-playbooks',
-        '--markdown',
-      ]);
-      expect(stdout.match(/is not installed/g)).to.have.length(2);
-      expect(stdout).to.match(/on the old side, .* `gone` is not installed/);
-      expect(stdout).to.match(/^\? plays may .* `lost` is not installed/m);
+      const { stdout } = await diffWorkingTree(files, edit, [...flags, '--markdown']);
+      expect(stdout).to.match(
+        /^- role gone {2}no longer runs .*\n +the role `gone` is not installed$/m,
+      );
+      expect(stdout).to.include('? the role gone is not installed').and.not.include('lost');
     }
   });
 

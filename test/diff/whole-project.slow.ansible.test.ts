@@ -299,7 +299,7 @@ describe('a source that Git ignores', () => {
         edit: { ...onDisk, ...setting('inventory-script') },
         line,
         exitCode: 0,
-        says: ['ansible.cfg'],
+        says: ['no differences'],
         omits: 'removed',
       })),
     ),

@@ -19,6 +19,7 @@ import { listTypedDependencies } from '../../analysis/discover/typed-dependencie
 import { isNamedBy } from '../../ansible/environments/inventory-setting.js';
 import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
+import { historyFolder } from '../../inventory/state/file-history.js';
 import { haveSameSettings } from '../settings-text.js';
 import { mapBoth, type Both } from '../both.js';
 import type { OwnerFiles } from './changed-folders.js';
@@ -155,7 +156,10 @@ function coverageTest(
     ),
   ]);
   const others = once(() => toSet(listTypedFiles(inventory)));
-  return (path) => !unread.has(path) && (own.has(path) || others().has(path));
+  // The earlier versions of a state change with it.
+  const histories = once(() => new Set([...others()].map(historyFolder)));
+  return (path) =>
+    !unread.has(path) && (own.has(path) || others().has(path) || histories().has(dirname(path)));
 }
 
 /** Of a file of secrets, only the path is compared. A template may be used by a play too. */

@@ -22,7 +22,8 @@ export function listCreatedBefore({ state, index, interpreter }: PlayRun): reado
     created.kind === 'host' && !interpreter.hosts.read().hosts.has(fixedNameOf(created) ?? '');
   return state.joins
     .filter(
-      ({ step, written }) => step.run.index < index && written.some(isNew) && !namesListedHosts(step),
+      ({ step, written }) =>
+        step.run.index < index && written.some(isNew) && !namesListedHosts(step),
     )
     .map(({ written }) => ({
       written,
@@ -45,7 +46,7 @@ function namesListedHosts({ task }: Step): boolean {
 
 /** Whether the pattern of a play selects a created host. */
 export function selectsCreated(run: PlayRun, { written }: CreatedHost): boolean {
-  const { groups, hosts, membersOf } = run.interpreter.hosts.read();
+  const inventory = run.interpreter.hosts.read();
   const isCreated = (name: string): boolean =>
     written.some(
       (one) =>
@@ -54,13 +55,13 @@ export function selectsCreated(run: PlayRun, { written }: CreatedHost): boolean 
         (one.kind === 'group' &&
           one.isOpen &&
           name !== 'localhost' &&
-          !hosts.has(name) &&
-          membersOf(name).length === 0),
+          !inventory.hosts.has(name) &&
+          inventory.membersOf(name).length === 0),
     );
   const has = (term: string): boolean =>
     term === 'all' ||
     written.some((one) => compileGlob(term)(fixedNameOf(one) ?? '')) ||
-    [...reachableFrom([term], (name) => groups.get(name)?.children)].some(isCreated);
+    [...reachableFrom([term], (name) => inventory.groups.get(name)?.children)].some(isCreated);
   const { added, required, excluded } = run.listTerms();
   return added.some(has) && required.every(has) && !excluded.some(has);
 }

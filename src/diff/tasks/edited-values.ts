@@ -56,7 +56,8 @@ export function findEditedValues(
   listed: readonly Change[],
 ): readonly EditedValue[] {
   const readers = differences.filter(
-    (difference) => difference.suspects ?? (hasOpenParts(difference) || startsWithoutShownValues(difference)),
+    (difference) =>
+      difference.suspects ?? (hasOpenParts(difference) || startsWithoutShownValues(difference)),
   );
   if (readers.length === 0 || files.length === 0) return [];
   const listEdited = openEditedDefinitions(sides, files);
@@ -66,7 +67,9 @@ export function findEditedValues(
     const { host, calls, suspects } = difference;
     if (calls.new === undefined) continue;
     for (const { entry, old } of listEdited(difference, calls.new.step)) {
-      const isRead = suspects?.includes(entry.key) ?? (calls.old ? listOpenNames : listReadNames)(calls.new).has(entry.key);
+      const isRead =
+        suspects?.includes(entry.key) ??
+        (calls.old ? listOpenNames : listReadNames)(calls.new).has(entry.key);
       if (!isRead || inReview.has(entry.key)) continue;
       const { span: winner } = findGivenValue(calls.new.step, host, entry.key) ?? {};
       if (winner?.source !== entry.source || winner.start !== entry.start) continue;
@@ -185,7 +188,11 @@ function listComparedNames(differences: readonly Difference[]): ReadonlySet<stri
       calls.old && calls.new && !suspects ? calls.new : [],
     ),
   );
-  return new Set([...calls].flatMap((call) => listUsedNames(call).filter((name) => !listOpenNames(call).has(name))));
+  return new Set(
+    [...calls].flatMap((call) =>
+      listUsedNames(call).filter((name) => !listOpenNames(call).has(name)),
+    ),
+  );
 }
 
 /**

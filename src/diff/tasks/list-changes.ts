@@ -90,7 +90,8 @@ export function listCallChanges(
         const change = {
           ...description,
           readers: [...new Set(items.flatMap(({ call }) => [...(readers.get(call.step) ?? [])]))],
-          standIn: host === otherHost ? (items[0].difference.standIn ?? patternOf(step.play)) : undefined,
+          standIn:
+            host === otherHost ? (items[0].difference.standIn ?? patternOf(step.play)) : undefined,
         };
         const { hosts, playbooks } = memo(
           changes,

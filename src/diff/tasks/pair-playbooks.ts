@@ -112,7 +112,9 @@ function* pairForCreatedHosts(
     const runs = mapBoth(pair, (play) => (play && played.get(play)) ?? []);
     const all = [...runs.old, ...runs.new];
     if (!all.some(({ play }) => edits.plays.has(play))) continue;
-    const created = all.flatMap((run) => (run.listHosts().has(otherHost) ? [] : listCreatedBefore(run)));
+    const created = all.flatMap((run) =>
+      run.listHosts().has(otherHost) ? [] : listCreatedBefore(run),
+    );
     for (const [pattern, hosts] of groupedBy(created, ({ groups }) => groups.join(':&'))) {
       const selecting = mapBoth(runs, (own) =>
         own.find((run) => hosts.some((host) => selectsCreated(run, host))),
