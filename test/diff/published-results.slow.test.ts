@@ -16,8 +16,8 @@ async function diff(vars: Vars, flags: readonly string[] = [], added: Vars = {})
     '/fleet/old.yaml': inventory({ region: 'north' }),
     '/fleet/new.yaml': inventory({ region: 'south', ...added }),
     '/fleet/site.yml': '- {hosts: all, roles: [app]}',
-    '/fleet/roles/app/defaults/main.yml':
-      '{role_code: Tq7s3cr, args: "{{ role_code }} {{ code }} {{ region }}"}',
+    '/fleet/roles/app/tasks/main.yml': '- command: "run {{ role_code }} {{ code }} {{ region }}"',
+    '/fleet/roles/app/defaults/main.yml': 'role_code: Tq7s3cr',
   };
   const args = ['diff', 'old.yaml', 'new.yaml', ...flags];
   const { exitCode, stdout, stderr } = await runCommandLine(
@@ -104,9 +104,8 @@ describe('a result in the text of diff', () => {
     });
 
   it('keeps the variables of a play and of the inventory as they are written', async () => {
-    expect(await diff({}, ['--playbook', 'site.yml']))
-      .to.include('~ args  on 2 hosts')
-      .and.include('"{{ role_code }} {{ code }} south"')
+    expect(await diff({}, ['--tasks']))
+      .to.include('run {{ role_code }} {{ code }} south')
       .and.not.match(credential);
   });
 

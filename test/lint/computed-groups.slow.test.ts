@@ -66,7 +66,11 @@ const places: readonly (readonly [title: string, files: Files, kept: readonly st
   ['a pattern that is a host', play({ hosts: "{{ groups['web'][0] }}" }), none],
   ['a loop over a pattern', task({ with_inventory_hostnames: ['cache_{{ site }}'] }), cache],
   ['a condition', task({ when: "groups['cache_' ~ site] | length > 0" }), cache],
-  ['the option of a module', task({ user: { groups: '{{ wanted }}' } }), none],
+  [
+    'the option of a module',
+    play({ tasks: [{ user: { name: 'ann', groups: '{{ wanted }}' } }] }),
+    none,
+  ],
   [
     'a template of a role',
     { ...play({ roles: ['app'] }), 'roles/app/templates/a.j2': '{% for name in groups %}' },

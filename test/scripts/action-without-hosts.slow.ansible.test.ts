@@ -48,7 +48,9 @@ describe('without hosts in Git,', function () {
       expect(server.comments[0]?.body).to.include('enrol').and.include('--without-hosts');
       const accepted = await runAction({ ...inputs, checks: '', 'without-hosts': 'true' }, machine);
       expect(accepted.exitCode, accepted.log).to.equal(0);
-      expect(accepted.log).to.include('The gate passes').and.not.match(/::(?:warning|error)/);
+      expect(accepted.log)
+        .to.include('The gate passes')
+        .and.not.match(/::(?:warning|error)/);
       expect(server.comments[0]?.body)
         .to.include('a host of `web`')
         .and.include('the hosts are not known')

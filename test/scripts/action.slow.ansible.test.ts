@@ -181,6 +181,7 @@ describe('in the CI of examples/company,', function () {
       'inventory.yaml': 'hosts: [{name: web1}]\n',
       'site.yml': '- {hosts: all, roles: ["{{ part }}"]}\n',
       'roles/app/defaults/main.yml': 'workers: 2\n',
+      'roles/app/tasks/main.yml': '- command: "serve {{ workers }}"\n',
     });
     repository.commit({ 'roles/app/defaults/main.yml': 'workers: 3\n' });
     const { exitCode, log } = await runAction({
@@ -192,26 +193,25 @@ describe('in the CI of examples/company,', function () {
     });
     expect(exitCode, log).to.equal(0);
     expect(log).to.not.include('not affected');
-    expect(server.comments[0]?.body).to.include('workers  2 → 3');
+    expect(server.comments[0]?.body).to.include('1 task changes').and.include('app : command');
   });
 
-  it('GitHub comments on a file that is not compared, and compares all playbooks on request', async () => {
+  it('GitHub names a changed task in the comment, and shows its arguments on request', async () => {
     repository.git('rm', '-rq', '.');
     repository.commit({
       'inventory.yaml': 'hosts: [{name: web1}]\n',
       'site.yml': '- {hosts: all, roles: [app]}\n',
       'roles/app/defaults/main.yml': 'workers: 2\n',
+      'roles/app/tasks/main.yml': '- command: "serve {{ workers }}"\n',
     });
     repository.commit({ 'roles/app/defaults/main.yml': 'workers: 3\n' });
     const inputs = { base: 'HEAD~1', checks: '', comment: 'true' };
     const { exitCode, log } = await runAction(inputs);
     expect(exitCode, log).to.equal(0);
     expect(log).to.not.include('::warning::');
-    expect(server.comments[0]?.body).to.include(
-      'roles/app/defaults/main.yml  cannot tell what this changes on web1',
-    );
-    await runAction({ ...inputs, 'all-playbooks': 'true' });
-    expect(server.comments[0]?.body).to.include('workers  2 → 3').and.not.include('Not known');
+    expect(server.comments[0]?.body).to.include('app : command').and.not.include('serve');
+    await runAction({ ...inputs, 'all-playbooks': 'true', tasks: 'true' });
+    expect(server.comments[0]?.body).to.include('serve 2 → serve 3').and.not.include('Not known');
   });
 
   it('GitHub shows the files on hosts on request, even if no variable changes', async () => {
@@ -224,7 +224,7 @@ describe('in the CI of examples/company,', function () {
     repository.commit({ 'templates/app.j2': 'workers 3\n' });
     const inputs = { base: 'HEAD~1', checks: '', comment: 'true' };
     await runAction(inputs);
-    expect(server.comments[0]?.body).to.include('templates/app.j2').and.not.include('workers 3');
+    expect(server.comments[0]?.body).to.include('/etc/app.conf').and.not.include('workers 3');
 
     server.comments.length = 0;
     writeFiles(runner, { summary: '' });
@@ -256,7 +256,7 @@ describe('in the CI of examples/company,', function () {
   it('GitHub warns if the checkout lacks the pull request', async () => {
     const base = repository.git('rev-parse', 'origin/main').trim();
     const event = { GITHUB_EVENT_NAME: 'pull_request_target', GITHUB_SHA: base };
-    const inputs = { checks: '', comment: 'true' };
+    const inputs = { checks: '', comment: 'true', 'fail-on': 'none' };
     expect(await runAction(inputs, event)).to.deep.equal({ exitCode: 0, log: '' });
     const [body] = server.comments.map((comment) => comment.body);
     repository.git('reset', '--quiet', '--hard', base);
@@ -274,14 +274,14 @@ describe('in the CI of examples/company,', function () {
   it('GitHub reports a SARIF file that cannot be written', async () => {
     const { exitCode, log } = await runAction({ checks: '', sarif: 'web' });
     expect(exitCode).to.equal(2);
-    expect(log).to.match(/^::error::the SARIF file was not written: EISDIR/);
+    expect(log).to.match(/^::error::the SARIF file was not written: EISDIR/m);
   });
 
   it('GitHub only warns if the token cannot comment', async () => {
     writeFiles(runner, { summary: '' });
     const { exitCode, log } = await runAction({ checks: '', comment: 'true', token: 'read-only' });
     expect(exitCode).to.equal(0);
-    expect(log).to.match(/^::warning::the comment was not written: .* 403/);
+    expect(log).to.match(/^::warning::the comment was not written: .* 403/m);
     expect(textOf(runner, 'summary')).to.include('nginx.workers  2 → 3');
   });
 
