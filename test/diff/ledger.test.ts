@@ -109,12 +109,12 @@ describe('a review', () => {
       const origins = await findSides(machine, comparisonOf(system, [], false), {
         ...request,
         onDisk: undefined,
-        purpose: { depth: 'tasks', playbooks: [], isPublished: false },
+        purpose: { asksForTasks: true, playbooks: [], isPublished: false },
         mayLackHistory: false,
       });
       if (!origins.ok) throw new Error('The sides were not found');
       const flags = readPlayFlags(system, { 'playbook-dir': undefined });
-      const play = { ...flags, takesAll: true, depth: 'tasks', audience } as const;
+      const play = { ...flags, asksForTasks: true, audience } as const;
       const changed = ['group_vars/all.yml', ...Object.keys(misspelled)];
       const result = await compare(
         machine,

@@ -32,6 +32,11 @@ export interface SnapshotDraft {
   readonly state: StateVersion | undefined;
 }
 
+/** Whether a state is the earlier one, or a later version of it. */
+function isContinuedBy(earlier: Snapshot['state'], state: Snapshot['state']): boolean {
+  return earlier?.lineage === state?.lineage && (earlier?.serial ?? 0) <= (state?.serial ?? 0);
+}
+
 /** The value is undefined after an error. */
 export async function fetchSnapshot(
   context: RecordContext,
@@ -70,8 +75,7 @@ export async function fetchSnapshot(
   const isChanged =
     earlier === undefined ||
     findChange(system, hostSource, earlier) !== undefined ||
-    earlier.state?.lineage !== state?.lineage ||
-    (earlier.state?.serial ?? 0) > (state?.serial ?? 0) ||
+    !isContinuedBy(earlier.state, state) ||
     JSON.stringify(earlier.doubts ?? []) !== JSON.stringify(doubts) ||
     !haveSameRecords(hostSource, earlier.records, picked.value);
   // Every play would print them for a live source, so only a likely mistake counts there.

@@ -26,7 +26,7 @@ const documents = [
 ];
 
 function outcomeOf(text: string, events: readonly Event[], unfolded = false): Outcome<Document> {
-  return buildDocument(sourceOf(text), text, events, { unfolded });
+  return buildDocument(sourceOf(text), text, [...events], { unfolded });
 }
 
 function view({ value, diagnostics }: Outcome<Document>): unknown {
