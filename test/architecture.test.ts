@@ -108,7 +108,7 @@ describe('in the sources,', () => {
     const ofDiff = listTargets('diff/output/').filter((to) => to.startsWith('diff/'));
     expect([...new Set(ofDiff)]).to.have.members(
       ['review.js', 'change-line.js', 'host-sets.js', 'host-words.js'].map(
-        (name) => `diff/${name}`,
+        (name) => `diff/model/${name}`,
       ),
     );
   });
@@ -127,9 +127,9 @@ describe('in the sources,', () => {
 
   it('the ledger of diff shares no reading of tasks with the comparison', () => {
     const allowed =
-      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:boolean-options|both|comparison|evidence|model|plays\/changed-files|settings-text)\.js$/;
+      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:model\/(?:boolean-options|both|comparison|evidence|model|settings-text)|plays\/changed-files)\.js$/;
     const targets = listTargets('diff/ledger/');
-    expect(targets).to.include('diff/evidence.js');
+    expect(targets).to.include('diff/model/evidence.js');
     expect(targets.filter((to) => !allowed.test(to))).to.deep.equal([]);
     const borrowing = files.filter(
       (file) =>

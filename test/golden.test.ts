@@ -6,7 +6,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { emitList } from '../src/ansible/output/list.js';
 import { locateInventory } from '../src/cli/inventory/locate.js';
-import { compareInventories } from '../src/diff/compare.js';
+import { compareInventories } from '../src/diff/compare/compare.js';
 import { composePage } from '../src/diff/output/compose-page.js';
 import { renderText } from '../src/diff/output/render-text.js';
 import type { Diagnostic } from '../src/base/diagnostics/diagnostic.js';

@@ -3,19 +3,19 @@
  * cover every changed file and edit, and `publish/` then hides the secrets in the variables.
  */
 import type { System } from '../base/platform/system.js';
-import { accountForChange, type Claimant } from './account-for-change.js';
-import type { DiffPlayOptions } from './compare-playbooks.js';
+import { accountForChange, type Claimant } from './compare/account-for-change.js';
+import type { DiffPlayOptions } from './compare/compare-playbooks.js';
 import {
   type Audience,
   type Remainder,
   type InventoryEntry,
   type WordedComparison,
   mapResult,
-} from './comparison.js';
+} from './model/comparison.js';
 import { publish, type ChangesFor, publishSeveral } from './publish/publish.js';
-import type { Review, SeveralReviews } from './review.js';
-import { withGate, withGates } from './gate.js';
-import type { ComparedInventory, Findings } from './compare-sides.js';
+import type { Review, SeveralReviews } from './model/review.js';
+import { withGate, withGates } from './model/gate.js';
+import type { ComparedInventory, Findings } from './compare/compare-sides.js';
 import { openWording } from './publish/word-comparisons.js';
 import { doubtOtherHosts } from './account/assumptions.js';
 import { oncePerObject } from '../base/data/memo.js';

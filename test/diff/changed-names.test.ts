@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { openFiles } from '../../src/ansible/files/files.js';
 import { mapsOf } from '../../src/analysis/playbooks/fields.js';
 import { openProjectFiles } from '../../src/analysis/playbooks/project-files.js';
-import { mapBoth } from '../../src/diff/both.js';
+import { mapBoth } from '../../src/diff/model/both.js';
 import { findChangedInMaps } from '../../src/diff/plays/changed-names.js';
 import { memorySystem } from '../support/memory-system.js';
 

@@ -1,7 +1,7 @@
 /** The facts that only text and Markdown show: new conditions, the settings of roles, skipped edits, and causes. */
 import { expect } from 'chai';
-import type { ChangeLine } from '../../src/diff/change-line.js';
-import { findUncertainty } from '../../src/diff/task-changes.js';
+import type { ChangeLine } from '../../src/diff/model/change-line.js';
+import { findUncertainty } from '../../src/diff/model/task-changes.js';
 import { diffFolders } from '../support/diff-edits.js';
 import { reviewEdit } from '../support/review-data.js';
 import { vaultText } from '../support/vault.js';

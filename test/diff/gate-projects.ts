@@ -1,5 +1,5 @@
 /** Commits for `diff --tasks --fail-on failure`. `«old→new»` marks an edit in the text or the path of a file. */
-import type { MissingName } from '../../src/diff/task-changes.js';
+import type { MissingName } from '../../src/diff/model/task-changes.js';
 
 export interface GateRow {
   readonly title: string;

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { openAnalysis } from '../../src/analysis/questions/analysis.js';
 import { findSides } from '../../src/cli/diff/find-sides.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
-import { compare } from '../../src/diff/compare-sides.js';
+import { compare } from '../../src/diff/compare/compare-sides.js';
 import { review } from '../../src/diff/make-review.js';
 import { comparisonOf } from '../../src/diff/sides/operands.js';
 import { diffFolders, diffWorkingTree } from '../support/diff-edits.js';

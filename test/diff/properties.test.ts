@@ -5,7 +5,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { emitList } from '../../src/ansible/output/list.js';
-import { compareInventories } from '../../src/diff/compare.js';
+import { compareInventories } from '../../src/diff/compare/compare.js';
 import type { DisplayedChange as Change } from '../../src/diff/publish/display.js';
 import { hidePlainText } from '../../src/diff/publish/hide-plain-text.js';
 import { safeName } from '../../src/inventory/model/safe-name.js';

@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { openAnalysis } from '../../src/analysis/questions/analysis.js';
 import { reachesEnvironment } from '../../src/diff/account/reaches-environment.js';
-import { mapBoth } from '../../src/diff/both.js';
+import { mapBoth } from '../../src/diff/model/both.js';
 import { snapshotOfDisk } from '../../src/diff/sides/snapshots.js';
 import { memorySystem } from '../support/memory-system.js';
 

@@ -5,7 +5,7 @@ import {
   startReviewWork,
   type ReviewWork,
   type WorkCounter,
-} from '../../src/diff/tasks/work-limit.js';
+} from '../../src/diff/tasks/reach/work-limit.js';
 
 function spend(counter: WorkCounter, units: number): number {
   for (let skips = 0; skips < units * 200; skips++) counter.countSkip();

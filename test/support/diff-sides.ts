@@ -1,9 +1,9 @@
 /** Builds the sides of a diff from source text or resolved inventories. */
 import { dirname } from 'node:path';
-import { compareInventories } from '../../src/diff/compare.js';
+import { compareInventories } from '../../src/diff/compare/compare.js';
 import { publishDiff } from '../../src/diff/publish/publish.js';
-import type { Review } from '../../src/diff/review.js';
-import type { Diff, Side } from '../../src/diff/model.js';
+import type { Review } from '../../src/diff/model/review.js';
+import type { Diff, Side } from '../../src/diff/model/model.js';
 import { composePage } from '../../src/diff/output/compose-page.js';
 import { renderRow } from '../../src/diff/output/render-text.js';
 import { resolvePath, type Resolution } from '../../src/inventory/pipeline.js';

@@ -4,9 +4,9 @@ import type { DiffOptions } from '../../src/cli/diff/choice.js';
 import { chooseSides } from '../../src/cli/diff/choose-sides.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
 import { askGitForChanges } from '../../src/diff/plays/changed-files.js';
-import { compare } from '../../src/diff/compare-sides.js';
+import { compare } from '../../src/diff/compare/compare-sides.js';
 import { review } from '../../src/diff/make-review.js';
-import type { Review } from '../../src/diff/review.js';
+import type { Review } from '../../src/diff/model/review.js';
 import { memorySystem } from './memory-system.js';
 
 /** `«old→new»` in the text of a file is the edit. */

@@ -2,7 +2,7 @@
 import type { Applied, ApplyResult } from '../../tools/apply/applied.js';
 import { publishChanges } from '../../diff/publish/publish.js';
 import { describeChange } from '../../diff/output/inventory-sections.js';
-import type { Change } from '../../diff/model.js';
+import type { Change } from '../../diff/model/model.js';
 import { changeJson } from '../../diff/output/change-json.js';
 import { renderRow, type DiffPaint } from '../../diff/output/render-text.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';

@@ -5,7 +5,7 @@ import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { ShownLines } from '../../diff/publish/select-lines.js';
-import type { CompareSettings } from '../../diff/compare-sides.js';
+import type { CompareSettings } from '../../diff/compare/compare-sides.js';
 import type { InventoryPair, PairOptions } from '../../diff/sides/pair-inventories.js';
 import type { Origins } from '../../diff/sides/side-environments.js';
 import type { CommandRequest } from '../arguments/context.js';

@@ -15,7 +15,7 @@ import {
 import type { System } from '../../base/platform/system.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import type { Remainder } from '../../diff/comparison.js';
+import type { Remainder } from '../../diff/model/comparison.js';
 import type { DiffOperand } from '../../diff/sides/operands.js';
 import { commitsOf } from '../../diff/sides/revision-range.js';
 import type { Machine } from '../../diff/sides/snapshots.js';

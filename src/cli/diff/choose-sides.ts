@@ -16,7 +16,7 @@ import {
   type PairOptions,
   type SortedOperands,
 } from '../../diff/sides/pair-inventories.js';
-import { mapBoth } from '../../diff/both.js';
+import { mapBoth } from '../../diff/model/both.js';
 import { askGitForChanges } from '../../diff/plays/changed-files.js';
 import { explainUnfetched } from '../../diff/sides/absent-submodules.js';
 import { withPrivateSources } from '../../diff/sides/private-sources.js';

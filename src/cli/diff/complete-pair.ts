@@ -11,7 +11,7 @@ import { isAbsent } from '../../diff/sides/side-environments.js';
 import type { SideOrigin } from '../../diff/sides/side.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
-import { mapBoth } from '../../diff/both.js';
+import { mapBoth } from '../../diff/model/both.js';
 import { narrowEnvironment } from '../../analysis/discover/member.js';
 import { isPublished, type DiffOptions } from './choice.js';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';

@@ -10,23 +10,23 @@ import { escapeControls } from '../../base/text/terminal.js';
 import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
 import { onBothSides } from '../../diff/plays/changed-files.js';
 import { reachesEnvironment } from '../../diff/account/reaches-environment.js';
-import type { InventoryEntry } from '../../diff/comparison.js';
+import type { InventoryEntry } from '../../diff/model/comparison.js';
 import { explainUnfetched, findSourceSubmodule } from '../../diff/sides/absent-submodules.js';
 import { failureText } from '../../diff/sides/revision-range.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
 import { hasUnreadSources, listRefusals, loadSide } from '../../diff/sides/side.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
 import { canReadAny, canReadNamed } from '../../analysis/discover/skip-unread.js';
-import type { Claimant } from '../../diff/account-for-change.js';
+import type { Claimant } from '../../diff/compare/account-for-change.js';
 import {
   compare,
   type ComparedSides,
   withoutRunning,
   type CompareSettings,
   type ComparedInventory,
-} from '../../diff/compare-sides.js';
+} from '../../diff/compare/compare-sides.js';
 import type { SideOutcome } from '../../diff/sides/load-sides.js';
-import { areHostsKnown } from '../../diff/verdict.js';
+import { areHostsKnown } from '../../diff/model/verdict.js';
 import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
 import {
   dropEmptyFolders,

@@ -2,9 +2,9 @@
 import { parse, resolve, sep } from 'node:path';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { System } from '../../base/platform/system.js';
-import type { ComparedSides } from '../../diff/compare-sides.js';
+import type { ComparedSides } from '../../diff/compare/compare-sides.js';
 import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
-import { areHostsKnown } from '../../diff/verdict.js';
+import { areHostsKnown } from '../../diff/model/verdict.js';
 
 /** The display names of the changed files in `host_vars` whose host neither side has. Empty if the hosts are not known. */
 export function listFilesOfOtherHosts(

@@ -8,7 +8,7 @@ import type { System } from '../../base/platform/system.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import { mapBoth, otherOf, type Both } from '../../diff/both.js';
+import { mapBoth, otherOf, type Both } from '../../diff/model/both.js';
 import type { Comparison, DiffOperand } from '../../diff/sides/operands.js';
 import { commitsOf } from '../../diff/sides/revision-range.js';
 import {

@@ -15,9 +15,9 @@ import {
   type ConfigFile,
 } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
-import { mapBoth, type Both } from '../../diff/both.js';
-import type { Comparison } from '../../diff/comparison.js';
-import type { DescribedWarning } from '../../diff/gate-warning.js';
+import { mapBoth, type Both } from '../../diff/model/both.js';
+import type { Comparison } from '../../diff/model/comparison.js';
+import type { DescribedWarning } from '../../diff/model/gate-warning.js';
 import { isKeptOutOfGit } from '../../diff/sides/private-sources.js';
 import type { SideOrigin } from '../../diff/sides/side.js';
 import { readConfiguredLevels } from '../../lint/settings.js';

@@ -4,7 +4,7 @@ import { findEnvironment } from '../../ansible/environments/find-environment.js'
 import { findProject } from '../../ansible/environments/find-project.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { mapBoth, type Both } from '../../diff/both.js';
+import { mapBoth, type Both } from '../../diff/model/both.js';
 import { dropMissingSources, type Origins } from '../../diff/sides/side-environments.js';
 import type { SideOrigin } from '../../diff/sides/side.js';
 import { inProject, snapshotOfDisk, type Machine } from '../../diff/sides/snapshots.js';

@@ -2,8 +2,8 @@
 import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import type { Comparison } from '../../diff/comparison.js';
-import type { CompareSettings } from '../../diff/compare-sides.js';
+import type { Comparison } from '../../diff/model/comparison.js';
+import type { CompareSettings } from '../../diff/compare/compare-sides.js';
 import { distinctWarnings, type SideOutcome } from '../../diff/sides/load-sides.js';
 import { describeIgnoredSetting } from '../inventory/passwords.js';
 import { besideValuesText } from '../terminal/beside-values.js';

@@ -16,12 +16,12 @@ import { findRequirements } from '../../analysis/playbooks/requirements.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
-import { mapBoth, type Both } from '../both.js';
-import type { Doubt } from '../comparison.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { Doubt } from '../model/comparison.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { CatalogDiff } from '../tasks/differences.js';
-import { findRespelled, identifyTask } from '../tasks/edited-tasks.js';
-import type { Edits } from '../tasks/edits.js';
+import { findRespelled, identifyTask } from '../tasks/context/edited-tasks.js';
+import type { Edits } from '../tasks/reach/edits.js';
 import { doubtVault } from './locked-files.js';
 
 /** The missing code and the encrypted files, which are taken to change nothing. */

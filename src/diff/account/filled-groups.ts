@@ -1,7 +1,7 @@
 /** Lists a source as not compared if it edits a section such as `[launched:vars]`, and only a play gives that group hosts. */
 import { displayName } from '../../base/source/display-name.js';
-import type { Both } from '../both.js';
-import type { UncomparedFile } from '../model.js';
+import type { Both } from '../model/both.js';
+import type { UncomparedFile } from '../model/model.js';
 import { listEditedGroups } from '../plays/inline-variables.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 

@@ -7,8 +7,8 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { gitCryptHeader, isGitCrypt } from '../../base/source/git-crypt.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import type { Both } from '../both.js';
-import type { Doubt } from '../comparison.js';
+import type { Both } from '../model/both.js';
+import type { Doubt } from '../model/comparison.js';
 import type { PlaySide } from '../plays/play-side.js';
 
 /** Empty for any other warning, also for a password that does not fit. */

@@ -1,6 +1,6 @@
 /** An inventory that only one side has is compared without its plays. */
-import type { Both } from '../both.js';
-import type { Comparison, UncomparedTasks } from '../comparison.js';
+import type { Both } from '../model/both.js';
+import type { Comparison, UncomparedTasks } from '../model/comparison.js';
 import { onBothSides } from '../plays/changed-files.js';
 import type { LoadedSide } from '../sides/side.js';
 import type { Claims } from './unclaimed-files.js';

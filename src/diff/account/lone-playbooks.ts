@@ -5,8 +5,8 @@
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
 import { openPlays, openProjectOf } from '../../analysis/questions/plays/open-plays.js';
-import type { Both } from '../both.js';
-import type { UncomparedFile } from '../model.js';
+import type { Both } from '../model/both.js';
+import type { UncomparedFile } from '../model/model.js';
 import { findCopies, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts, sortHosts } from '../plays/side-users.js';
 

@@ -7,8 +7,8 @@ import { findComputedSetting } from '../../analysis/questions/plays/computed-set
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { spanOf } from '../../base/source/source.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
-import { mapBoth, type Both } from '../both.js';
-import type { Change, Diff } from '../model.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { Change, Diff } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { findUse, listReachedHosts, sortHosts, toNameScope } from '../plays/side-users.js';

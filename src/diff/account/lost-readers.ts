@@ -5,8 +5,8 @@ import { findWrittenUses, isCertain, isUsed } from '../../analysis/questions/use
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { spanOf } from '../../base/source/source.js';
-import { mapBoth, type Both } from '../both.js';
-import type { Change } from '../model.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { Change } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { sortHosts } from '../plays/side-users.js';

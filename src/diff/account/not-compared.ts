@@ -4,8 +4,8 @@ import { narrowToRenderers } from '../../analysis/questions/plays/named-files.js
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
-import { mapBoth, type Both } from '../both.js';
-import { actionOf, type UncomparedFile } from '../model.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { actionOf, type UncomparedFile } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { haveSameMeaning } from './same-meaning.js';

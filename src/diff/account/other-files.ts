@@ -16,10 +16,10 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mapBoth, type Both } from '../both.js';
-import { doubtUncompared, type Doubt } from '../comparison.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { doubtUncompared, type Doubt } from '../model/comparison.js';
 import { isSameInOrder } from '../inventory/key-order.js';
-import { actionOf, type OtherFile, type UncomparedFile } from '../model.js';
+import { actionOf, type OtherFile, type UncomparedFile } from '../model/model.js';
 import { differs, type ChangedFile } from '../plays/changed-files.js';
 
 export interface Surroundings {

@@ -3,9 +3,9 @@ import { listHostsOfPlay } from '../../analysis/questions/plays/open-plays.js';
 import { describePlay, type Play } from '../../analysis/playbooks/model.js';
 import type { Verdict } from '../../analysis/playbooks/value.js';
 import { spanOf } from '../../base/source/source.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { matchHosts } from '../inventory/match-hosts.js';
-import type { Change } from '../model.js';
+import type { Change } from '../model/model.js';
 import { pairPlays } from '../plays/pair-plays.js';
 import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
 

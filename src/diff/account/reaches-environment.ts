@@ -11,7 +11,7 @@ import { openProject } from '../../analysis/playbooks/project.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import type { System } from '../../base/platform/system.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import type { SideOrigin } from '../sides/side.js';
 
 /** `system` is this machine, and the paths are absolute. */

@@ -10,7 +10,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import { findReaders, followReaders } from '../derived/reach.js';
 import { showsOrder } from '../inventory/key-order.js';
-import type { Change, UncomparedFile } from '../model.js';
+import type { Change, UncomparedFile } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { findUse, listReachedHosts, sortHosts } from '../plays/side-users.js';
 

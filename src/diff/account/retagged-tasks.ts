@@ -10,13 +10,13 @@ import {
 import type { Step } from '../../analysis/questions/plays/steps.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { mapBoth, type Both } from '../both.js';
-import { listSome } from '../change-line.js';
-import type { UncomparedFile } from '../model.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { listSome } from '../model/change-line.js';
+import type { UncomparedFile } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { CatalogDiff } from '../tasks/differences.js';
-import { keyOfTask } from '../tasks/edited-tasks.js';
-import type { Edits } from '../tasks/edits.js';
+import { keyOfTask } from '../tasks/context/edited-tasks.js';
+import type { Edits } from '../tasks/reach/edits.js';
 
 export function listRetaggedFiles(
   sides: Both<PlaySide>,

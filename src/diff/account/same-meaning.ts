@@ -1,9 +1,9 @@
 /** Decides whether an edit of a file leaves something that Ansible would notice. */
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
-import { haveSameSettings } from '../settings-text.js';
+import { haveSameSettings } from '../model/settings-text.js';
 
 /** True if only comments and layout differ. The order of keys counts. */
 export function haveSameMeaning(sides: Both<PlaySide>, file: ChangedFile): boolean {

@@ -9,8 +9,8 @@ import { dismissGuesses } from '../../analysis/playbooks/needed-setting.js';
 import { guessesOf, guessRole } from '../../analysis/playbooks/tracked-roles.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
-import { mapBoth, type Both } from '../both.js';
-import type { Doubt } from '../comparison.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { Doubt } from '../model/comparison.js';
 import type { PlaySide } from '../plays/play-side.js';
 
 interface Use {

@@ -8,7 +8,7 @@ import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 
 /** A name in a play or task, and the files that it can lead to. */

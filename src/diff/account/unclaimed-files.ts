@@ -1,8 +1,8 @@
 /** Finds the changed files that neither an inventory nor its plays are known to use. */
 import { join } from 'node:path';
 import { isPlay } from '../../analysis/questions/file-users.js';
-import type { Both } from '../both.js';
-import type { Evidence } from '../evidence.js';
+import type { Both } from '../model/both.js';
+import type { Evidence } from '../model/evidence.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
 import { readInventory, type PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';

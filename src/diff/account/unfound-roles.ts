@@ -12,8 +12,8 @@ import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
-import { mapBoth, type Both } from '../both.js';
-import { actionOf, type UncomparedFile } from '../model.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { actionOf, type UncomparedFile } from '../model/model.js';
 import { differs, type ChangedFile } from '../plays/changed-files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 

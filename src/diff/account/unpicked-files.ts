@@ -10,11 +10,11 @@ import type { Namer } from '../../analysis/questions/file-namers.js';
 import { listLeaves } from '../../analysis/questions/host-files/arguments.js';
 import { knownText } from '../../analysis/questions/host-files/model.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
-import type { SideKey, UncomparedFile } from '../model.js';
-import { commonOf, noCauses, type Causes } from '../tasks/causes.js';
-import { inputsOfArguments } from '../tasks/call-inputs.js';
+import type { SideKey, UncomparedFile } from '../model/model.js';
+import { commonOf, noCauses, type Causes } from '../tasks/reach/causes.js';
+import { inputsOfArguments } from '../tasks/context/call-inputs.js';
 import type { CatalogDiff } from '../tasks/differences.js';
-import type { EditedFile, Edits } from '../tasks/edits.js';
+import type { EditedFile, Edits } from '../tasks/reach/edits.js';
 
 /**
  * Splits the `uncovered` files, which no compared call is known to read, into those that no host picks and those that

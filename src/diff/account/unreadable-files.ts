@@ -4,8 +4,8 @@
  */
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { Both } from '../both.js';
-import type { Change, Diff, SideKey, UncomparedFile } from '../model.js';
+import type { Both } from '../model/both.js';
+import type { Change, Diff, SideKey, UncomparedFile } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 

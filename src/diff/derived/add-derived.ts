@@ -1,5 +1,5 @@
 /** Adds to changes the values that they change through templates. Without templates, the evaluator is not loaded. */
-import type { Change } from '../model.js';
+import type { Change } from '../model/model.js';
 import { withDerivedValues, type DerivedRequest } from './find-derived.js';
 import { findReaders } from './reach.js';
 

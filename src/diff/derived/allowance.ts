@@ -4,7 +4,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import type { FileInterpreter } from '../../formats/jinja/template-files.js';
-import type { TemplateResult } from '../model.js';
+import type { TemplateResult } from '../model/model.js';
 
 /** Returns both results, or `tooLarge` in place of their values if there is no room for them. */
 export type Allowance = (

@@ -6,9 +6,9 @@ import { isMagic, type TemplateScope } from '../../analysis/templates/scopes.js'
 import type { TemplateInventory } from '../../analysis/templates/template-inventory.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { Change } from '../model.js';
+import type { Change } from '../model/model.js';
 import { findReadChange } from './change-index.js';
-import type { ChangeIndex } from '../model.js';
+import type { ChangeIndex } from '../model/model.js';
 import { createOpenReadComparer, type Start } from './open-reads.js';
 
 interface CauseContext {

@@ -2,7 +2,7 @@
 import type { Path } from '../../analysis/templates/convert-value.js';
 import { memo } from '../../base/data/memo.js';
 import { showsOrder } from '../inventory/key-order.js';
-import type { Change, ChangeIndex } from '../model.js';
+import type { Change, ChangeIndex } from '../model/model.js';
 
 const structural: ReadonlySet<Change['subject']> = new Set([
   'host',

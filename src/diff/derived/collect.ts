@@ -16,7 +16,7 @@ import type {
   SideKey,
   TemplateResult,
   WrittenValue,
-} from '../model.js';
+} from '../model/model.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';

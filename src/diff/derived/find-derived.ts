@@ -22,15 +22,15 @@ import { createFileInterpreter, type FileInterpreter } from '../../formats/jinja
 import { variableName } from '../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { HostPair } from '../inventory/match-hosts.js';
-import type { Change, Side, SideKey } from '../model.js';
+import type { Change, Side, SideKey } from '../model/model.js';
 import { sameValue } from '../inventory/node-differences.js';
 import { createCauseFinder } from './causes.js';
 import { findChangeAt, indexChanges } from './change-index.js';
-import type { ChangeIndex } from '../model.js';
+import type { ChangeIndex } from '../model/model.js';
 import type { Start } from './open-reads.js';
 import { createCollector, type Collector } from './collect.js';
 import { chargingOmitted, createAllowance, type Allowance } from './allowance.js';
-import type { EvaluatedSide } from '../model.js';
+import type { EvaluatedSide } from '../model/model.js';
 import { followReaders, type Readers } from './reach.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import type { ResultNote } from '../../analysis/templates/notes.js';

@@ -6,9 +6,9 @@ import type { Evaluator } from '../../analysis/templates/evaluator.js';
 import type { TemplateScope } from '../../analysis/templates/scopes.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { Change } from '../model.js';
+import type { Change } from '../model/model.js';
 import { findReadChange } from './change-index.js';
-import type { ChangeIndex } from '../model.js';
+import type { ChangeIndex } from '../model/model.js';
 import { listOpenReads, readsOtherHosts } from './reach.js';
 
 /** A value of a host on one side. */

@@ -1,7 +1,7 @@
 /** Gives the differences the failures of their new calls, before anything is worded. */
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import { memo } from '../../base/data/memo.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { startWork, type CatalogDiff, type Difference } from '../tasks/differences.js';
 import { judgeCall } from './judge-call.js';

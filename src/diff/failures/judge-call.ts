@@ -8,13 +8,13 @@ import { asksFor } from '../../analysis/questions/names/expectations.js';
 import { isGuest } from '../../analysis/questions/plays/steps.js';
 import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
-import type { Both } from '../both.js';
-import type { SideKey } from '../model.js';
+import type { Both } from '../model/both.js';
+import type { SideKey } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
-import { mayChange, type MissingName, type Outcome } from '../task-changes.js';
+import { mayChange, type MissingName, type Outcome } from '../model/task-changes.js';
 import type { Failure } from '../tasks/differences.js';
-import type { FaultyCall } from '../tasks/faulty-calls.js';
+import type { FaultyCall } from '../tasks/pair/faulty-calls.js';
 import { findLostName } from './lost-names.js';
 import { failedBefore } from './old-failures.js';
 

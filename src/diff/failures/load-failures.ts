@@ -17,13 +17,13 @@ import { loadPlaybook } from '../../analysis/playbooks/refusals/loaded-refusals.
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import { listRemovedSubmodules } from './removed-submodules.js';
-import type { LoadFailure } from '../task-changes.js';
+import type { LoadFailure } from '../model/task-changes.js';
 import type { Difference } from '../tasks/differences.js';
-import type { EditedFile, Edits } from '../tasks/edits.js';
+import type { EditedFile, Edits } from '../tasks/reach/edits.js';
 import { checkEntryPoint } from '../../analysis/questions/catalog/unknown.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { isTemplated } from '../../analysis/playbooks/name-pattern.js';

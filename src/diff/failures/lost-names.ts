@@ -8,10 +8,10 @@ import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import { mapBoth, type Both } from '../both.js';
-import { listSome } from '../change-line.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { listSome } from '../model/change-line.js';
 import type { PlaySide } from '../plays/play-side.js';
-import type { MissingName } from '../task-changes.js';
+import type { MissingName } from '../model/task-changes.js';
 
 interface Reader {
   readonly steps: Both<Step>;

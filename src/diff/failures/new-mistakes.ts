@@ -3,8 +3,8 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { listMistakes, stopsPlays } from '../../base/diagnostics/likely-mistakes.js';
 import { positionAt } from '../../base/source/position.js';
 import { textAt } from '../../base/source/source.js';
-import { mapBoth, type Both } from '../both.js';
-import type { LoadFailure } from '../task-changes.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { LoadFailure } from '../model/task-changes.js';
 
 /** The reason quotes no message, which may name values and hosts. */
 export function listNewMistakes(

@@ -6,8 +6,8 @@ import { asksFor } from '../../analysis/questions/names/expectations.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
-import type { MissingName } from '../task-changes.js';
-import type { FaultyCall } from '../tasks/faulty-calls.js';
+import type { MissingName } from '../model/task-changes.js';
+import type { FaultyCall } from '../tasks/pair/faulty-calls.js';
 
 /** `names` are those that the call lacks, and that its play does not ask for. */
 export function failedBefore(

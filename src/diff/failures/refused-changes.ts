@@ -20,15 +20,15 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { displayName } from '../../base/source/display-name.js';
 import { formatLocation } from '../../base/source/position.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
-import type { SideKey } from '../model.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import type { SideKey } from '../model/model.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import type { CatalogDiff } from '../tasks/differences.js';
-import type { EditedFile, Edits } from '../tasks/edits.js';
-import { namePlaybook } from '../tasks/name-playbook.js';
+import type { EditedFile, Edits } from '../tasks/reach/edits.js';
+import { namePlaybook } from '../tasks/context/name-playbook.js';
 import { listUnmatched, type Located } from './match-refusals.js';
-import type { PlaybookPair } from '../tasks/pair-playbooks.js';
+import type { PlaybookPair } from '../tasks/reach/pair-playbooks.js';
 import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
 
 export interface RefusedChanges {

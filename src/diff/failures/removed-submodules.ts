@@ -10,10 +10,10 @@ import {
 } from '../../analysis/playbooks/refusals/loaded-refusals.js';
 import { findRequirements } from '../../analysis/playbooks/requirements.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
-import type { LoadFailure } from '../task-changes.js';
+import type { LoadFailure } from '../model/task-changes.js';
 
 /** Only the roles that Ansible loads with a playbook count, since a host may never get to an include. */
 export function listRemovedSubmodules(sides: Both<PlaySide>): readonly LoadFailure[] {

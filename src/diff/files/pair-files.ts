@@ -7,7 +7,7 @@ import {
 } from '../../analysis/questions/host-files/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { pairBy } from '../plays/pair-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
 

@@ -3,7 +3,7 @@ import type { Digests } from '../../analysis/questions/host-files/digests.js';
 import type { Content, Segment } from '../../analysis/questions/host-files/model.js';
 import { itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { WritePair } from './pair-files.js';
 
 /** Smaller files are compared one by one. */

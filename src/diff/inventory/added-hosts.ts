@@ -16,7 +16,7 @@ import { spanOf } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
-import { actionOf, type Change, type Side } from '../model.js';
+import { actionOf, type Change, type Side } from '../model/model.js';
 import { keyOfCompared, nodeValue } from './compared-values.js';
 import type { HostMatches } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';

@@ -3,7 +3,7 @@ import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Data } from '../../inventory/model/component-data.js';
 import { dataToJson, nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
-import type { ComparedValue } from '../model.js';
+import type { ComparedValue } from '../model/model.js';
 
 const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 

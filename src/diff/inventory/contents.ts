@@ -1,6 +1,6 @@
 /** Compares the content of a file that a service uses. */
 import { dataValue, secretValue } from './compared-values.js';
-import { actionOf, type Aspect, type Change, type TemplateFile } from '../model.js';
+import { actionOf, type Aspect, type Change, type TemplateFile } from '../model/model.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 
 /** The change of one file of the service `name`, if there is one. */

@@ -6,7 +6,7 @@ import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import { typeText } from '../../inventory/types/type.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
-import type { Aspect, Change, ConsumerReference, ComparedValue, Side } from '../model.js';
+import type { Aspect, Change, ConsumerReference, ComparedValue, Side } from '../model/model.js';
 import { jsonValue, nodeValue, secretValue, textValue } from './compared-values.js';
 
 /** A reference from another inventory to an export of this one. */

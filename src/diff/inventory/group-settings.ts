@@ -12,7 +12,7 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js
 import type { Node } from '../../formats/yaml/node.js';
 import { jsonValue, nodeValue } from './compared-values.js';
 import type { TagRenames } from './match-tags.js';
-import { actionOf, type Change, type Side } from '../model.js';
+import { actionOf, type Change, type Side } from '../model/model.js';
 import { differences } from './node-differences.js';
 import { hasDefaults } from '../../inventory/model/has-defaults.js';
 import { listAllDefaults, listDefaults } from '../../inventory/resolve/defaults.js';

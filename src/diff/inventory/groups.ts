@@ -10,7 +10,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import type { Cause, Change, ComparedValue, Side } from '../model.js';
+import type { Cause, Change, ComparedValue, Side } from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { jsonValue, textValue } from './compared-values.js';
 

@@ -9,7 +9,7 @@ import { receivedValues } from '../../inventory/resolve/received-values.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import type { Host } from '../../inventory/model/inventory.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 
 /** A host on both sides. The names differ if it was renamed. */
 export interface HostPair {

@@ -5,13 +5,13 @@
 import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { jsonValue } from './compared-values.js';
 import { groupRenamer } from './group-settings.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { locateGroups } from './memberships.js';
-import type { Change } from '../model.js';
+import type { Change } from '../model/model.js';
 import { findRepeatedGroups } from '../../ansible/output/repeated-groups.js';
 
 /**

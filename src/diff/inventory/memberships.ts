@@ -9,9 +9,9 @@ import { byCodePoint } from '../../base/data/order.js';
 import { startOf, type Span } from '../../base/source/source.js';
 import { indexTagsByGroup } from '../../inventory/model/tag-groups.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { HostPair } from './match-hosts.js';
-import { addedOrRemoved, type Change } from '../model.js';
+import { addedOrRemoved, type Change } from '../model/model.js';
 
 /** What the other sources beside a typed inventory change about its groups and their own. */
 export function compareMergedGroups(

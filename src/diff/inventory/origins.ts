@@ -11,7 +11,7 @@ import { textAt, spanOf, type Span } from '../../base/source/source.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import type { Cause, Side } from '../model.js';
+import type { Cause, Side } from '../model/model.js';
 import { sameResult } from './upstreams.js';
 import { countBefore } from '../../base/data/arrays.js';
 

@@ -2,7 +2,7 @@
 import { findRecordAt } from '../../inventory/model/host-owner.js';
 import type { HostDefinition } from '../../inventory/model/inventory.js';
 import { textAt } from '../../base/source/source.js';
-import type { Aspect, Change, Side } from '../model.js';
+import type { Aspect, Change, Side } from '../model/model.js';
 
 /** A change of several hosts keeps the place of their entry, and so does an edit of the entry. */
 export function withRecordPlaces(

@@ -4,8 +4,8 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import { textsIn } from '../../base/secrecy/redact-text.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
-import { otherOf, type Both } from '../both.js';
-import type { ReplacedText, SideKey } from '../model.js';
+import { otherOf, type Both } from '../model/both.js';
+import type { ReplacedText, SideKey } from '../model/model.js';
 import type { Difference } from './node-differences.js';
 
 export interface WrittenVariables {

@@ -4,7 +4,7 @@ import type { Service } from '../../inventory/model/inventory.js';
 import { roleVars } from '../../inventory/model/role-vars.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { nodeValue } from './compared-values.js';
-import { actionOf, type Change } from '../model.js';
+import { actionOf, type Change } from '../model/model.js';
 
 export function compareRoleVars(oldService: Service, newService: Service): Change[] {
   const [before, after] = [listValues(oldService), listValues(newService)];

@@ -6,7 +6,7 @@ import type { Inventory, Tag } from '../../inventory/model/inventory.js';
 import { memoizePairs } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import type { Side } from '../model.js';
+import type { Side } from '../model/model.js';
 import { sameNode } from './same-transport.js';
 
 export function sameLayers(

@@ -1,7 +1,7 @@
 /** Compares the files of the roles and tasks of services. Their text is not shown, because nothing marks its secrets. */
 import { byCodePoint } from '../../base/data/order.js';
 import { compareContents } from './contents.js';
-import type { Change, ServiceTasks, Side } from '../model.js';
+import type { Change, ServiceTasks, Side } from '../model/model.js';
 
 type Contents = ServiceTasks['files'];
 

@@ -20,7 +20,7 @@ import {
   type Change,
   type ComparedValue,
   type Side,
-} from '../model.js';
+} from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
 import { dataValue, jsonValue, secretValue, textValue } from './compared-values.js';

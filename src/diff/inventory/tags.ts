@@ -8,7 +8,7 @@ import type { Span } from '../../base/source/source.js';
 import { memoizePairs, hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import { addedOrRemoved, type Change, type Side } from '../model.js';
+import { addedOrRemoved, type Change, type Side } from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { jsonValue } from './compared-values.js';
 

@@ -3,7 +3,7 @@ import { locate } from '../sides/service-files.js';
 import { compareContents } from './contents.js';
 import type { Components, Config, Service } from '../../inventory/model/inventory.js';
 import { serviceFiles, type ServiceFile } from '../../inventory/model/service-files.js';
-import type { Change, Side, TemplateFile } from '../model.js';
+import type { Change, Side, TemplateFile } from '../model/model.js';
 
 /** One change for each file that both sides use, directly or included, with other content. */
 export function compareTemplates(

@@ -3,7 +3,7 @@ import { memo } from '../../base/data/memo.js';
 import { listFiles, type VarsFile } from '../../inventory/resolve/host-files.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { secretValue } from './compared-values.js';
-import { actionOf, type Aspect, type Change, type Side } from '../model.js';
+import { actionOf, type Aspect, type Change, type Side } from '../model/model.js';
 
 interface UsedFile {
   readonly file: VarsFile;

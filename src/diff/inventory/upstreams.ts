@@ -7,7 +7,7 @@ import { relativePath } from '../../base/source/relative-path.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import type { Span } from '../../base/source/source.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
-import { addedOrRemoved, type Change, type ComparedValue, type Side } from '../model.js';
+import { addedOrRemoved, type Change, type ComparedValue, type Side } from '../model/model.js';
 import { secretValue, nodeValue, textValue } from './compared-values.js';
 
 type UseResult = ReferenceUse['result'];

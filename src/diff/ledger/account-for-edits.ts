@@ -15,9 +15,9 @@ import { once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf, type Span } from '../../base/source/source.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
-import type { Edit } from '../comparison.js';
-import type { Evidence } from '../evidence.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import type { Edit } from '../model/comparison.js';
+import type { Evidence } from '../model/evidence.js';
 import { differs, joinRenamed, type ChangedFile } from '../plays/changed-files.js';
 import { openCounterparts } from './counterparts.js';
 import {
@@ -39,7 +39,7 @@ import {
   noChangeWithGitVariables,
   withoutHosts,
 } from './without-hosts.js';
-import { haveSameSettings } from '../settings-text.js';
+import { haveSameSettings } from '../model/settings-text.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 
 export interface LedgerRequest {

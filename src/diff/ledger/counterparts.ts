@@ -2,7 +2,7 @@
 import { findWrittenUses } from '../../analysis/questions/uses.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { PlacedUnit } from './find-edits.js';
 import type { Leaf } from './model.js';
 import type { JoinedEvidence } from './open-evidence.js';

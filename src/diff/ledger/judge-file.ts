@@ -4,7 +4,7 @@ import type { Files } from '../../ansible/files/files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { judgeTemplate, judgeWithoutHosts } from './judge-template.js';
 import {

@@ -1,8 +1,8 @@
 /** The fate of one leaf of an edited task, block, play or role entry. The first rule that fits wins. */
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { otherOf } from '../both.js';
-import type { Finding } from '../evidence.js';
+import { otherOf } from '../model/both.js';
+import type { Finding } from '../model/evidence.js';
 import type { Counterparts } from './counterparts.js';
 import type { PlacedUnit } from './find-edits.js';
 import { readKeyword } from './leaves.js';

@@ -1,7 +1,7 @@
 /** The fate of an edited template whose files are the same on all hosts. It goes by the edited lines. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { reachableFrom } from '../../base/data/reachable.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import {
   hangsOnUndefined,
   harmless,

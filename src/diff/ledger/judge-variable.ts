@@ -1,6 +1,6 @@
 /** The fate of one leaf of an edited variable. The first rule that fits wins. */
 import { findUses, findWrittenUses } from '../../analysis/questions/uses.js';
-import { otherOf } from '../both.js';
+import { otherOf } from '../model/both.js';
 import type { PlacedUnit } from './find-edits.js';
 import { describeUnexplained, isExtractedOrTemplate, namesAny, type Change } from './judge-leaf.js';
 import {
@@ -16,7 +16,7 @@ import {
   type Leaf,
 } from './model.js';
 import { readFlag } from './spelling.js';
-import type { Finding } from '../evidence.js';
+import type { Finding } from '../model/evidence.js';
 
 const unread = unexplained('no task that runs reads it');
 

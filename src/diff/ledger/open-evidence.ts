@@ -2,9 +2,9 @@
 import type { Project } from '../../analysis/playbooks/model.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mapBoth, type Both } from '../both.js';
-import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../evidence.js';
-import type { SideKey } from '../model.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { joinFindings, keyOfPlace, type Evidence, type Finding } from '../model/evidence.js';
+import type { SideKey } from '../model/model.js';
 import type { PlacedUnit } from './find-edits.js';
 
 /** All paths are real paths. `Evidence` explains the answers. */

@@ -1,6 +1,6 @@
 /** When two leaves are the same literal in different spellings. Everything that is not listed here is a difference. */
 import type { Node } from '../../formats/yaml/node.js';
-import { isBooleanKeyword, isBooleanOption } from '../boolean-options.js';
+import { isBooleanKeyword, isBooleanOption } from '../model/boolean-options.js';
 import type { Leaf, Unit } from './model.js';
 import { respellFacts } from '../../analysis/templates/fact-keys.js';
 

@@ -7,7 +7,7 @@ import type { Files } from '../../ansible/files/files.js';
 import { maxLength } from '../../analysis/playbooks/project-files.js';
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { listUnits, type PlacedUnit } from './find-edits.js';
 import { strayTemplate, unexplained, withoutEffect, type Fate } from './model.js';

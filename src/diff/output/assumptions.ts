@@ -1,9 +1,9 @@
 /** What a review takes for granted, as the sentences that JSON lists under `assumptions`. */
 import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { listSome } from '../change-line.js';
-import type { RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } from '../review.js';
-import type { Quote } from '../host-words.js';
+import { listSome } from '../model/change-line.js';
+import type { RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } from '../model/review.js';
+import type { Quote } from '../model/host-words.js';
 import { selectDoubts } from './pool.js';
 
 type Kind = ShownDoubt['kind'];

@@ -1,6 +1,6 @@
 /** Says in words why a value has changed. */
 import { describeLayer } from '../../ansible/layers/host-layers.js';
-import type { Cause } from '../review.js';
+import type { Cause } from '../model/review.js';
 
 /** Of many plays only one is named, to keep the heading short. */
 export function reachText({ where, plays = [] }: Cause): string {

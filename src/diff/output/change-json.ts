@@ -10,7 +10,7 @@ import type {
   ListedResult,
   Place,
   ShownAspect,
-} from '../review.js';
+} from '../model/review.js';
 
 /** The fields of an object, each with its value as finished JSON text. */
 export type Pairs = readonly (readonly [string, string])[];

@@ -4,7 +4,7 @@
  */
 import { counted, plural } from '../../base/text/counted.js';
 import { fileWord } from '../../base/text/shell-word.js';
-import type { Review, SeveralReviews, Verdict } from '../review.js';
+import type { Review, SeveralReviews, Verdict } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
 import { withoutEchoes } from './echoes.js';
 import { listIdleEdits } from './edit-entries.js';

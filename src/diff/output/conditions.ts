@@ -5,8 +5,8 @@ import {
   joinConditions,
   keepShared,
 } from '../../query/render/describe-conditions.js';
-import { nameHosts } from '../host-words.js';
-import type { ShownFile, ShownTask } from '../review.js';
+import { nameHosts } from '../model/host-words.js';
+import type { ShownFile, ShownTask } from '../model/review.js';
 import { nameSome } from './page.js';
 import { unite, type Group } from './pool.js';
 

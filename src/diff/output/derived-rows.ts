@@ -1,8 +1,8 @@
 /** The values that change through templates, as details of the change that causes them. */
 import { counted } from '../../base/text/counted.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
-import { describeHosts, nameHosts } from '../host-words.js';
-import type { ShownDerived, ShownResult } from '../review.js';
+import { describeHosts, nameHosts } from '../model/host-words.js';
+import type { ShownDerived, ShownResult } from '../model/review.js';
 import { aside, detail, remark, type Entry } from './page.js';
 import { pairRows } from './part-rows.js';
 

@@ -5,7 +5,7 @@ import {
   type ChangeHead,
   type Review,
   type ShownTask,
-} from '../review.js';
+} from '../model/review.js';
 import { listFailing } from './failures.js';
 import type { Pool } from './pool.js';
 import { isUnknown } from './unknowns.js';

@@ -1,7 +1,7 @@
 /** The entries of the ledger: the edits for which no effect was found, and those that reach no host. They have no values. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { shorten } from '../../base/text/shorten.js';
-import type { ShownEdit } from '../review.js';
+import type { ShownEdit } from '../model/review.js';
 import { at, nameSome, remark, row, type Entry } from './page.js';
 import { selectDoubts, unite, type Pool } from './pool.js';
 

@@ -4,7 +4,12 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted, plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
-import { findMissingName, type MissingName, type ShownFile, type ShownTask } from '../review.js';
+import {
+  findMissingName,
+  type MissingName,
+  type ShownFile,
+  type ShownTask,
+} from '../model/review.js';
 import { describeWays } from './conditions.js';
 import { at, detail, nameSome, remark, row, showLine, type Entry } from './page.js';
 import {

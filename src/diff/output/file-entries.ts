@@ -1,6 +1,6 @@
 /** The entries of the files that change on hosts. Files with the same changed lines share one, across hosts and destinations. */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { ShownFile } from '../review.js';
+import type { ShownFile } from '../model/review.js';
 import { describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, type Effect } from './effects.js';
 import { aside, detail, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';

@@ -1,6 +1,12 @@
 /** What a review of several inventories says about each of them, and about all together. */
 import { counted } from '../../base/text/counted.js';
-import type { InventoryEntry, Review, SeveralReviews, ShownRemainder, Verdict } from '../review.js';
+import type {
+  InventoryEntry,
+  Review,
+  SeveralReviews,
+  ShownRemainder,
+  Verdict,
+} from '../model/review.js';
 import { withoutEchoes } from './echoes.js';
 import { describeVerdict } from './first-line.js';
 import { aside, nameSome, remark, row, section, type Entry, type Section } from './page.js';

@@ -1,10 +1,10 @@
 /** The two lines that close a review: what was compared, and what is left out. */
 import { joinWithAnd } from '../../base/text/some-names.js';
-import type { Review, SideName } from '../review.js';
+import type { Review, SideName } from '../model/review.js';
 import { describeUnreadSources } from './assumptions.js';
 import { nameSome, type Prose, type Section } from './page.js';
 import { selectDoubts, unite, type Pool } from './pool.js';
-import type { Quote } from '../host-words.js';
+import type { Quote } from '../model/host-words.js';
 
 /** `folded` counts what only `-v` shows, such as "2 assumptions". */
 export function listLastLines(

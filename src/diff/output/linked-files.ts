@@ -3,7 +3,7 @@
  * which is the one that Git shows, so that the joined review has one entry for each edit.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { ChangeHead, Place, Review, SeveralReviews } from '../review.js';
+import type { ChangeHead, Place, Review, SeveralReviews } from '../model/review.js';
 import { reviewOf } from './inventories.js';
 import { unite } from './pool.js';
 

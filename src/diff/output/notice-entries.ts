@@ -2,8 +2,8 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { describeHosts } from '../host-words.js';
-import type { ChangeHead, ShownTask } from '../review.js';
+import { describeHosts } from '../model/host-words.js';
+import type { ChangeHead, ShownTask } from '../model/review.js';
 import { aside, at, nameSome, row, showLine, type Entry } from './page.js';
 import type { Pool } from './pool.js';
 

@@ -12,9 +12,9 @@
  */
 import { counted } from '../../base/text/counted.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
-import type { ChangeLine } from '../change-line.js';
-import type { Place } from '../review.js';
-import type { Quote } from '../host-words.js';
+import type { ChangeLine } from '../model/change-line.js';
+import type { Place } from '../model/review.js';
+import type { Quote } from '../model/host-words.js';
 
 export interface Page {
   readonly verdict: Prose;

@@ -1,8 +1,8 @@
 /** Formats the change of a long list or text as the items, keys or lines that differ. */
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { contrast, maxShortChange, maxValueLength } from '../change-line.js';
-import type { ItemChange, ItemChanges, PartDifference } from '../review.js';
+import { contrast, maxShortChange, maxValueLength } from '../model/change-line.js';
+import type { ItemChange, ItemChanges, PartDifference } from '../model/review.js';
 import { aside, detail, remark, row, value, type Cells, type Entry } from './page.js';
 
 /** The maximum number of items or lines shown for one change. */

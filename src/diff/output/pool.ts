@@ -1,6 +1,6 @@
 /** Puts the findings of all compared inventories together, so that an edit which several of them have becomes one entry. */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { nameHosts, type Quote } from '../host-words.js';
+import { nameHosts, type Quote } from '../model/host-words.js';
 import type {
   Review,
   ShownDoubt,
@@ -9,7 +9,7 @@ import type {
   ShownRemainder,
   ShownTask,
   ShownWarning,
-} from '../review.js';
+} from '../model/review.js';
 import { nameSome } from './page.js';
 
 /** A finding with the names of the inventories that have it. There are none if only one inventory is compared. */

@@ -7,8 +7,14 @@ import {
 } from '../../base/text/stand-in-names.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
-import { hostSets } from '../host-sets.js';
-import { findMissingName, nameModule, isCertain, isFailingDoubt, isNewFailure } from '../review.js';
+import { hostSets } from '../model/host-sets.js';
+import {
+  findMissingName,
+  nameModule,
+  isCertain,
+  isFailingDoubt,
+  isNewFailure,
+} from '../model/review.js';
 import type {
   ChangesForPrograms,
   Review,
@@ -19,7 +25,7 @@ import type {
   SideName,
   UncomparedFile,
   VersionChange,
-} from '../review.js';
+} from '../model/review.js';
 import {
   changeJson,
   countHosts,

@@ -3,7 +3,7 @@
  * read. Each setting has one entry, however many tasks and files read it.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { Setting } from '../review.js';
+import type { Setting } from '../model/review.js';
 import type { Effect } from './effects.js';
 import { aside, row, showLine, type Entry, type Sign } from './page.js';
 import { joinScopes, unite, type Pool } from './pool.js';

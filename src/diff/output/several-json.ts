@@ -6,7 +6,7 @@ import type {
   SeveralReviews,
   ShownRemainder,
   UncomparedFile,
-} from '../review.js';
+} from '../model/review.js';
 import { reviewOf, statusOf } from './inventories.js';
 import { selectDoubts } from './pool.js';
 import {

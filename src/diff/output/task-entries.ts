@@ -9,7 +9,7 @@ import {
   nameModule,
   startsOrStops,
   type ShownTask,
-} from '../review.js';
+} from '../model/review.js';
 import { listLabels, describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, maxLoneRows, type Effect } from './effects.js';
 import { aside, at, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';

@@ -1,6 +1,6 @@
 /** The entries of the changed files whose effect is not known. */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { UncomparedFile } from '../review.js';
+import type { UncomparedFile } from '../model/review.js';
 import { nameSome, remark, row, type Entry } from './page.js';
 import {
   describeScope,

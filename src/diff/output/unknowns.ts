@@ -3,7 +3,7 @@ import { countEncryptedFiles } from '../../analysis/questions/missing-values.js'
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted, plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { findUncertainty, type ShownDoubt, type ShownTask } from '../review.js';
+import { findUncertainty, type ShownDoubt, type ShownTask } from '../model/review.js';
 import { describeUnreadSources, wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
 import { at, nameSome, remark, row, showLine, toFindOut, type Entry } from './page.js';

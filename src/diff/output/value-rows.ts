@@ -1,7 +1,7 @@
 /** The rows of one changed value: one if both sides are short, and otherwise one more for each side or differing part. */
 import { shorten } from '../../base/text/shorten.js';
-import { contrast, maxValueLength } from '../change-line.js';
-import type { Action, ShownAspect, ShownChange } from '../review.js';
+import { contrast, maxValueLength } from '../model/change-line.js';
+import type { Action, ShownAspect, ShownChange } from '../model/review.js';
 import { row, value, type Cells, type Entry, type Sign } from './page.js';
 import { pairRows, partRows } from './part-rows.js';
 

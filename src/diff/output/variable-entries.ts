@@ -1,6 +1,6 @@
 /** If tasks are compared, the changed variables stand under their hosts, beside the tasks and files that they change. */
-import { nameHosts } from '../host-words.js';
-import type { HostGroup, ShownChange } from '../review.js';
+import { nameHosts } from '../model/host-words.js';
+import type { HostGroup, ShownChange } from '../model/review.js';
 import { causeText, reachText } from './cause-text.js';
 import { resultRows } from './derived-rows.js';
 import type { Effect } from './effects.js';

@@ -1,5 +1,5 @@
 /** The entries of the roles and collections whose required version changes. */
-import type { VersionChange } from '../review.js';
+import type { VersionChange } from '../model/review.js';
 import type { Effect } from './effects.js';
 import { aside, remark, row, value, type Entry, type Row, type Sign } from './page.js';
 import { describeScope, selectDoubts, type Pool } from './pool.js';

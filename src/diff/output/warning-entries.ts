@@ -1,6 +1,6 @@
 /** The section "Warnings". Those with one code, subject and description are one entry, with all their places. */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { ShownWarning } from '../review.js';
+import type { ShownWarning } from '../model/review.js';
 import { aside, at, keepFirst, nameSome, remark, row, type Entry } from './page.js';
 import { unite, type Group, type Pool, type Pooled } from './pool.js';
 

@@ -4,9 +4,9 @@ import { memo } from '../../base/data/memo.js';
 import { findExposure } from '../inventory/exposed-sides.js';
 import { keyOfCompared } from '../inventory/compared-values.js';
 import { splitReorders } from '../inventory/key-order.js';
-import type { Change, Diff, Side } from '../model.js';
+import type { Change, Diff, Side } from '../model/model.js';
 import type { Difference } from '../inventory/node-differences.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 
 interface Additions {
   /** What the variables folders beside the playbooks show. */

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
 import { outlineProject } from '../../analysis/playbooks/project-walk.js';
 

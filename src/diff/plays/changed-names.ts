@@ -1,7 +1,7 @@
 /** Finds the variables in which two lists of layers can differ. An unchanged file is one object in both. */
 import type { PlayLayers } from '../../ansible/layers/play-view.js';
 import { memo } from '../../base/data/memo.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { isSameInOrder } from '../inventory/key-order.js';

@@ -8,7 +8,7 @@ import { viewAsPlay, type PlayRequest } from '../../ansible/layers/play-view.js'
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { addDerivedValues } from '../derived/add-derived.js';
 import type { Allowance } from '../derived/allowance.js';
 import type { HostPair } from '../inventory/match-hosts.js';
@@ -16,7 +16,7 @@ import type { TagRenames } from '../inventory/match-tags.js';
 import type { Difference } from '../inventory/node-differences.js';
 import { compareUnreadFiles } from '../inventory/unread-files.js';
 import { compareVariables } from '../inventory/variables.js';
-import type { Change, Side, SideKey } from '../model.js';
+import type { Change, Side, SideKey } from '../model/model.js';
 import type { RunPair } from './pair-runs.js';
 import type { PlaySide } from './play-side.js';
 

@@ -4,7 +4,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import type { MapNode } from '../../formats/yaml/node.js';
 import { readInventory, type PlaySide } from './play-side.js';
 import { listFillers, type Created } from '../../analysis/playbooks/run-time.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { findChangedInMaps } from './changed-names.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { haveSameText } from './changed-folders.js';

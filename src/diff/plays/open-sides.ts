@@ -2,7 +2,7 @@
 import type { System } from '../../base/platform/system.js';
 import { runFolder } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
 import { openPlaySides, type OpenSide, type PlaySide } from './play-side.js';
 import { findRenamedPlaybooks } from './renamed-playbooks.js';

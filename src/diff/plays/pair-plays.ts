@@ -3,7 +3,7 @@ import { itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
 
 type Pair<T> = Both<T | undefined>;

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { appliesTo } from '../../analysis/questions/plays/open-plays.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { HostPair } from '../inventory/match-hosts.js';
 import { pairPlays } from './pair-plays.js';
 import type { PlaySide } from './play-side.js';

@@ -13,8 +13,8 @@ import { workTreeOf } from '../../base/git/work-tree.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
-import type { Side, SideKey } from '../model.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import type { Side, SideKey } from '../model/model.js';
 
 export interface OpenSide {
   readonly side: Side;

@@ -1,6 +1,6 @@
 /** Finds out whether a changed variable may reach hosts that the inventory lacks. */
 import { listCreated } from '../../analysis/playbooks/run-time.js';
-import type { Change } from '../model.js';
+import type { Change } from '../model/model.js';
 import type { PlaySide } from './play-side.js';
 
 /** Whether `add_host` may create a host that gets a changed variable. It gets none that is set on a host of the inventory. */

@@ -8,7 +8,7 @@ import { isPlaybook } from '../../analysis/questions/may-be-reached.js';
 import type { Files } from '../../ansible/files/files.js';
 import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { listChanged, type ChangedFile } from './changed-files.js';
 import { pairBy } from './pair-plays.js';
 import type { PlaySide } from './play-side.js';

@@ -3,8 +3,8 @@ import { isPlay, type FileUse, type FileUser } from '../../analysis/questions/fi
 import { findFileUse, isInUse, type NameScope } from '../../analysis/questions/names/scope.js';
 import { listHostsOfPlay, type Plays } from '../../analysis/questions/plays/open-plays.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import type { Both } from '../both.js';
-import type { SideKey } from '../model.js';
+import type { Both } from '../model/both.js';
+import type { SideKey } from '../model/model.js';
 import type { ChangedFile } from './changed-files.js';
 import { readInventory, targetsLocalhost, type PlaySide } from './play-side.js';
 import type { Play } from '../../analysis/playbooks/model.js';

@@ -10,7 +10,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { holdsUnlogged } from '../../analysis/templates/origin.js';
 import { mayBeSecret, mirrorSecrets } from './mirror-secrets.js';
 import { holdsPlainText, jsonOfNode } from '../inventory/compared-values.js';
-import type { Aspect, Change, ComparedValue } from '../model.js';
+import type { Aspect, Change, ComparedValue } from '../model/model.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 
 export interface DisplayValue {

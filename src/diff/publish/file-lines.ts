@@ -3,7 +3,7 @@ import { diffArrays } from 'diff';
 import { inBrackets, type Segment } from '../../analysis/questions/host-files/model.js';
 import type { SecretRange } from '../../base/secrecy/redact-text.js';
 import { createSecretFinder, cutRanges } from '../../query/render/show-content.js';
-import type { SideKey } from '../model.js';
+import type { SideKey } from '../model/model.js';
 import { oncePerObject } from '../../base/data/memo.js';
 
 /** The part of a segment that lies on one line, or the marker of a hole or a block. */

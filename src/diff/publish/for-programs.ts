@@ -4,8 +4,13 @@ import { originData } from '../../query/explain/explain-text.js';
 import type { Allowance } from '../derived/allowance.js';
 import { joinResults } from '../derived/collect.js';
 import { jsonOfNode } from '../inventory/compared-values.js';
-import type { DerivedValue, TemplateResult } from '../model.js';
-import type { ChangesForPrograms, ListedChange, ListedDerived, ListedResult } from '../review.js';
+import type { DerivedValue, TemplateResult } from '../model/model.js';
+import type {
+  ChangesForPrograms,
+  ListedChange,
+  ListedDerived,
+  ListedResult,
+} from '../model/review.js';
 import type { DisplayedChange } from './display.js';
 import { headOf } from './places.js';
 

@@ -15,8 +15,8 @@ import {
   type DisplayValue,
 } from './display.js';
 import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
-import { otherOf } from '../both.js';
-import type { Diff, ReplacedText, Side, SideKey, DerivedValue } from '../model.js';
+import { otherOf } from '../model/both.js';
+import type { Diff, ReplacedText, Side, SideKey, DerivedValue } from '../model/model.js';
 import { createCopyHiders, type HideCopies } from './replaced-text.js';
 
 /** Formats the values of a diff. `hiddenSides` are those of its exposed sides that had something to hide. */

@@ -3,8 +3,8 @@ import type { Path } from '../../analysis/templates/convert-value.js';
 import { asSensitive, isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { listParts, mapParts } from '../../formats/yaml/walk.js';
-import type { Aspect } from '../model.js';
-import { variablePathOf, type SecretTest } from '../secret-paths.js';
+import type { Aspect } from '../model/model.js';
+import { variablePathOf, type SecretTest } from '../model/secret-paths.js';
 import { displayNode, type DisplayedChange, type DisplayValue } from './display.js';
 
 export function hideVariables(

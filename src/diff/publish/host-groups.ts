@@ -3,12 +3,12 @@
  * together. If many hosts have the same changes with different values, one of them is shown as an
  * example.
  */
-import type { Aspect } from '../model.js';
-import type { HostGroup } from '../review.js';
+import type { Aspect } from '../model/model.js';
+import type { HostGroup } from '../model/review.js';
 import { causeKey } from '../inventory/variables.js';
 import { memo } from '../../base/data/memo.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { hostSets } from '../host-sets.js';
+import { hostSets } from '../model/host-sets.js';
 import type { DisplayedChange as Change, DisplayValue } from './display.js';
 
 type Group = HostGroup<Change>;

@@ -9,7 +9,7 @@ import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { wordsOf, type DisplayValue } from './display.js';
 import { contentOf } from './mirror-secrets.js';
-import type { ItemChange, ItemChanges } from '../review.js';
+import type { ItemChange, ItemChanges } from '../model/review.js';
 import { differences, nameOfDifference } from '../inventory/node-differences.js';
 
 interface Item {

@@ -12,7 +12,7 @@ import {
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { splitLines } from './file-lines.js';
 import type { Publicity } from './publish-lines.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';

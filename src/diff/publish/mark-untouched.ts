@@ -13,9 +13,9 @@ import { findEntry, type Node, type StringNode } from '../../formats/yaml/node.j
 import { collectFromNodes, listParts, mapParts } from '../../formats/yaml/walk.js';
 import { displayNode } from './display.js';
 import { sameValue } from '../inventory/node-differences.js';
-import { maxShortChange } from '../change-line.js';
+import { maxShortChange } from '../model/change-line.js';
 import { partDifference } from './part-differences.js';
-import type { SecretTest } from '../secret-paths.js';
+import type { SecretTest } from '../model/secret-paths.js';
 
 /** A host on one side. */
 export interface HostSide {

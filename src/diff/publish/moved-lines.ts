@@ -4,9 +4,9 @@
  * `allow all;` and a new block has `deny all;` too, or if it trades its value with another section.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { compareLines, type ChangedLine, type FileLine } from './file-lines.js';
-import type { SideKey } from '../model.js';
+import type { SideKey } from '../model/model.js';
 import { splitWords } from './lost-words.js';
 import { findSwappedLines } from './swapped-lines.js';
 

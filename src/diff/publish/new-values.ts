@@ -2,8 +2,8 @@
 import { memo } from '../../base/data/memo.js';
 import { textsIn } from '../../base/secrecy/redact-text.js';
 import type { Input } from '../../formats/jinja/template-files.js';
-import { maxValueLength } from '../change-line.js';
-import type { Change } from '../model.js';
+import { maxValueLength } from '../model/change-line.js';
+import type { Change } from '../model/model.js';
 import { displayChange } from './display.js';
 
 /** Returns a function that says whether an input is a string in a new variable, and is printed with that in full. */

@@ -15,12 +15,12 @@ import { spanOf } from '../../base/source/source.js';
 import { findEntry, type Node, type StringNode } from '../../formats/yaml/node.js';
 import { listParts } from '../../formats/yaml/walk.js';
 import { openTemplates, parseTemplate } from '../../formats/jinja/expressions.js';
-import { mapBoth, otherOf } from '../both.js';
+import { mapBoth, otherOf } from '../model/both.js';
 import type { HostPair } from '../inventory/match-hosts.js';
-import type { EvaluatedSide, EvaluatedSides, ResultOrigin, SideKey } from '../model.js';
+import type { EvaluatedSide, EvaluatedSides, ResultOrigin, SideKey } from '../model/model.js';
 import { findChangeAt } from '../derived/change-index.js';
 import { isLimited, markUntouched, type HostSide } from './mark-untouched.js';
-import type { SecretTest } from '../secret-paths.js';
+import type { SecretTest } from '../model/secret-paths.js';
 
 /** What may be shown of a known result. Parts that are hidden are sensitive. */
 export function outlineResult(origin: ResultOrigin, isSecret: SecretTest): Node {

@@ -3,7 +3,7 @@
  * If there are none, only the order differs.
  */
 import { isRedacted } from '../../base/secrecy/secrecy.js';
-import type { PartDifference } from '../review.js';
+import type { PartDifference } from '../model/review.js';
 import { wordsOf, type DisplayValue } from './display.js';
 
 /** Undefined for values of different kinds, and for those that have too little in common. */

@@ -1,8 +1,8 @@
 /** Replaces spans, which hold the whole text of their files, with plain places. */
 import { formatLocation, positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
-import type { Aspect } from '../model.js';
-import type { ChangeHead, Place, Placed, ShownAspect } from '../review.js';
+import type { Aspect } from '../model/model.js';
+import type { ChangeHead, Place, Placed, ShownAspect } from '../model/review.js';
 import type { DisplayedChange, DisplayValue } from './display.js';
 
 export function placeOf(span: Span): Place {

@@ -12,7 +12,7 @@ import { listLeaves } from '../../analysis/questions/host-files/arguments.js';
 import { callOf } from '../../analysis/questions/catalog/keywords.js';
 import { showCode } from '../../query/render/show-content.js';
 import { findSecretLeaves, isCommandKey, typedValue } from '../../query/tasks/show-arguments.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import {
   arrowLine,
   contrast,
@@ -21,11 +21,11 @@ import {
   remarkLine,
   maxValueLength,
   type ChangeLine,
-} from '../change-line.js';
+} from '../model/change-line.js';
 import { nameOf } from '../../analysis/questions/host-files/contents.js';
 import { type Published, isUndefinedName, publishLines, type Publicity } from './publish-lines.js';
 import { splitLines } from './file-lines.js';
-import { actionOf, type SideKey } from '../model.js';
+import { actionOf, type SideKey } from '../model/model.js';
 import { listChain } from '../../analysis/questions/plays/steps.js';
 import { openTemplates } from './looked-up-templates.js';
 import { publishChecks, publishCondition } from './publish-conditions.js';
@@ -35,8 +35,8 @@ import {
   listRenderedSecrets,
   listSecretsOfSecretFile,
 } from './rendered-secrets.js';
-import type { SecretPath } from '../secret-paths.js';
-import { partsOfCall, typeOfLeaf, type PartChange } from '../call-parts.js';
+import type { SecretPath } from '../model/secret-paths.js';
+import { partsOfCall, typeOfLeaf, type PartChange } from '../files/call-parts.js';
 
 /** The leaves that are secrets because of their keys. */
 const secretsOf = oncePerObject(

@@ -2,9 +2,9 @@
 import type { Check } from '../../analysis/questions/catalog/model.js';
 import { shorten } from '../../base/text/shorten.js';
 import { showCode, showCondition } from '../../query/render/show-content.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
-import { contrast, line, type ChangeLine } from '../change-line.js';
-import type { SideKey } from '../model.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { contrast, line, type ChangeLine } from '../model/change-line.js';
+import type { SideKey } from '../model/model.js';
 import type { Publicity } from './publish-lines.js';
 import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
 

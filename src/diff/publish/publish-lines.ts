@@ -12,9 +12,9 @@ import { shorten } from '../../base/text/shorten.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { inputsOf, listInputs } from '../../formats/jinja/template-files.js';
 import { readsSecret, showCode } from '../../query/render/show-content.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
-import { contrast, type ChangeLine } from '../change-line.js';
-import type { SideKey } from '../model.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { contrast, type ChangeLine } from '../model/change-line.js';
+import type { SideKey } from '../model/model.js';
 import {
   compareLines,
   splitLines,

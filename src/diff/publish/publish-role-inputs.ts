@@ -2,10 +2,10 @@
 import { isPrivate } from '../../analysis/questions/catalog/make-call.js';
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import type { Argument } from '../../analysis/questions/host-files/model.js';
-import { mapBoth, type Both } from '../both.js';
-import { line, type ChangeLine } from '../change-line.js';
-import type { SideKey } from '../model.js';
-import type { PartChange } from '../call-parts.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { line, type ChangeLine } from '../model/change-line.js';
+import type { SideKey } from '../model/model.js';
+import type { PartChange } from '../files/call-parts.js';
 import { publishPart } from './publish-arguments.js';
 import type { Publicity } from './publish-lines.js';
 

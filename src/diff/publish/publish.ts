@@ -14,8 +14,8 @@ import {
   noEntries,
   toComparison,
   mapResult,
-} from '../comparison.js';
-import type { Change, Diff, SideName } from '../model.js';
+} from '../model/comparison.js';
+import type { Change, Diff, SideName } from '../model/model.js';
 import { createCopyHiders } from './replaced-text.js';
 import type {
   ChangesForPeople,
@@ -24,15 +24,15 @@ import type {
   Review,
   SeveralReviews,
   ShownRemainder,
-} from '../review.js';
-import type { SecretPath } from '../secret-paths.js';
-import { judge, judgeRemainder, judgeSeveral, weigh, type Verdict } from '../verdict.js';
+} from '../model/review.js';
+import type { SecretPath } from '../model/secret-paths.js';
+import { judge, judgeRemainder, judgeSeveral, weigh, type Verdict } from '../model/verdict.js';
 import { displayChange, type DisplayedChange } from './display.js';
 import { listChanges } from './for-programs.js';
 import { showChanges } from './for-people.js';
 import { hidePlainText } from './hide-plain-text.js';
 import { withPlace } from './places.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 
 export type ChangesFor<Reader extends Audience> = {
   people: ChangesForPeople;

@@ -13,7 +13,7 @@ import { findCopies, redactCopies } from '../../base/secrecy/redact-text.js';
 import { endsWithSecret } from '../../base/secrecy/secret-files.js';
 import { unquoted } from '../../base/yaml-tokens/scalars.js';
 import { splitLines } from './file-lines.js';
-import { unnamedLabel, type SecretPath, type SecretTest } from '../secret-paths.js';
+import { unnamedLabel, type SecretPath, type SecretTest } from '../model/secret-paths.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { namesFetchedSecret } from '../../base/secrecy/fetched-secrets.js';
 

@@ -3,9 +3,9 @@ import type { Input, Segment } from '../../analysis/questions/host-files/model.j
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { secretHint } from '../../base/secrecy/secret-names.js';
 import { listInputs, type Inputs } from '../../formats/jinja/template-files.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { compareLines, splitLines, type FileLine } from './file-lines.js';
-import type { ReplacedText, SideKey } from '../model.js';
+import type { ReplacedText, SideKey } from '../model/model.js';
 import { listLostWords, splitWords, type Successor } from './lost-words.js';
 
 /** A file, or an argument of a task, on both sides. A side that lacks it has no segments. */

@@ -1,8 +1,8 @@
 /** Hides the copies of the plain text that a reference to a secret replaces, or is replaced by. */
 import { textRedactor } from '../../base/secrecy/redact-text.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
-import { otherOf, type Both } from '../both.js';
-import type { ReplacedText, SideKey } from '../model.js';
+import { otherOf, type Both } from '../model/both.js';
+import type { ReplacedText, SideKey } from '../model/model.js';
 
 /** Replaces the copies in a text. Returns the same text if it has none. */
 export type HideCopies = (text: string) => string;

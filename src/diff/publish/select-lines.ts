@@ -1,6 +1,6 @@
 /** Leaves the arguments of tasks and the lines of files out of a review, so that it only names what changes. */
-import { distinctLines, type ChangeLine } from '../change-line.js';
-import type { Review, SeveralReviews, Setting, ShownTask } from '../review.js';
+import { distinctLines, type ChangeLine } from '../model/change-line.js';
+import type { Review, SeveralReviews, Setting, ShownTask } from '../model/review.js';
 
 /** Whose lines a review shows: those of tasks and files, only those of files, or none. */
 export type ShownLines = 'all' | 'files' | 'none';

@@ -7,7 +7,7 @@
  *     writable = yes       writable = no
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { ChangedLine, FileLine } from './file-lines.js';
 import { splitWords } from './lost-words.js';
 

@@ -5,8 +5,8 @@ import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { listParts } from '../../formats/yaml/walk.js';
 import type { Input } from '../../formats/jinja/template-files.js';
-import type { Change } from '../model.js';
-import { variablePathOf } from '../secret-paths.js';
+import type { Change } from '../model/model.js';
+import { variablePathOf } from '../model/secret-paths.js';
 import type { DisplayedChange, DisplayValue } from './display.js';
 
 /**

@@ -3,10 +3,10 @@
  * a text that is hidden in one inventory is hidden in the others too.
  */
 import { oncePerObject } from '../../base/data/memo.js';
-import { type WordedComparison, noEntries } from '../comparison.js';
-import type { Findings } from '../compare-sides.js';
+import { type WordedComparison, noEntries } from '../model/comparison.js';
+import type { Findings } from '../compare/compare-sides.js';
 import { type LineSecrets, collectSecrets } from './entries/collect-secrets.js';
-import type { ReplacedText } from '../model.js';
+import type { ReplacedText } from '../model/model.js';
 import { listSuspectedTexts } from './hide-plain-text.js';
 import { describeUncomparedTasks } from './entries/unread-changes.js';
 import { wordCalls } from './entries/word-calls.js';

@@ -3,7 +3,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Argument, Segment } from '../../analysis/questions/host-files/model.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import { readsSecret } from '../../query/render/show-content.js';
-import type { SideKey } from '../model.js';
+import type { SideKey } from '../model/model.js';
 import type { Publicity } from './publish-lines.js';
 
 /** The template that has given a value, if the change has written it. Its result may be hidden, but its text is not. */

@@ -11,7 +11,7 @@ import { outlineTokens, type Outline } from '../../base/yaml-tokens/outline.js';
 import { unquoted } from '../../base/yaml-tokens/scalars.js';
 import { scanTokens } from '../../base/yaml-tokens/tokens.js';
 import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
-import { overlap, unnamedLabel, type SecretPath } from '../secret-paths.js';
+import { overlap, unnamedLabel, type SecretPath } from '../model/secret-paths.js';
 import { readOutputs, type TemplateOutputs } from './template-outputs.js';
 
 /** `target: "{{ source }}"`. */

@@ -9,10 +9,10 @@ import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
-import type { Change } from '../model.js';
+import type { Change } from '../model/model.js';
 import { readFlows, splitFile, traceBack, type Flow } from './file-flows.js';
 import { holdsPlainText } from '../inventory/compared-values.js';
-import { variablePathOf, type SecretPath } from '../secret-paths.js';
+import { variablePathOf, type SecretPath } from '../model/secret-paths.js';
 import { listSecretTemplates } from './secret-templates.js';
 import { listTags } from './template-outputs.js';
 

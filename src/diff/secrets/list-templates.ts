@@ -7,7 +7,7 @@ import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import type { Source } from '../../base/source/source.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { TemplatedFile } from './file-flows.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { liesIn, type ProjectPlace } from '../../ansible/files/path-kind.js';
 

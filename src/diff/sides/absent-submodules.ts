@@ -8,7 +8,7 @@ import type { AbsentSubmodule } from '../../base/git/commit-files.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import type { Origins } from './side-environments.js';
 import type { SideOrigin } from './side.js';
 

@@ -6,7 +6,7 @@ import { findPlaybookFolder } from '../../ansible/environments/configured-source
 import { readSettings } from '../../ansible/ordinary/ask-ansible.js';
 import { listReadable } from '../../ansible/ordinary/copy-revision.js';
 import { findLoadFault } from '../../analysis/playbooks/refusals/load-faults.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { LoadOptions, SideOrigin } from './side.js';
 
 /** The end of a path, which is the same in two copies of a project. */

@@ -7,7 +7,7 @@ import { trackingOf } from '../../base/git/tracking.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
-import { otherOf, type Both } from '../both.js';
+import { otherOf, type Both } from '../model/both.js';
 
 /** The files that neither a revision nor the index has, such as one that a step of CI has written. */
 export async function listUntrackedExtraFiles(

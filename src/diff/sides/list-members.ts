@@ -11,7 +11,7 @@ import { ordinaryMember, type Member } from '../../analysis/discover/member.js';
 import { listNestedProjects } from '../../analysis/discover/nested-projects.js';
 import { displayName } from '../../base/source/display-name.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
-import { awaitBoth, type Both } from '../both.js';
+import { awaitBoth, type Both } from '../model/both.js';
 import { describeAmbiguity } from './side-environments.js';
 import type { Machine, Snapshot } from './snapshots.js';
 

@@ -22,7 +22,7 @@ import {
   type AffectingFile,
 } from '../../analysis/discover/affected-environments.js';
 import { narrowEnvironment, type Member } from '../../analysis/discover/member.js';
-import { awaitBoth, mapBoth, type Both } from '../both.js';
+import { awaitBoth, mapBoth, type Both } from '../model/both.js';
 import {
   findEmptyOperand,
   listMembers,

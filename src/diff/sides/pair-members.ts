@@ -2,7 +2,7 @@
 import { dirname, isAbsolute } from 'node:path';
 import { relativePath } from '../../base/source/relative-path.js';
 import type { Member } from '../../analysis/discover/member.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 
 /** A member with its paths from the root of its side. */
 interface Placed {

@@ -18,7 +18,7 @@ import type { IgnoreTest } from '../../base/git/unignored-tree.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { dropMissingSources, followFolders, isAbsent, type Origins } from './side-environments.js';
 import type { SideOrigin } from './side.js';
 import type { Machine } from './snapshots.js';

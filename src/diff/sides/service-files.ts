@@ -13,7 +13,7 @@ import { relativePath } from '../../base/source/relative-path.js';
 import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
 import type { Config, Inventory } from '../../inventory/model/inventory.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
-import type { ServiceTasks, TemplateFile } from '../model.js';
+import type { ServiceTasks, TemplateFile } from '../model/model.js';
 
 /** Reads the templates and the files to copy, by the keys that `locate` gives. */
 export function readTemplates(

@@ -10,8 +10,8 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { findEnvironment } from '../../ansible/environments/find-environment.js';
-import { mapBoth, type Both } from '../both.js';
-import type { UncomparedFile } from '../model.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { UncomparedFile } from '../model/model.js';
 import type { SideOrigin } from './side.js';
 
 export interface SideRequest {

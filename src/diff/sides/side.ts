@@ -40,8 +40,8 @@ import { findApplied } from '../../inventory/state/state.js';
 import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import type { LoadedInventory } from '../../inventory/pipeline.js';
-import type { Both } from '../both.js';
-import type { Side, SideName } from '../model.js';
+import type { Both } from '../model/both.js';
+import type { Side, SideName } from '../model/model.js';
 import { readServiceTasks, readTemplates } from './service-files.js';
 import type { Snapshot } from './snapshots.js';
 

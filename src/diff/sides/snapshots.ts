@@ -14,9 +14,9 @@ import { openRevision, type RevisionTree } from '../../base/git/revision-tree.js
 import { hideIgnored, readIgnored, type IgnoreTest } from '../../base/git/unignored-tree.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import type { SideName } from '../model.js';
+import type { SideName } from '../model/model.js';
 import { addInstalledRoles } from './installed-roles.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import { listUntrackedExtraFiles, withFilesOfDisk } from './extra-files.js';
 import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
 

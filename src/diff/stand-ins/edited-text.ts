@@ -4,7 +4,7 @@ import { maxLength } from '../../analysis/playbooks/project-files.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { codeRanges } from '../../formats/jinja/scan-jinja.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { listUnits, matchUnits, type PlacedUnit } from '../ledger/find-edits.js';
 import { spell, textOf } from '../ledger/spelling.js';
 import {

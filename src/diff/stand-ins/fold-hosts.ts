@@ -13,8 +13,8 @@ import {
   readStandInName,
   standInSource,
 } from '../../base/text/stand-in-names.js';
-import type { Comparison, Doubt } from '../comparison.js';
-import type { Change } from '../model.js';
+import type { Comparison, Doubt } from '../model/comparison.js';
+import type { Change } from '../model/model.js';
 
 /** `allHosts` are those of the new side. The counts of hosts leave out the stand-ins. */
 export function foldStandIns(

@@ -13,9 +13,9 @@ import { reachableFrom } from '../../base/data/reachable.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { nameStandIn } from '../../base/text/stand-in-names.js';
 import type { Entry } from '../../formats/yaml/node.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { createTextTest } from '../tasks/pair-playbooks.js';
+import { createTextTest } from '../tasks/reach/pair-playbooks.js';
 import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
 import type { Owner } from './owners.js';
 

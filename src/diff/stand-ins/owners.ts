@@ -5,7 +5,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { haveSameText } from '../plays/changed-folders.js';
 import { findChangedInMaps } from '../plays/changed-names.js';
 import type { PlaySide } from '../plays/play-side.js';

@@ -12,7 +12,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { hostOfNoGroup, isStandInName, nameStandIn } from '../../base/text/stand-in-names.js';
-import { mapBoth, otherOf, type Both } from '../both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { readEditedText } from './edited-text.js';
 import { inviteGuests } from './guests.js';

@@ -10,8 +10,8 @@ import { readLeniently } from '../../ansible/environments/source-format.js';
 import { findUnreadSources } from '../../ansible/ordinary/unread-sources.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
-import type { Both } from '../both.js';
-import type { UnreadSource } from '../comparison.js';
+import type { Both } from '../model/both.js';
+import type { UnreadSource } from '../model/comparison.js';
 import { listWithheld, type SideOrigin } from '../sides/side.js';
 
 interface ReplaceableSource extends Pick<UnreadSource, 'cause'> {

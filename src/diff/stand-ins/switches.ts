@@ -13,7 +13,7 @@ import { textAt } from '../../base/source/source.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { collectFromNodes, listParts } from '../../formats/yaml/walk.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listCode, listIdentifiers, type EditedText } from './edited-text.js';
 import type { Owner } from './owners.js';

@@ -9,14 +9,14 @@ import { once, oncePerObject, memo } from '../../base/data/memo.js';
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import { anyByLookup } from '../../analysis/questions/catalog/words.js';
 import { isGuest } from '../../analysis/questions/plays/steps.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { type Suspects, listSuspects } from './doubts.js';
-import type { Edits } from './edits.js';
-import { createAligner, type Row } from './align-stops.js';
-import { openCatalogs, pairPlaybooks, type PlaybookPair } from './pair-playbooks.js';
-import { findReach, type Reach } from './reach.js';
-import { findMoves, pairCalls } from './pair-calls.js';
+import { type Suspects, listSuspects } from './pair/doubts.js';
+import type { Edits } from './reach/edits.js';
+import { createAligner, type Row } from './reach/align-stops.js';
+import { openCatalogs, pairPlaybooks, type PlaybookPair } from './reach/pair-playbooks.js';
+import { findReach, type Reach } from './reach/reach.js';
+import { findMoves, pairCalls } from './pair/pair-calls.js';
 import { listCallsAt } from '../../analysis/questions/catalog/stops.js';
 import {
   leaveOut,
@@ -25,27 +25,27 @@ import {
   type Difference,
   type MayEvaluate,
 } from './differences.js';
-import { createConditionFinder, type ConditionFinder } from './edited-conditions.js';
-import { createEditTest } from './edited-tasks.js';
+import { createConditionFinder, type ConditionFinder } from './pair/edited-conditions.js';
+import { createEditTest } from './context/edited-tasks.js';
 import { evaluateRows, type CallsByRow } from './evaluate-rows.js';
-import { openHiddenFiles, type HiddenFiles } from './hidden-rows.js';
-import { openOldCalls, type OldCalls } from './old-calls.js';
-import { openLoneCalls } from './lone-calls.js';
-import { withoutLookupRows } from './lookup-rows.js';
-import { listMovesBetweenHosts, type OrderRequest } from './order-between-hosts.js';
-import { withoutIdleRefusals } from './refusals.js';
-import { pairSwitchedCalls } from './switched-calls.js';
-import { createWorkCounter, type ReviewWork } from './work-limit.js';
-import { findOldStep, findFaultyCall } from './faulty-calls.js';
-import { allOf, commonOf, noCauses, type Causes } from './causes.js';
+import { openHiddenFiles, type HiddenFiles } from './reach/hidden-rows.js';
+import { openOldCalls, type OldCalls } from './pair/old-calls.js';
+import { openLoneCalls } from './pair/lone-calls.js';
+import { withoutLookupRows } from './pair/lookup-rows.js';
+import { listMovesBetweenHosts, type OrderRequest } from './pair/order-between-hosts.js';
+import { withoutIdleRefusals } from './pair/refusals.js';
+import { pairSwitchedCalls } from './pair/switched-calls.js';
+import { createWorkCounter, type ReviewWork } from './reach/work-limit.js';
+import { findOldStep, findFaultyCall } from './pair/faulty-calls.js';
+import { allOf, commonOf, noCauses, type Causes } from './reach/causes.js';
 import {
   createComparer,
   type CallComparer,
   type CallPair,
   type PlacedCall,
-} from './call-comparer.js';
-import { compareSkippedReaders, type ComparedRows } from './skipped-readers.js';
-import { isIdleHandler, keepIfSwitched } from './idle-handlers.js';
+} from './pair/call-comparer.js';
+import { compareSkippedReaders, type ComparedRows } from './pair/skipped-readers.js';
+import { isIdleHandler, keepIfSwitched } from './pair/idle-handlers.js';
 
 export interface WorkRequest {
   /** False to evaluate every call. The output is the same. */

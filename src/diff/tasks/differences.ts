@@ -7,16 +7,16 @@ import type { FileWrite } from '../../analysis/questions/host-files/model.js';
 import type { Verdict } from '../../analysis/playbooks/value.js';
 import type { Step } from '../../analysis/questions/plays/steps.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { Both } from '../both.js';
-import type { FileChange } from '../file-changes.js';
-import type { Row } from './align-stops.js';
-import { allOf, noCauses, type Causes, type Origins } from './causes.js';
-import type { PlaybookPair } from './pair-playbooks.js';
-import type { WorkCounter, WorkLimit } from './work-limit.js';
-import type { FaultyCall } from './faulty-calls.js';
-import type { MissingName } from '../task-changes.js';
+import type { Both } from '../model/both.js';
+import type { FileChange } from '../model/file-changes.js';
+import type { Row } from './reach/align-stops.js';
+import { allOf, noCauses, type Causes, type Origins } from './reach/causes.js';
+import type { PlaybookPair } from './reach/pair-playbooks.js';
+import type { WorkCounter, WorkLimit } from './reach/work-limit.js';
+import type { FaultyCall } from './pair/faulty-calls.js';
+import type { MissingName } from '../model/task-changes.js';
 import { memo } from '../../base/data/memo.js';
-import type { CallComparer } from './call-comparer.js';
+import type { CallComparer } from './pair/call-comparer.js';
 
 /** Two calls of a host that differ or may differ, or one without a counterpart. */
 export interface Difference {

@@ -5,8 +5,8 @@
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import type { Step } from '../../analysis/questions/plays/steps.js';
 import { itemAt } from '../../base/data/arrays.js';
-import type { Both } from '../both.js';
-import type { Row } from './align-stops.js';
+import type { Both } from '../model/both.js';
+import type { Row } from './reach/align-stops.js';
 
 /** Maps the index of each row that can be compared to its calls, in the order of the rows. */
 export type CallsByRow = ReadonlyMap<number, Both<readonly Call[]>>;

@@ -7,7 +7,7 @@ import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { listReachedHosts, sortHosts } from '../plays/side-users.js';
-import type { VersionChange } from '../version-changes.js';
+import type { VersionChange } from '../model/version-changes.js';
 
 export function findUsers(
   side: PlaySide,

@@ -8,7 +8,7 @@ import {
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { mapParts } from '../../formats/yaml/walk.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 
 export interface PairedRequirements {

@@ -14,7 +14,7 @@ import { listFilesOfScope } from '../../analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';

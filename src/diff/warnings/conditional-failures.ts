@@ -1,7 +1,7 @@
 /** The tasks that newly fail under a condition that only a run decides. */
-import { hasNeverTag } from '../call-parts.js';
+import { hasNeverTag } from '../files/call-parts.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { GateWarning } from '../gate-warning.js';
+import type { GateWarning } from '../model/gate-warning.js';
 import type { Difference } from '../tasks/differences.js';
 
 /** `fail` and `assert` are meant to fail under their conditions, and a task with the tag `never` gets its values from its caller. */

@@ -1,7 +1,7 @@
 /** Decides whether a change may have moved any name to a place that cannot be read, such as a vault. */
 import { basename } from 'node:path';
 import { hidesSetters, listAbsentParts } from '../../analysis/questions/names/unseen-setters.js';
-import { mapBoth, type Both } from '../both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { findUse, toNameScope } from '../plays/side-users.js';

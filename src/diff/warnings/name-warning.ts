@@ -13,7 +13,7 @@ import {
 } from '../../analysis/questions/names/unseen-setters.js';
 import { findComputedSetting } from '../../analysis/questions/plays/computed-setters.js';
 import type { Span } from '../../base/source/source.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 

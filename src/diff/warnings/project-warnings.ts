@@ -1,7 +1,7 @@
 /** The warnings that `diff` finds itself: those that the text of both sides shows, and those of the compared calls. */
 import type { ChangedFiles } from '../account/unclaimed-files.js';
-import { mapBoth, type Both } from '../both.js';
-import type { GateWarning } from '../gate-warning.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { GateWarning } from '../model/gate-warning.js';
 import { differs } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { mayHideNames } from './hidden-moves.js';

@@ -14,8 +14,8 @@ import { mayBeSupplied } from '../../analysis/playbooks/role-supply.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
 import { spanOf } from '../../base/source/source.js';
 import { nearest } from '../../base/text/suggest.js';
-import type { Both } from '../both.js';
-import type { GateWarning } from '../gate-warning.js';
+import type { Both } from '../model/both.js';
+import type { GateWarning } from '../model/gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 
 export function listUncommittedRoles(sides: Both<PlaySide>): readonly GateWarning[] {

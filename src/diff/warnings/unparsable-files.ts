@@ -7,9 +7,9 @@
 import type { FileWrite, Segment } from '../../analysis/questions/host-files/model.js';
 import { memo } from '../../base/data/memo.js';
 import { spanOf, startOf, type Span } from '../../base/source/source.js';
-import type { Both } from '../both.js';
+import type { Both } from '../model/both.js';
 import type { WritePair } from '../files/pair-files.js';
-import type { GateWarning } from '../gate-warning.js';
+import type { GateWarning } from '../model/gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { chooseSyntax } from './syntax-faults.js';
 

@@ -1,6 +1,6 @@
 /** What `apply`, a rollback or a push changed in an inventory, or would change. */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Change } from '../../diff/model.js';
+import type { Change } from '../../diff/model/model.js';
 
 /** `skipped`: an upstream failed. `read_only`: the state belongs to Terraform or OpenTofu. */
 export type ApplyResult = 'changed' | 'unchanged' | 'failed' | 'skipped' | 'read_only';

@@ -1,6 +1,6 @@
 /** Converts state changes to the form that `diff` uses for changed exports. */
 import { compareExports, type ExportUse } from '../../diff/inventory/exports.js';
-import type { Change } from '../../diff/model.js';
+import type { Change } from '../../diff/model/model.js';
 import { textValue } from '../../diff/inventory/compared-values.js';
 import { isSameValue, type ExportChange as StateChange } from '../../inventory/state/changes.js';
 import type { ExportContent } from '../../inventory/state/envelope.js';

@@ -13,7 +13,7 @@ import { reportFault, type Backend, type History } from '../../inventory/state/s
 import type { State } from '../../inventory/state/state.js';
 import { failed, underLock } from '../../inventory/state/under-lock.js';
 import { openBackend, type StateContext } from './state-context.js';
-import { actionOf } from '../../diff/model.js';
+import { actionOf } from '../../diff/model/model.js';
 
 /** The version with this serial, or the reason why it cannot be read. */
 export async function readVersion(

@@ -3,8 +3,8 @@ import { dirname } from 'node:path';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { Resolution } from '../../inventory/pipeline.js';
-import { compareInventories } from '../../diff/compare.js';
-import type { Diff, Side } from '../../diff/model.js';
+import { compareInventories } from '../../diff/compare/compare.js';
+import type { Diff, Side } from '../../diff/model/model.js';
 import {
   updateSnapshots,
   type RefreshOptions,

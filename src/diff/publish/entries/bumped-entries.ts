@@ -11,13 +11,13 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import type { Span } from '../../../base/source/source.js';
-import { type ChangeLine, line } from '../../change-line.js';
-import type { FileChange } from '../../file-changes.js';
-import { mayChange, startsOrStops, type CallChange } from '../../task-changes.js';
+import { type ChangeLine, line } from '../../model/change-line.js';
+import type { FileChange } from '../../model/file-changes.js';
+import { mayChange, startsOrStops, type CallChange } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
-import type { VersionChange } from '../../version-changes.js';
+import type { VersionChange } from '../../model/version-changes.js';
 import type { Bump } from '../../versions/find-bumps.js';
-import type { Origins } from '../../tasks/causes.js';
+import type { Origins } from '../../tasks/reach/causes.js';
 import { findGivenValue } from '../../../analysis/questions/plays/given-value.js';
 
 interface Entries {

@@ -6,8 +6,8 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { withoutStandIn } from '../../../base/text/stand-in-names.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
-import { mapBoth, type Both } from '../../both.js';
-import { listSome } from '../../change-line.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import { listSome } from '../../model/change-line.js';
 
 export function describeReason(inputs: Both<Inputs>): string {
   return `${listSome(listChangedInputs(inputs)) || 'what gives its value'} changed`;

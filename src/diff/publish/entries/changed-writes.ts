@@ -8,11 +8,11 @@ import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { inputsOf } from '../../../formats/jinja/template-files.js';
 import { showCondition } from '../../../query/render/show-content.js';
-import { mapBoth, type Both } from '../../both.js';
-import type { SideKey } from '../../model.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import type { SideKey } from '../../model/model.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { describeChange, type Description } from './describe-change.js';
-import type { FileChange } from '../../file-changes.js';
+import type { FileChange } from '../../model/file-changes.js';
 import type { WritePair } from '../../files/pair-files.js';
 import { listExposedSides } from '../publicity.js';
 import type { Publicity } from '../publish-lines.js';
@@ -21,7 +21,7 @@ import {
   listSecretsOfSecretFile,
   type ShowPath,
 } from '../rendered-secrets.js';
-import type { SecretPath } from '../../secret-paths.js';
+import type { SecretPath } from '../../model/secret-paths.js';
 import type { Details } from './details.js';
 import {
   keyOfFailure,
@@ -30,7 +30,7 @@ import {
   type Failure,
 } from '../../tasks/differences.js';
 import { publishGuards } from '../publish-conditions.js';
-import { hostOf } from '../../tasks/pair-writes.js';
+import { hostOf } from '../../tasks/context/pair-writes.js';
 
 /** Returns a function that says whether a difference writes a file that `pairs` has already, on the same host. */
 export function createFileTest(

@@ -2,9 +2,9 @@
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { inputsOf } from '../../../formats/jinja/template-files.js';
-import { mapBoth, type Both } from '../../both.js';
-import type { Comparison } from '../../comparison.js';
-import type { SideKey } from '../../model.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import type { Comparison } from '../../model/comparison.js';
+import type { SideKey } from '../../model/model.js';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { listSecretsOfCall } from '../publish-arguments.js';
@@ -19,14 +19,14 @@ import {
   listExposedByFiles,
   listSecretsOfFiles,
 } from './changed-writes.js';
-import { inputsOfArguments } from '../../tasks/call-inputs.js';
+import { inputsOfArguments } from '../../tasks/context/call-inputs.js';
 import { pairArguments } from './describe-calls.js';
 import { listWrites, type CatalogDiff } from '../../tasks/differences.js';
 import { findTasksOfMovedHosts, type FindTask } from './moved-hosts.js';
-import type { AddedRoles } from '../../tasks/role-settings.js';
+import type { AddedRoles } from '../../tasks/context/role-settings.js';
 import { listSetNames } from './skipped-edits.js';
 import type { WritePair } from '../../files/pair-files.js';
-import type { ComparedCalls } from '../../compare-calls.js';
+import type { ComparedCalls } from '../../compare/compare-calls.js';
 
 /** What must be hidden in the whole review because of some tasks and files. */
 export interface LineSecrets extends Pick<Comparison, 'secrets' | 'replacedTexts'> {

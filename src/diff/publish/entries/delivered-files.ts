@@ -15,9 +15,9 @@ import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { inputsOf, listInputs } from '../../../formats/jinja/template-files.js';
 import { displayName } from '../../../base/source/display-name.js';
 import type { Publicity } from '../publish-lines.js';
-import { mapBoth, otherOf, type Both } from '../../both.js';
-import { listSome } from '../../change-line.js';
-import { actionOf, type SideKey } from '../../model.js';
+import { mapBoth, otherOf, type Both } from '../../model/both.js';
+import { listSome } from '../../model/change-line.js';
+import { actionOf, type SideKey } from '../../model/model.js';
 import type { PlaySide } from '../../plays/play-side.js';
 
 type FileAction = ReturnType<typeof actionOf>;

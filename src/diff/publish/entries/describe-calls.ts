@@ -9,7 +9,7 @@ import {
   type Segment,
 } from '../../../analysis/questions/host-files/model.js';
 import { showCondition, showCode } from '../../../query/render/show-content.js';
-import { mapBoth, type Both } from '../../both.js';
+import { mapBoth, type Both } from '../../model/both.js';
 import { listExposedSides } from '../publicity.js';
 import type { Publicity } from '../publish-lines.js';
 import { pairBy } from '../../plays/pair-plays.js';
@@ -22,8 +22,8 @@ import {
   hasNeverTag,
   withEditedAssertion,
   type PartChange,
-} from '../../call-parts.js';
-import { conditionLine, line, listSome, remarkLine } from '../../change-line.js';
+} from '../../files/call-parts.js';
+import { conditionLine, line, listSome, remarkLine } from '../../model/change-line.js';
 import { isPrivate } from '../../../analysis/questions/catalog/make-call.js';
 import { listNotified } from '../../../analysis/questions/catalog/stops.js';
 import { inputsOf } from '../../../formats/jinja/template-files.js';
@@ -35,7 +35,7 @@ import {
   type Finding,
   type Subject,
   type UnreadPart,
-} from '../../task-changes.js';
+} from '../../model/task-changes.js';
 import { publishPart } from '../publish-arguments.js';
 import { publishGuards } from '../publish-conditions.js';
 import { otherHost } from '../../../analysis/questions/plays/steps.js';
@@ -46,13 +46,13 @@ import type { FileEdits } from './delivered-files.js';
 import { withDeliveries } from './name-deliveries.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './describe-refusal.js';
-import { describeRenamedSource } from '../../tasks/renamed-sources.js';
+import { describeRenamedSource } from '../../tasks/pair/renamed-sources.js';
 import type { EditedText } from '../replaced-lines.js';
 import { isCommandKey } from '../../../query/tasks/show-arguments.js';
 import { hasUnread } from '../../../analysis/questions/host-files/unread.js';
 import { describeReason } from './changed-inputs.js';
 import { signLines, describeLone } from './describe-lone.js';
-import { inputsOfArguments } from '../../tasks/call-inputs.js';
+import { inputsOfArguments } from '../../tasks/context/call-inputs.js';
 
 /**
  * Words one difference. `isInFiles` says that the review shows the files of the call elsewhere, so they are left out

@@ -1,7 +1,7 @@
 /** What changes between two writes of one destination. */
 import { describeSourceFault } from '../../../analysis/questions/catalog/faults/describe-fault.js';
 import { oncePerObject, memo } from '../../../base/data/memo.js';
-import { listSome } from '../../change-line.js';
+import { listSome } from '../../model/change-line.js';
 import { nameOf } from '../../../analysis/questions/host-files/contents.js';
 import { certainlyDiffer, type Digests } from '../../../analysis/questions/host-files/digests.js';
 import {
@@ -20,9 +20,9 @@ import { shorten } from '../../../base/text/shorten.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { describeConditions } from '../../../query/render/describe-conditions.js';
 import { showCode, showCondition } from '../../../query/render/show-content.js';
-import { mapBoth, otherOf, type Both } from '../../both.js';
+import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import { splitLines } from '../file-lines.js';
-import type { FileChange } from '../../file-changes.js';
+import type { FileChange } from '../../model/file-changes.js';
 import { openTemplates, type OpenedTemplates } from '../looked-up-templates.js';
 import { publishName } from '../rendered-secrets.js';
 import { publishLines, type Publicity } from '../publish-lines.js';

@@ -2,14 +2,14 @@
 import type { Step } from '../../../analysis/questions/plays/steps.js';
 import { itemsOf } from '../../../analysis/playbooks/fields.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import { mapBoth, otherOf, type Both } from '../../both.js';
+import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import type { Difference } from '../../tasks/differences.js';
 import type { Publicity } from '../publish-lines.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import type { Digests } from '../../../analysis/questions/host-files/digests.js';
 import { publishWhen } from '../publish-conditions.js';
-import type { SideKey } from '../../model.js';
-import { listWhenNodes, listConditions, codesOf } from '../../tasks/edited-conditions.js';
+import type { SideKey } from '../../model/model.js';
+import { listWhenNodes, listConditions, codesOf } from '../../tasks/pair/edited-conditions.js';
 
 /** Says how the conditions differ under which both sides may make a call. */
 export function compareConditions(

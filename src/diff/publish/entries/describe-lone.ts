@@ -3,14 +3,14 @@ import { isPrivate } from '../../../analysis/questions/catalog/make-call.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { otherHost } from '../../../analysis/questions/plays/steps.js';
 import { findLoop } from '../../../analysis/playbooks/tasks.js';
-import { conditionLine, remarkLine, type ChangeLine } from '../../change-line.js';
+import { conditionLine, remarkLine, type ChangeLine } from '../../model/change-line.js';
 import { publishCall } from '../publish-arguments.js';
 import { publishWhen } from '../publish-conditions.js';
 import type { Publicity } from '../publish-lines.js';
 import { publishParameters } from '../publish-role-inputs.js';
-import { mayChange, type Finding } from '../../task-changes.js';
+import { mayChange, type Finding } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
-import { mayBeAnyItem } from '../../tasks/pair-items.js';
+import { mayBeAnyItem } from '../../tasks/pair/pair-items.js';
 
 /** `isInFiles` says that the review shows the files of the call elsewhere. Undefined if nothing else is left to say. */
 export function describeLone(

@@ -4,9 +4,9 @@ import { lineOf } from '../../../analysis/playbooks/model.js';
 import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
-import { mapBoth } from '../../both.js';
-import { line, listSome, type ChangeLine } from '../../change-line.js';
-import { nameHosts } from '../../host-words.js';
+import { mapBoth } from '../../model/both.js';
+import { line, listSome, type ChangeLine } from '../../model/change-line.js';
+import { nameHosts } from '../../model/host-words.js';
 import type { Move } from '../../tasks/differences.js';
 
 /** `call` is the task or play that has moved, and `nameOf` gives a name that may be published. */

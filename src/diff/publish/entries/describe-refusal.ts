@@ -2,12 +2,12 @@
 import { needsBoolean } from '../../../analysis/questions/catalog/faults/describe-fault.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { shorten } from '../../../base/text/shorten.js';
-import { line } from '../../change-line.js';
+import { line } from '../../model/change-line.js';
 import { publishCondition } from '../publish-conditions.js';
 import type { Publicity } from '../publish-lines.js';
-import { mayChange, type Finding } from '../../task-changes.js';
+import { mayChange, type Finding } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
-import { areRefusedAlike } from '../../call-parts.js';
+import { areRefusedAlike } from '../../files/call-parts.js';
 
 /** Adds to a finding that only one side refuses a condition of the task. Undefined if nothing is left to say. */
 export function withRefusal(

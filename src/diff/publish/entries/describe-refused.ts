@@ -4,7 +4,7 @@ import { describeRefusal } from '../../../analysis/playbooks/refusals/judge.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { showCondition } from '../../../query/render/show-content.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
-import { toEntry, toUnreadChange, type CallChange } from '../../task-changes.js';
+import { toEntry, toUnreadChange, type CallChange } from '../../model/task-changes.js';
 import { judgeRefusal } from '../../failures/judge-call.js';
 import type { OpenCondition } from '../../../analysis/questions/host-files/model.js';
 import { publishGuards } from '../publish-conditions.js';

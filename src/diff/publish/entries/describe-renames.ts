@@ -2,11 +2,11 @@
 import type { Play } from '../../../analysis/playbooks/model.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { startOf } from '../../../base/source/source.js';
-import { mapBoth, type Both } from '../../both.js';
-import { remarkLine, line } from '../../change-line.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import { remarkLine, line } from '../../model/change-line.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { listReachedHosts } from '../../plays/side-users.js';
-import { toEntry, type CallChange } from '../../task-changes.js';
+import { toEntry, type CallChange } from '../../model/task-changes.js';
 import { dirname, join, resolve } from 'node:path';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { varsKinds } from '../../../inventory/vars-files/vars-folder.js';

@@ -2,19 +2,19 @@
 import type { Step } from '../../../analysis/questions/plays/steps.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import { mapBoth } from '../../both.js';
-import { line, type ChangeLine } from '../../change-line.js';
+import { mapBoth } from '../../model/both.js';
+import { line, type ChangeLine } from '../../model/change-line.js';
 import { listExposedSides } from '../publicity.js';
 import type { Publicity } from '../publish-lines.js';
 import { mayBePrivate, publishSettings } from '../publish-written.js';
-import type { RoleSettings } from '../../task-changes.js';
+import type { RoleSettings } from '../../model/task-changes.js';
 import { toReader, withPrivateReads } from './private-reads.js';
-import { inputsOfArguments } from '../../tasks/call-inputs.js';
+import { inputsOfArguments } from '../../tasks/context/call-inputs.js';
 import type { CatalogDiff, Difference } from '../../tasks/differences.js';
-import type { PlayVariables } from '../../tasks/play-variables.js';
+import type { PlayVariables } from '../../tasks/context/play-variables.js';
 import { publishPlayVariables } from '../publish-role-inputs.js';
-import { listChangedParts } from '../../call-parts.js';
-import { type AddedRoles, listStarts, readGiven } from '../../tasks/role-settings.js';
+import { listChangedParts } from '../../files/call-parts.js';
+import { type AddedRoles, listStarts, readGiven } from '../../tasks/context/role-settings.js';
 
 /** Returns a function that gives the settings of the roles around a new call. They are the same for all hosts. */
 export function describeSettings(

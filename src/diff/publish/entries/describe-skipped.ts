@@ -5,7 +5,7 @@ import type { Step } from '../../../analysis/questions/plays/steps.js';
 import { itemAt } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { showCode, showCondition } from '../../../query/render/show-content.js';
-import { mapBoth } from '../../both.js';
+import { mapBoth } from '../../model/both.js';
 import { inHostOrder } from '../../plays/play-side.js';
 import {
   nameModule,
@@ -13,18 +13,18 @@ import {
   type Subject,
   type CallChange,
   type TaskNotice,
-} from '../../task-changes.js';
+} from '../../model/task-changes.js';
 import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
 import type { CatalogDiff } from '../../tasks/differences.js';
-import { namePlaybook } from '../../tasks/name-playbook.js';
+import { namePlaybook } from '../../tasks/context/name-playbook.js';
 import { describeEdits } from './skipped-edits.js';
 import type { FileEdits } from './delivered-files.js';
 import type { Publicity } from '../publish-lines.js';
 import { describeDifference, forLoneCalls } from './describe-calls.js';
 import { signLines } from './describe-lone.js';
-import { distinctLines, remarkLine } from '../../change-line.js';
-import type { ComparedCalls } from '../../compare-calls.js';
-import type { EditedStep } from '../../tasks/skipped-tasks.js';
+import { distinctLines, remarkLine } from '../../model/change-line.js';
+import type { ComparedCalls } from '../../compare/compare-calls.js';
+import type { EditedStep } from '../../tasks/context/skipped-tasks.js';
 
 const reason = 'it is edited, and may run if a missing role or an unread file sets its variable';
 

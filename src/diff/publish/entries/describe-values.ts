@@ -4,10 +4,10 @@ import { lineOf } from '../../../analysis/playbooks/model.js';
 import { memo } from '../../../base/data/memo.js';
 import type { Publicity } from '../publish-lines.js';
 import { publishEditedValue } from '../publish-written.js';
-import type { EditedSetting } from '../../task-changes.js';
+import type { EditedSetting } from '../../model/task-changes.js';
 import { toReader, withPrivateReads } from './private-reads.js';
 import type { CatalogDiff, Difference } from '../../tasks/differences.js';
-import type { EditedValue } from '../../tasks/edited-values.js';
+import type { EditedValue } from '../../tasks/context/edited-values.js';
 
 /**
  * Returns a function that lists the edited values which the new call of a difference reads. Each value is worded once,

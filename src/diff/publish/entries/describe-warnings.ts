@@ -4,13 +4,13 @@ import { byCodeUnit } from '../../../base/data/order.js';
 import { summarizeCode } from '../../../base/diagnostics/catalogue.js';
 import { textAt } from '../../../base/source/source.js';
 import { listLeftOut } from '../../../inventory/model/disabled-hosts.js';
-import type { Both } from '../../both.js';
+import type { Both } from '../../model/both.js';
 import { keepDistinct } from './distinct-warnings.js';
-import type { DescribedWarning, GateWarning } from '../../gate-warning.js';
+import type { DescribedWarning, GateWarning } from '../../model/gate-warning.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { withoutOfferedSlip } from './offered-slips.js';
-import type { FoundWarnings } from '../../list-warnings.js';
-import type { Entries } from '../../comparison.js';
+import type { FoundWarnings } from '../../lint/list-warnings.js';
+import type { Entries } from '../../model/comparison.js';
 import type { ShowPath } from '../rendered-secrets.js';
 
 export function describeWarnings(

@@ -8,9 +8,9 @@ import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import { mapBoth, type Both } from '../../both.js';
-import type { ChangeLine } from '../../change-line.js';
-import type { FileChange } from '../../file-changes.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import type { ChangeLine } from '../../model/change-line.js';
+import type { FileChange } from '../../model/file-changes.js';
 import { listChangedInputs } from './changed-inputs.js';
 import { publishCondition } from '../publish-conditions.js';
 import type { Publicity } from '../publish-lines.js';
@@ -19,16 +19,16 @@ import {
   startsOrStops,
   type CallDescription,
   type Setting,
-} from '../../task-changes.js';
-import type { Origins } from '../../tasks/causes.js';
+} from '../../model/task-changes.js';
+import type { Origins } from '../../tasks/reach/causes.js';
 import { forLoneCalls } from './describe-calls.js';
 import type { CatalogDiff, Difference } from '../../tasks/differences.js';
 import { listNewConditions } from './describe-conditions.js';
 import { describeEditedValues } from './describe-values.js';
-import type { EditedValue } from '../../tasks/edited-values.js';
-import type { PlayVariables } from '../../tasks/play-variables.js';
+import type { EditedValue } from '../../tasks/context/edited-values.js';
+import type { PlayVariables } from '../../tasks/context/play-variables.js';
 import { describeSettings } from './describe-settings.js';
-import type { AddedRoles } from '../../tasks/role-settings.js';
+import type { AddedRoles } from '../../tasks/context/role-settings.js';
 import { describeEdit } from './skipped-edits.js';
 
 export interface Details {

@@ -3,11 +3,11 @@ import type { Code } from '../../../base/diagnostics/codes.js';
 import { overlapTest } from '../../../base/source/ranges.js';
 import type { Span } from '../../../base/source/source.js';
 import { areTwins } from '../../../base/text/twins.js';
-import type { GateWarning } from '../../gate-warning.js';
-import type { SideLinter } from '../../side-linter.js';
-import { findMissingName } from '../../task-changes.js';
-import { isNewFailure } from '../../verdict.js';
-import type { WordedComparison } from '../../comparison.js';
+import type { GateWarning } from '../../model/gate-warning.js';
+import type { SideLinter } from '../../lint/side-linter.js';
+import { findMissingName } from '../../model/task-changes.js';
+import { isNewFailure } from '../../model/verdict.js';
+import type { WordedComparison } from '../../model/comparison.js';
 
 type Failures = Pick<WordedComparison, 'tasks' | 'files' | 'loadFailures'>;
 

@@ -9,15 +9,15 @@ import { otherHost, type Step } from '../../../analysis/questions/plays/steps.js
 import { listAssigned } from '../../../analysis/playbooks/tasks.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { showCode } from '../../../query/render/show-content.js';
-import { mapBoth, type Both } from '../../both.js';
-import type { SideKey } from '../../model.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import type { SideKey } from '../../model/model.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import type { Publicity } from '../publish-lines.js';
-import { toEntry, type CallChange } from '../../task-changes.js';
-import { commonOf, noCauses, type Origins } from '../../tasks/causes.js';
+import { toEntry, type CallChange } from '../../model/task-changes.js';
+import { commonOf, noCauses, type Origins } from '../../tasks/reach/causes.js';
 import type { CatalogDiff } from '../../tasks/differences.js';
-import { findEdited } from '../../tasks/edited-tasks.js';
-import { namePlaybook } from '../../tasks/name-playbook.js';
+import { findEdited } from '../../tasks/context/edited-tasks.js';
+import { namePlaybook } from '../../tasks/context/name-playbook.js';
 import { describeEdits } from './skipped-edits.js';
 
 /** Empty for JSON, which has the calls alone. */

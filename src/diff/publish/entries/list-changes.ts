@@ -7,8 +7,8 @@ import { formatLocation } from '../../../base/source/position.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { otherHost, type PlayRun, type Step } from '../../../analysis/questions/plays/steps.js';
-import { mapBoth, type Both } from '../../both.js';
-import { distinctLines } from '../../change-line.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import { distinctLines } from '../../model/change-line.js';
 import type { FileEdits } from './delivered-files.js';
 import type { Publicity } from '../publish-lines.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
@@ -26,20 +26,20 @@ import {
   type CallChange,
   type CallDescription,
   type TaskNotice,
-} from '../../task-changes.js';
+} from '../../model/task-changes.js';
 import { joinConditions, keepShared } from '../../../query/render/describe-conditions.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
 import { describePlayVariables } from './describe-settings.js';
-import type { PlayVariables } from '../../tasks/play-variables.js';
+import type { PlayVariables } from '../../tasks/context/play-variables.js';
 import {
   type Difference,
   type CatalogDiff,
   type Failure,
   keyOfFailure,
 } from '../../tasks/differences.js';
-import { isNewFailure } from '../../verdict.js';
-import { mayBeAnyItem } from '../../tasks/pair-items.js';
-import { namePlaybook } from '../../tasks/name-playbook.js';
+import { isNewFailure } from '../../model/verdict.js';
+import { mayBeAnyItem } from '../../tasks/pair/pair-items.js';
+import { namePlaybook } from '../../tasks/context/name-playbook.js';
 
 export interface Presentation {
   readonly publicity: Publicity & FileEdits;

@@ -4,8 +4,8 @@ import { playHosts } from '../../../analysis/questions/catalog/words.js';
 import type { FileWrite } from '../../../analysis/questions/host-files/model.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { oncePerObject } from '../../../base/data/memo.js';
-import type { Both } from '../../both.js';
-import { commonOf, noCauses, type Origins } from '../../tasks/causes.js';
+import type { Both } from '../../model/both.js';
+import { commonOf, noCauses, type Origins } from '../../tasks/reach/causes.js';
 import type { CatalogDiff, Difference } from '../../tasks/differences.js';
 
 /** A call, or the `span` of a file that it writes. */

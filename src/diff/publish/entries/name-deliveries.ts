@@ -8,8 +8,8 @@ import { listProducers } from '../../../analysis/questions/host-files/trace-writ
 import { oncePerObject } from '../../../base/data/memo.js';
 import { isWithin, relativePath } from '../../../base/source/relative-path.js';
 import { inputsOf, listInputs } from '../../../formats/jinja/template-files.js';
-import { mapBoth } from '../../both.js';
-import { remarkLine } from '../../change-line.js';
+import { mapBoth } from '../../model/both.js';
+import { remarkLine } from '../../model/change-line.js';
 import {
   describeDeliveries,
   listDeliveries,
@@ -19,7 +19,7 @@ import {
   type FileEdits,
 } from './delivered-files.js';
 import type { Publicity } from '../publish-lines.js';
-import type { Finding } from '../../task-changes.js';
+import type { Finding } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
 
 export function withDeliveries(

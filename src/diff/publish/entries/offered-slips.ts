@@ -1,8 +1,8 @@
 /** Keeps a warning from suggesting the very name that the change has misspelled. */
 import { isIntroducedSlip } from '../../../analysis/questions/names/slips.js';
 import type { Code } from '../../../base/diagnostics/codes.js';
-import { mapBoth, type Both } from '../../both.js';
-import type { GateWarning } from '../../gate-warning.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import type { GateWarning } from '../../model/gate-warning.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { toNameScope } from '../../plays/side-users.js';
 

@@ -3,11 +3,11 @@ import { endsRun } from '../../../analysis/questions/catalog/faults/model.js';
 import { gathersOnlyIfAsked } from '../../../analysis/questions/catalog/implicit-calls.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { listNotified } from '../../../analysis/questions/catalog/stops.js';
-import { otherOf, mapBoth, type Both } from '../../both.js';
-import { listSome } from '../../change-line.js';
-import { hasNeverTag, haveSameModule, partsOfCall } from '../../call-parts.js';
+import { otherOf, mapBoth, type Both } from '../../model/both.js';
+import { listSome } from '../../model/change-line.js';
+import { hasNeverTag, haveSameModule, partsOfCall } from '../../files/call-parts.js';
 import type { Difference } from '../../tasks/differences.js';
-import { keyWithoutHandler } from '../../tasks/align-stops.js';
+import { keyWithoutHandler } from '../../tasks/reach/align-stops.js';
 import { showCode } from '../../../query/render/show-content.js';
 
 export function listOtherChanges(

@@ -7,7 +7,7 @@ import { listInputs } from '../../../formats/jinja/template-files.js';
 import type { Publicity } from '../publish-lines.js';
 import type { Reader } from '../publish-written.js';
 import type { CatalogDiff, Difference } from '../../tasks/differences.js';
-import { inputsOfCall, variableOf } from '../../tasks/call-inputs.js';
+import { inputsOfCall, variableOf } from '../../tasks/context/call-inputs.js';
 
 /** A step of the new side, as one host sees it. */
 export function toReader({ catalogs }: CatalogDiff, step: Step, host: string): Reader {

@@ -9,9 +9,9 @@ import { holdsRedacted } from '../../../base/secrecy/secrecy.js';
 import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { listInputs, type Input, type Inputs } from '../../../formats/jinja/template-files.js';
-import { mapBoth, type Both } from '../../both.js';
-import type { ChangeLine } from '../../change-line.js';
-import type { SideKey } from '../../model.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import type { ChangeLine } from '../../model/change-line.js';
+import type { SideKey } from '../../model/model.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { listExposedSides } from '../publicity.js';
@@ -19,7 +19,7 @@ import type { Publicity } from '../publish-lines.js';
 import { publishEdit } from '../publish-written.js';
 import { listReadPaths, type ReadPath } from '../written-code.js';
 import type { CatalogDiff } from '../../tasks/differences.js';
-import { findEdited, keyOfTask } from '../../tasks/edited-tasks.js';
+import { findEdited, keyOfTask } from '../../tasks/context/edited-tasks.js';
 
 /** Maps the node of each task to its edit. If both sides have the task, only the new node is a key. */
 export function describeEdits(

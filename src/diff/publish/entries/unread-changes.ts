@@ -7,15 +7,15 @@ import { hasWrongShape } from '../../../analysis/playbooks/project-files.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { isGitCryptText, isVaultText } from '../../../base/secrecy/vault-text.js';
 import { startOf } from '../../../base/source/source.js';
-import type { Both } from '../../both.js';
+import type { Both } from '../../model/both.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { listReachedHosts } from '../../plays/side-users.js';
-import { mayChange, toEntry, toUnreadChange, type CallChange } from '../../task-changes.js';
+import { mayChange, toEntry, toUnreadChange, type CallChange } from '../../model/task-changes.js';
 import type { CatalogDiff } from '../../tasks/differences.js';
-import type { Edits } from '../../tasks/edits.js';
-import { createTextTest } from '../../tasks/pair-playbooks.js';
-import type { WorkCounter, WorkLimit } from '../../tasks/work-limit.js';
-import type { UncomparedTasks } from '../../comparison.js';
+import type { Edits } from '../../tasks/reach/edits.js';
+import { createTextTest } from '../../tasks/reach/pair-playbooks.js';
+import type { WorkCounter, WorkLimit } from '../../tasks/reach/work-limit.js';
+import type { UncomparedTasks } from '../../model/comparison.js';
 
 export function listUnreadChanges(
   sides: Both<PlaySide>,

@@ -10,18 +10,18 @@ import { doubtBumped } from './bumped-entries.js';
 import { listEditedFacts } from './edited-facts.js';
 import type { LineSecrets } from './collect-secrets.js';
 import { openFileEdits } from './delivered-files.js';
-import type { SideKey } from '../../model.js';
+import type { SideKey } from '../../model/model.js';
 import { openPublicity } from '../publicity.js';
 import { openDetails } from './details.js';
-import type { Entries } from '../../comparison.js';
-import type { DescribedWarning } from '../../gate-warning.js';
-import type { ComparedCalls } from '../../compare-calls.js';
-import type { FoundWarnings } from '../../list-warnings.js';
+import type { Entries } from '../../model/comparison.js';
+import type { DescribedWarning } from '../../model/gate-warning.js';
+import type { ComparedCalls } from '../../compare/compare-calls.js';
+import type { FoundWarnings } from '../../lint/list-warnings.js';
 import { describeRefusedChanges } from './describe-refused.js';
 import { describeWarnings } from './describe-warnings.js';
 import { createFolder } from '../../stand-ins/fold-hosts.js';
-import type { FileChange } from '../../file-changes.js';
-import type { CallChange } from '../../task-changes.js';
+import type { FileChange } from '../../model/file-changes.js';
+import type { CallChange } from '../../model/task-changes.js';
 
 export interface WordedCalls extends Entries {
   readonly warnings: readonly DescribedWarning[];

@@ -1,0 +1,192 @@
+/**
+ * What `diff` learns about variables, plays and changed files from the playbooks, and whether it compares the tasks.
+ * The playbooks are read only if the change can matter to them: a file beside the inventory's own, a group, or a lost variable.
+ */
+import { findVarsParent } from '../../ansible/files/path-kind.js';
+import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import {
+  differs,
+  listCandidates,
+  listChanged,
+  listReachable,
+  type ChangedFile,
+} from '../plays/changed-files.js';
+import { listLonePlaybooks } from '../account/lone-playbooks.js';
+import { findLostDefinitions, listRemovedNames } from '../account/lost-definitions.js';
+import { findLostReaders } from '../account/lost-readers.js';
+import { listNotCompared } from '../account/not-compared.js';
+import { comparePlayHosts } from '../account/play-hosts.js';
+import { addReorderedFiles } from '../account/reordered-files.js';
+import { findClaims, type ChangedFiles, type Claims } from '../account/unclaimed-files.js';
+import {
+  listUnreadable,
+  withoutUnreadable,
+  type PlaybookFindings,
+} from '../account/unreadable-files.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { Audience } from '../model/comparison.js';
+import type { Change, Diff } from '../model/model.js';
+import { findChangedOwners } from '../plays/changed-folders.js';
+import { findDirectUse, listLoadedPaths } from '../../analysis/questions/loaded-places.js';
+import { listEditedTags } from '../plays/inline-variables.js';
+import { comparePlays, type PlayChanges } from '../plays/compare-plays.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { GateLevel } from '../model/verdict.js';
+import { listSourcesOfFilledGroups } from '../account/filled-groups.js';
+
+export interface DiffPlayOptions extends PlaybookOptions {
+  /** True for `--tasks`, `--files` and a gate. Otherwise, the change decides whether tasks are compared. */
+  readonly asksForTasks: boolean;
+  readonly audience: Audience;
+  /** Set if the comparison is a gate. */
+  readonly failOn?: GateLevel | undefined;
+}
+
+export interface ComparedPlaybooks extends PlaybookFindings {
+  /** `sources` are the changed files that the comparison of the inventories has covered, apart from the `owners`. */
+  readonly changed: ChangedFiles & { readonly sources: readonly ChangedFile[] };
+  readonly claims: Claims;
+  readonly comparesTasks: boolean;
+}
+
+/** `listed` is the diff of the inventories, and `inGit` has the paths that Git shows as changed. */
+export async function comparePlaybooks(
+  system: System,
+  sides: Both<PlaySide>,
+  { listed, inGit }: { readonly listed: Diff; readonly inGit: readonly string[] },
+  options: DiffPlayOptions,
+): Promise<Outcome<ComparedPlaybooks>> {
+  const [all, owners] = [listChanged(sides, inGit), findChangedOwners(sides)];
+  const files = mapBoth(sides, ({ inventory }) => inventory.files);
+  const differing = listCandidates(sides, owners, all).filter((file) => differs(files, file));
+  const candidates = new Set(listCandidates(sides, [], all));
+  const sources = all.filter((file) => !candidates.has(file));
+  const changed = { all, owners, differing, reachable: listReachable(sides, differing), sources };
+  const { inPlays, ...findings } = await compareWithPlays(sides, changed, listed, options);
+  const { diff, notices, uncompared } = withoutUnreadable(
+    findings,
+    sides.new,
+    listUnreadable(sides, differing),
+  );
+  const claims = findClaims(sides, changed, inPlays?.files);
+  const open = [
+    ...listLonePlaybooks(system, sides),
+    ...(diff.reordered.length === 0
+      ? uncompared
+      : addReorderedFiles(sides.new, diff.reordered, uncompared)),
+  ];
+  const filled = listSourcesOfFilledGroups(sides);
+  // An edit of the inventory counts too if only the tasks can show its effect, as with another order of keys.
+  const comparesTasks =
+    options.asksForTasks ||
+    open.length > 0 ||
+    filled.isAny ||
+    mayBeReadByPlays(sides, changed, claims);
+  const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
+  const hosts = {
+    ...diff.hosts,
+    touched: sides.new.inventory.listHosts().filter((host) => touched.has(host)).length,
+  };
+  return {
+    value: {
+      diff: { ...diff, hosts },
+      notices,
+      uncompared: [...open, ...filled.uncompared],
+      changed,
+      claims,
+      comparesTasks,
+    },
+    diagnostics: inPlays?.warnings ?? [],
+  };
+}
+
+/** Opens the encrypted files of variables that the plays may load, if there is a password. */
+export async function decryptVariables(
+  sides: Both<PlaySide>,
+  openKeyring: PlaybookOptions['openKeyring'],
+): Promise<void> {
+  for (const side of openKeyring().isConfigured ? [sides.old, sides.new] : []) {
+    const { project } = side.plays();
+    const paths = listLoadedPaths(project).filter(
+      (path) => findDirectUse(project, path)?.kind === 'variables',
+    );
+    await side
+      .plays()
+      .withDecrypted(openKeyring, () =>
+        paths.map((path) => project.files.parseIf(path, isVaultText)),
+      );
+  }
+}
+
+/**
+ * Whether the change edits a file that plays may read, apart from the inventory and its variables files. Those of
+ * another inventory do not count either.
+ */
+function mayBeReadByPlays(
+  { new: side }: Both<PlaySide>,
+  { reachable }: ChangedFiles,
+  { claimed }: Claims,
+): boolean {
+  return reachable.some(
+    (file) =>
+      claimed.has(file.new) ||
+      (findVarsParent(side.inventory, file.new) === undefined &&
+        side.plays().project.plays.length > 0),
+  );
+}
+
+async function compareWithPlays(
+  sides: Both<PlaySide>,
+  { owners, reachable: files }: ChangedFiles,
+  listed: Diff,
+  { openKeyring }: DiffPlayOptions,
+): Promise<PlaybookFindings & { readonly inPlays?: PlayChanges | undefined }> {
+  const comparesValues = owners.length > 0 || listEditedTags(sides).length > 0;
+  const movesHosts = listed.changes.some(changesGroups);
+  const isNeeded = comparesValues || movesHosts || files.length > 0;
+  if (!isNeeded && listRemovedNames(sides, listed, []).length === 0)
+    return { diff: listed, notices: [], uncompared: [] };
+  const compare = (): Promise<PlayChanges> =>
+    sides.new.plays().withDecrypted(openKeyring, () => comparePlays(sides, owners));
+  const inPlays = comparesValues
+    ? await sides.old.plays().withDecrypted(openKeyring, compare)
+    : undefined;
+  const amended = inPlays?.amend(listed) ?? listed;
+  const uncompared = files.length === 0 ? [] : listNotCompared(sides, files, inPlays?.files);
+  const mayMove =
+    movesHosts ||
+    uncompared.some(({ kind }) => kind === 'playbook') ||
+    files.some((file) => createsGroups(sides, file));
+  const ofPlays = mayMove ? comparePlayHosts(sides) : [];
+  const ofOwners = owners.flatMap(({ paths }) =>
+    paths.old.map((old) => ({ old, new: paths.new.includes(old) ? old : '' })),
+  );
+  const lost = findLost(sides, listRemovedNames(sides, amended, [...files, ...ofOwners]));
+  const unread = findLostReaders(sides, files);
+  return {
+    diff: amended,
+    notices: [...ofPlays, ...lost, ...unread],
+    uncompared,
+    inPlays,
+  };
+}
+
+function changesGroups({ subject }: Change): boolean {
+  return /^(?:host|tag|group|service|option)$/.test(subject);
+}
+
+function createsGroups(sides: Both<PlaySide>, file: ChangedFile): boolean {
+  return (['old', 'new'] as const).some((key) => {
+    const source = sides[key].inventory.files.read(file[key]);
+    return source.ok && /\b(?:group_by|add_host)\b/.test(source.value.text);
+  });
+}
+
+/** This searches every file of the project. */
+function findLost(sides: Both<PlaySide>, names: readonly string[]): readonly Change[] {
+  const isNeeded = names.length > 0 && sides.new.plays().project.plays.length > 0;
+  return isNeeded ? findLostDefinitions(sides, names) : [];
+}

@@ -1,0 +1,262 @@
+/**
+ * Decides which arguments and keywords of a call are compared, and finds the values in which two calls differ. The name
+ * of a task, its place and the spelling of its values are ignored.
+ */
+import { gathersOnlyIfAsked } from '../../analysis/questions/catalog/implicit-calls.js';
+import type { Call } from '../../analysis/questions/catalog/model.js';
+import type { Digests } from '../../analysis/questions/host-files/digests.js';
+import type { Argument } from '../../analysis/questions/host-files/model.js';
+import { asMode } from '../../analysis/questions/host-files/task-files.js';
+import { spellingOf } from '../../analysis/questions/host-files/trace-writers.js';
+import { takesCommand, findModule } from '../../analysis/playbooks/written-call.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Segment } from '../../formats/jinja/template-files.js';
+import { segmentsOf, isOn, textArgument } from '../../analysis/questions/host-files/arguments.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { pairBy } from '../plays/pair-plays.js';
+import { isBooleanKeyword, isBooleanOption } from '../model/boolean-options.js';
+import { respellFacts } from '../../analysis/templates/fact-keys.js';
+
+/** The arguments and the keywords, each in one spelling. */
+export const partsOfCall = oncePerObject(
+  ({
+    module,
+    args,
+    keywords,
+    files,
+    step,
+  }: Call): Readonly<Record<'args' | 'keywords', ReadonlyMap<string, Argument>>> => {
+    const spelled = new Map<string, Argument>();
+    if (module === 'play' && !args.has('gather_facts') && gathersOnlyIfAsked(step))
+      spelled.set('gather_facts', textArgument('false'));
+    for (const [key, value] of args) {
+      // The content of a file counts, wherever it comes from.
+      if (files.length > 0 && (key === 'src' || key === 'content')) continue;
+      if (
+        module === 'play' &&
+        (key === 'become' || (key === 'gather_facts' && isOn(value) === 'yes'))
+      )
+        continue;
+      const segments = segmentsOf(value);
+      if (takesCommand(module) && /^(?:_raw_params|cmd)$/.test(key))
+        spelled.set(
+          'cmd',
+          segments ? { kind: 'leaf', segments: withoutLastNewline(segments) } : value,
+        );
+      else
+        spelled.set(
+          key,
+          segments && /^(?:directory_)?mode$/.test(key)
+            ? { kind: 'leaf', segments: asMode(segments) }
+            : value,
+        );
+    }
+    return {
+      args: spelled,
+      keywords: new Map([...keywords].filter(countsAsKeyword)),
+    };
+  },
+);
+
+/**
+ * Whether a keyword is compared. `ignore_errors`, `no_log` and `run_once` are ignored if they are false, which is their
+ * default. `notify` and `listen` are ignored because the handlers that they reach are compared instead.
+ */
+function countsAsKeyword([key, value]: readonly [string, Argument]): boolean {
+  if (/^(?:ignore_errors|no_log|run_once)$/.test(key)) return isOn(value) !== 'no';
+  return !/^(?:notify|listen|collections)$/.test(key);
+}
+
+function withoutLastNewline(segments: readonly Segment[]): readonly Segment[] {
+  const last = segments.at(-1);
+  return last?.kind === 'text'
+    ? [...segments.slice(0, -1), { ...last, text: last.text.replace(/\n$/, '') }]
+    : segments;
+}
+
+/**
+ * The name of the module without its collection. A call that stands for an unread role or file also has the name of
+ * that, without spaces and with one spelling of facts.
+ */
+export function moduleOf({ module, gap }: Call): string {
+  return gap
+    ? `${module} ${respellFacts(gap.name).replaceAll(/\s/g, '')}`
+    : module.replace(/^.*\./, '').replace('systemd_service', 'systemd');
+}
+
+/** What a call is about: its destination, name or command, or else the item of its loop. */
+export function subjectOf(call: Call): Argument | undefined {
+  const { args } = partsOfCall(call);
+  return ['dest', 'path', 'name', 'cmd'].map((key) => args.get(key)).find(Boolean) ?? call.item;
+}
+
+export function haveSameModule({ old, new: current }: Both<Call>): boolean {
+  return (
+    moduleOf(old) === moduleOf(current) &&
+    (old.module === current.module || !old.module.includes('.') || !current.module.includes('.'))
+  );
+}
+
+/** Equal for values that are spelled alike, whatever their types. */
+export function digestArgument(digests: Digests, argument: Argument): string {
+  if (argument.kind === 'leaf')
+    return JSON.stringify(spellingOf(digests.ofSegments(argument.segments)));
+  if (argument.kind === 'list')
+    return `[${argument.items.map((item) => digestArgument(digests, item)).join()}]`;
+  return `{${Array.from(
+    argument.entries,
+    ([key, value]) => JSON.stringify(key) + digestArgument(digests, value),
+  )
+    .sort()
+    .join()}}`;
+}
+
+/** A value that only one side has, or two that differ and have no parts in common. */
+export interface PartChange extends Both<Argument | undefined> {
+  readonly keys: readonly string[];
+  readonly isKeyword: boolean;
+}
+
+export function listChangedParts(digests: Digests, calls: Both<Call>): readonly PartChange[] {
+  const isShort = [calls.old, calls.new].some(
+    ({ step: { task } }) => task && findModule(task.node)?.value.kind !== 'map',
+  );
+  return (['args', 'keywords'] as const).flatMap((part) => {
+    const isKeyword = part === 'keywords';
+    const maps = mapBoth(calls, (call): Argument => ({
+      kind: 'map',
+      entries: partsOfCall(call)[part],
+    }));
+    const takesBoolean = (keys: readonly string[]): boolean =>
+      leadsToBoolean(calls.new, isKeyword, keys);
+    const change = { ...maps, keys: [], isKeyword };
+    return compare(digests, change, { isSpelled: isShort || isKeyword, takesBoolean });
+  });
+}
+
+/** Says where a text counts as equal to the value that it spells, as `"80"` does to `80`, or `"yes"` to `true`. */
+interface Spelling {
+  /** True if a text may stand for a number. */
+  readonly isSpelled: boolean;
+  /** Whether it may stand for a boolean under these keys. */
+  readonly takesBoolean: (keys: readonly string[]) => boolean;
+}
+
+/**
+ * Whether the keys lead to an option or keyword for which Ansible takes `"yes"` as `true`. The arguments of
+ * a missing role and of `add_host` are variables, so they never count. A nested key counts only below a
+ * keyword such as `module_defaults`, whose map holds options.
+ */
+function leadsToBoolean(
+  { module, gap }: Call,
+  isKeyword: boolean,
+  keys: readonly string[],
+): boolean {
+  const [key = '', inner] = keys;
+  if (inner !== undefined)
+    return (
+      isKeyword &&
+      keys.length === 2 &&
+      !/^(?:environment$|ansible_)/.test(key) &&
+      isBooleanOption(inner)
+    );
+  if (isKeyword || module === 'play') return isBooleanKeyword(key);
+  return gap === undefined && module !== 'add_host' && isBooleanOption(key);
+}
+
+function compare(digests: Digests, change: PartChange, spelling: Spelling): readonly PartChange[] {
+  const { old, new: current, keys } = change;
+  const below = (parts: Both<Argument | undefined>, ...more: string[]): readonly PartChange[] =>
+    compare(digests, { ...change, ...parts, keys: [...keys, ...more] }, spelling);
+  if (old?.kind === 'map' && current?.kind === 'map')
+    return [...new Set([...current.entries.keys(), ...old.entries.keys()])].flatMap((key) =>
+      below({ old: old.entries.get(key), new: current.entries.get(key) }, key),
+    );
+  if (old?.kind === 'list' && current?.kind === 'list') {
+    const pairs = pairBy({ old: old.items, new: current.items }, [
+      (item) => digestArgument(digests, item),
+      ({ kind }) => kind,
+    ]);
+    const changes = pairs.flatMap((pair) => below(pair));
+    return changes.length > 0 || pairs.every((pair, index) => pair.old === old.items[index])
+      ? changes
+      : [change];
+  }
+  return old?.kind === 'leaf' &&
+    current?.kind === 'leaf' &&
+    isSameLeaf(digests, { old: old.segments, new: current.segments }, keys, spelling)
+    ? []
+    : [change];
+}
+
+function isSameLeaf(
+  digests: Digests,
+  leaves: Both<readonly Segment[]>,
+  keys: readonly string[],
+  { isSpelled, takesBoolean }: Spelling,
+): boolean {
+  const [texts, types] = [mapBoth(leaves, digests.ofSegments), mapBoth(leaves, typeOfLeaf)];
+  if (types.old === types.new) return texts.old === texts.new;
+  return (
+    ([types.old, types.new].includes('boolean') ? takesBoolean(keys) : isSpelled) &&
+    [types.old, types.new].includes('text') &&
+    spellingOf(texts.old) === spellingOf(texts.new)
+  );
+}
+
+export function typeOfLeaf([only, second]: readonly Segment[]):
+  | 'text'
+  | 'number'
+  | 'boolean'
+  | 'null' {
+  const value = only?.kind === 'value' && second === undefined ? only.value : '';
+  if (value === null) return 'null';
+  if (typeof value === 'boolean') return 'boolean';
+  return typeof value === 'bigint' || typeof value === 'number' ? 'number' : 'text';
+}
+
+/** A string, or a name that is no key, filter, test, function or word of Jinja. */
+const stringOrVariable =
+  /('[^']*'|"[^"]*")|(?<![\w.]|\| ?|\bis (?:not )?)(?!(?:and|or|not|in|is|if|else|[Tt]rue|[Ff]alse|[Nn]one)\b)[A-Za-z_]\w*\b(?!\()/g;
+
+/**
+ * Returns a key for the code of those conditions of an `assert` that are decided without a run. Their values are only
+ * `true` or `false`, which would hide an edit. The key ignores the names of variables, and whether `and` or a list
+ * joins the conditions.
+ */
+export function outlineAssertion({ checks }: Call): string {
+  return (checks?.get('that') ?? [])
+    .flatMap(({ written, holds }) => (holds === undefined ? [] : written.split(' and ')))
+    .map((code) =>
+      code
+        .replaceAll(stringOrVariable, (_all, text: string | undefined) => text ?? '_')
+        .replaceAll(/\[["'](\w+)["']\]/g, '.$1')
+        .replaceAll(/[\s()"']|ansible\.builtin\./g, ''),
+    )
+    .sort()
+    .join('\n');
+}
+
+/**
+ * Adds `that` to the changed parts of an `assert` whose conditions are edited, but give the same result. An example is
+ * `port > 0` becoming `port > 10`, where `port` is 80.
+ */
+export function withEditedAssertion(
+  calls: Both<Call>,
+  parts: readonly PartChange[],
+): readonly PartChange[] {
+  if (outlineAssertion(calls.old) === outlineAssertion(calls.new)) return parts;
+  if (parts.some(({ keys }) => keys[0] === 'that')) return parts;
+  const values = mapBoth(calls, ({ args }) => args.get('that'));
+  return [{ ...values, keys: ['that'], isKeyword: false }, ...parts];
+}
+
+/** Whether the tag `never` keeps the call out of a run without `--tags`. */
+export function hasNeverTag({ conditions }: Call): boolean {
+  return conditions.some(({ kind }) => kind === 'never');
+}
+
+/** Whether the newest versions of Ansible refuse a condition of both calls, or of neither. */
+export function areRefusedAlike({ old, new: current }: Both<Call | undefined>): boolean {
+  return (old?.refusal === undefined) === (current?.refusal === undefined);
+}

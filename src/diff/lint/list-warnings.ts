@@ -1,0 +1,118 @@
+/**
+ * Gathers the warnings of one inventory: the new findings of `lint`, and those that `diff` finds itself. It leaves
+ * out what the new side accepts, and what is no part of the repository.
+ * Loads late: only `--fail-on warning` needs it.
+ */
+import { join } from 'node:path';
+import type { Files } from '../../ansible/files/files.js';
+import { maxEntries } from '../../analysis/playbooks/project-files.js';
+import { walkProject } from '../../analysis/playbooks/project-walk.js';
+import { hasWord } from '../../analysis/playbooks/word-search.js';
+import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
+import { once } from '../../base/data/memo.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { isNowhere } from '../../base/source/source.js';
+import { mapBoth, type Both } from '../model/both.js';
+import type { Comparison } from '../model/comparison.js';
+import type { GateWarning } from '../model/gate-warning.js';
+import { findNewFindings } from './new-findings.js';
+import type { ChangedFile } from '../plays/changed-files.js';
+import type { ChangedFiles } from '../account/unclaimed-files.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { LintFinding, OpenLinter, SideLinter } from './side-linter.js';
+import type { LoadedSide, SideOrigin } from '../sides/side.js';
+import { listProjectWarnings } from '../warnings/project-warnings.js';
+
+export interface WarningRequest {
+  readonly openLinter: OpenLinter;
+  /** The files of this machine, also those that Git ignores. */
+  readonly machine: Files;
+  readonly origins: Both<SideOrigin>;
+  readonly loaded: Both<LoadedSide>;
+}
+
+interface ComparedChange {
+  readonly comparison: Comparison;
+  readonly changed: ChangedFiles & { readonly sources: readonly ChangedFile[] };
+  /** The warnings from the comparison of calls. */
+  readonly ofCalls: readonly GateWarning[];
+}
+
+export interface FoundWarnings
+  extends Pick<Comparison, 'loadFailures'>, Pick<SideLinter, 'isAboutUnreadableFile'> {
+  /** Several may be about one mistake, or about a failure. */
+  readonly warnings: readonly GateWarning[];
+  readonly hasPrivateSources: boolean;
+}
+
+export async function listWarnings(
+  sides: Both<PlaySide>,
+  { openLinter, machine, origins, loaded }: WarningRequest,
+  { comparison, changed, ofCalls }: ComparedChange,
+): Promise<FoundWarnings | undefined> {
+  const others = listProjectWarnings(sides, { changed, ofCalls });
+  const causes = [changed.reachable, changed.owners, changed.sources, comparison.changes, others];
+  if (causes.every(({ length }) => length === 0)) return undefined;
+  const linter = await openLinter({
+    sides: mapBoth(sides, (side, key) => ({
+      ...side,
+      environment: origins[key].environment,
+      diagnostics: loaded[key].diagnostics,
+    })),
+    others,
+  });
+  const isOwn = (warning: GateWarning): boolean => isInRepository(origins.new, warning);
+  // The other files are linted with their own settings.
+  const candidates = linter.current.findings.filter(
+    (finding) => isOwn(finding) && isWithin(sides.new.borrower ?? '/', finding.span.source.path),
+  );
+  const added = await findNewFindings(sides, linter, candidates);
+  const isInIgnoredFile = createIgnoredTest(machine, origins.new, sides.new.root);
+  const isExcused = ({ code, text }: Pick<LintFinding, 'code' | 'text'>): boolean =>
+    linter.isAboutAbsence(code) && isInIgnoredFile(text);
+  const warnings = [
+    ...added.filter((finding) => !isExcused(finding)),
+    ...linter.current.others
+      .filter(isOwn)
+      .filter(({ code, subject = '' }) => !isExcused({ code, text: subject })),
+  ];
+  return {
+    warnings,
+    loadFailures: comparison.loadFailures,
+    isAboutUnreadableFile: linter.isAboutUnreadableFile,
+    hasPrivateSources: origins.new.privateSources !== undefined,
+  };
+}
+
+/** False for a private source, the variables files beside one, and an installed role. */
+function isInRepository(origin: SideOrigin, { span }: GateWarning): boolean {
+  const { path } = span.source;
+  return !(
+    isNowhere(span) ||
+    origin.privateSources?.paths.some((source) => isWithin(source, path)) === true ||
+    origin.isIgnored?.(path) === true ||
+    origin.isForeign?.(path) === true
+  );
+}
+
+/** Returns a test for a name that is mentioned in a file of this machine which Git ignores. That file may set the name. */
+function createIgnoredTest(
+  machine: Files,
+  { isIgnored, isInstalled }: SideOrigin,
+  root: string,
+): (name: string) => boolean {
+  const listTexts = once(() =>
+    listProjectFiles(machine, root)
+      .filter((path) => isIgnored?.(path) === true && !isInstalled(path))
+      .filter((path) => /\.(?:ya?ml|json|j2)$|\/(?:group|host)_vars\/[^.]+$/.test(path))
+      .map((path) => machine.read(path))
+      .flatMap((source) => (source.ok ? source.value.text : [])),
+  );
+  return (name) => name !== '' && listTexts().some((text) => hasWord(text, name));
+}
+
+function listProjectFiles(machine: Files, root: string): readonly string[] {
+  const { files, varsParents } = walkProject(machine, root);
+  const varsFolders = varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)));
+  return [...files, ...machine.walk(varsFolders, { maxEntries }).files];
+}

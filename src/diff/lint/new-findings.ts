@@ -1,0 +1,94 @@
+/**
+ * Finds the warnings of `lint` that the old side lacks. A finding is its code, file and subject. It is not new if it
+ * only has another line, or has left one file for another. A second one with the same identity is new.
+ */
+import { join } from 'node:path';
+import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { isWithin, relativePath } from '../../base/source/relative-path.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import type { SideKey } from '../model/model.js';
+import { differs } from '../plays/changed-files.js';
+import { pairBy } from '../plays/pair-plays.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { LintedSide, LintFinding, SideLinter } from './side-linter.js';
+
+/** The old side is linted only as far as it takes to find each of `candidates` there. */
+export async function findNewFindings(
+  sides: Both<PlaySide>,
+  linter: SideLinter,
+  candidates: readonly LintFinding[],
+): Promise<readonly LintFinding[]> {
+  if (candidates.length === 0) return [];
+  const likely = await linter.lintOld('likely');
+  const unmatched = new Set(listUnmatched(sides, { old: likely.findings, new: candidates }));
+  if (unmatched.size === 0) return [];
+  const old = await linter.lintOld('all');
+  const wasHidden = createHiddenTest(sides, { old, new: linter.current });
+  return listUnmatched(sides, { old: old.findings, new: candidates }).filter(
+    (finding) => unmatched.has(finding) && !wasHidden(finding.span.source.path),
+  );
+}
+
+/** The exact keys come first, so that of two equal findings the added one remains. */
+function listUnmatched(
+  sides: Both<PlaySide>,
+  findings: Both<readonly LintFinding[]>,
+): readonly LintFinding[] {
+  const fileOf = ({ span }: LintFinding, key: SideKey): string =>
+    sides[key].identify(span.source.path);
+  /** All files that only one side has count as one, because any of them may be a renamed one. */
+  const keptFileOf = (finding: LintFinding, key: SideKey): string => {
+    const { system } = sides[otherOf(key)].inventory.files;
+    const isKept = system.kindOf(toOtherSide(sides, key, finding.span.source.path)) !== undefined;
+    return isKept ? fileOf(finding, key) : '';
+  };
+  const pairs = pairBy(findings, [
+    (finding, key) =>
+      [finding.code, fileOf(finding, key), finding.text, around(finding)].join('\0'),
+    (finding, key) => [finding.code, fileOf(finding, key), finding.text].join('\0'),
+    ({ code, text }) => [code, text].join('\0'),
+    (finding, key) =>
+      [finding.code, keptFileOf(finding, key), finding.isName ? finding.text : ''].join('\0'),
+  ]);
+  return pairs.flatMap(({ old, new: current }) => (old === undefined && current ? current : []));
+}
+
+/** The line of a finding up to its place, and the line before it. */
+function around({ span: { source, start } }: LintFinding): string {
+  return source.text
+    .slice(Math.max(0, start - 300), start)
+    .split('\n')
+    .slice(-2)
+    .join('\n');
+}
+
+/**
+ * Returns a test for the files of the new side whose findings the old side could not show. If the change repairs
+ * a file, such as a playbook, that also holds for the unchanged files, which plays may only reach now.
+ */
+function createHiddenTest(
+  sides: Both<PlaySide>,
+  linted: Both<LintedSide>,
+): (path: string) => boolean {
+  const files = mapBoth(sides, ({ inventory }) => inventory.files);
+  const repairsFile = [...linted.old.unreadable].some(
+    (path) => !linted.new.unreadable.has(toOtherSide(sides, 'old', path)),
+  );
+  return (path) => {
+    const oldPath = toOtherSide(sides, 'new', path);
+    const oldSource = files.old.read(oldPath);
+    return (
+      linted.old.unreadable.has(oldPath) ||
+      (oldSource.ok && isVaultText(oldSource.value.text)) ||
+      findAbsentSubmodule(files.old, oldPath) !== undefined ||
+      (repairsFile && !differs(files, { old: oldPath, new: path }))
+    );
+  };
+}
+
+/** Two copies of a project have different roots. */
+function toOtherSide(sides: Both<PlaySide>, key: SideKey, path: string): string {
+  const { root } = sides[key];
+  return isWithin(root, path) ? join(sides[otherOf(key)].root, relativePath(root, path)) : path;
+}

@@ -1,0 +1,48 @@
+/** What `diff` needs of `lint` for the gate. The command provides it, so this folder imports no rule. */
+import type { Environment } from '../../ansible/environments/environment.js';
+import type { Code } from '../../base/diagnostics/codes.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Both } from '../model/both.js';
+import type { GateWarning } from '../model/gate-warning.js';
+import type { PlaySide } from '../plays/play-side.js';
+
+/** A warning or error of `lint`, without its message. Its `subject` and `suggestion` are names, and never values. */
+export interface LintFinding extends GateWarning {
+  /** What it is about, as it is written. It tells findings apart, and may be a secret, so it is never printed. */
+  readonly text: string;
+  /** False if `text` is an expression or a value. Such a finding stays the same when that is edited. */
+  readonly isName: boolean;
+  readonly isError: boolean;
+}
+
+export interface LintedSide {
+  /** One for each place, with the comments and levels applied. */
+  readonly findings: readonly LintFinding[];
+  /** The paths of the files that could not be read or parsed. */
+  readonly unreadable: ReadonlySet<string>;
+}
+
+export interface SideLinter {
+  /** The result of the new side, and those of `others` that its comments and levels do not accept. */
+  readonly current: LintedSide & { readonly others: readonly GateWarning[] };
+  /** Whether the findings with this code say that nothing sets, reads or has a name. */
+  readonly isAboutAbsence: (code: Code) => boolean;
+  /** Whether they say that a whole file cannot be parsed, wherever they point. */
+  readonly isAboutUnreadableFile: (code: Code) => boolean;
+  /** Lints the old side with the levels of the new one. `likely` runs only the rules that have found something there. */
+  readonly lintOld: (rules: 'likely' | 'all') => Promise<LintedSide>;
+}
+
+export interface SideToLint extends PlaySide {
+  readonly environment: Environment | undefined;
+  /** The diagnostics of loading it. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export interface LinterRequest {
+  readonly sides: Both<SideToLint>;
+  /** The warnings that `diff` has found itself. */
+  readonly others: readonly GateWarning[];
+}
+
+export type OpenLinter = (request: LinterRequest) => Promise<SideLinter>;

@@ -1,0 +1,95 @@
+/** One line of a diff, and how long values are cut to fit it. */
+import { shorten } from '../../base/text/shorten.js';
+import { escapeControls } from '../../base/text/terminal.js';
+
+export interface ChangeLine {
+  readonly sign: '+' | '-' | '~' | '?' | 'x' | '@' | ' ';
+  readonly text: string;
+  /** The argument or keyword of a task that it is about. */
+  readonly key?: string | undefined;
+  /** For a line with an old and a new value: its text without the old one. */
+  readonly newText?: string | undefined;
+  /** True if it is in our words, and so may be wrapped. */
+  readonly isRemark?: boolean | undefined;
+}
+
+export function remarkLine(text: string): ChangeLine {
+  return { ...line(' ', [text]), isRemark: true };
+}
+
+export function arrowLine(label: string, old: string, current: string): ChangeLine {
+  return {
+    ...line(' ', [label, `${old} → ${current}`]),
+    newText: line(' ', [label, current]).text,
+  };
+}
+
+/** Says how the `when` of a task changes. */
+export function conditionLine(text: string): ChangeLine {
+  return { ...line(' ', [text]), key: 'when' };
+}
+
+export function line(sign: ChangeLine['sign'], parts: readonly string[]): ChangeLine {
+  return { sign, text: escapeControls(parts.filter((part) => part !== '').join('  ')) };
+}
+
+export function distinctLines(lines: readonly ChangeLine[]): readonly ChangeLine[] {
+  return [...new Map(lines.map((entry) => [entry.sign + entry.text, entry])).values()];
+}
+
+export const maxValueLength = 120;
+
+/** Up to this length of both values together, a change is printed whole and not in parts. */
+export const maxShortChange = 60;
+
+/** This much of the common text stays before a difference, and after one that another follows. */
+const [leadLength, trailLength] = [30, 12];
+
+/** Common text of this length parts two differences. It is searched only this far. */
+const [gapLength, maxSearched] = [50, 4000];
+
+/** Returns both strings. Long ones are cut to the parts around their first three differences. */
+export function contrast(old: string, current: string): readonly [string, string] {
+  if (old.length <= maxValueLength && current.length <= maxValueLength) return [old, current];
+  return cutAround([old, current], 3);
+}
+
+function cutAround(texts: readonly [string, string], maxPlaces: number): readonly [string, string] {
+  const [old, current] = texts;
+  let commonLength = 0;
+  while (commonLength < old.length && old[commonLength] === current[commonLength]) commonLength++;
+  const from = Math.max(0, commonLength - leadLength);
+  const cut = (text: string): string =>
+    shorten(from === 0 ? text : `…${text.slice(from)}`, maxValueLength);
+  const gap = maxPlaces > 1 ? findGap(old, current, commonLength) : undefined;
+  if (gap === undefined) return [cut(old), cut(current)];
+  const rest = cutAround([old.slice(gap[0]), current.slice(gap[1])], maxPlaces - 1);
+  const join = (side: 0 | 1): string =>
+    cut(texts[side].slice(0, gap[side])).replace(/…$/, '') + rest[side];
+  return [join(0), join(1)];
+}
+
+/** The offsets, in both strings, within the first long common text after `start` that another difference follows. */
+function findGap(
+  old: string,
+  current: string,
+  start: number,
+): readonly [number, number] | undefined {
+  const searched = current.slice(start, start + maxSearched);
+  const last = Math.min(old.length, start + maxSearched) - gapLength;
+  const starts = new Map<string, number>();
+  for (let index = searched.length - gapLength; index >= 0; index--)
+    starts.set(searched.slice(index, index + gapLength), start + index);
+  for (let index = start; index <= last; index++) {
+    const other = starts.get(old.slice(index, index + gapLength));
+    if (other === undefined) continue;
+    const isLast = old.slice(index) === current.slice(other);
+    return isLast ? undefined : [index + trailLength, other + trailLength];
+  }
+  return undefined;
+}
+
+export function listSome(names: readonly string[], max = 2): string {
+  const rest = names.length > max ? ` and ${names.length - max} more` : '';
+  return names.slice(0, max).join(', ') + rest;
+}

@@ -1,0 +1,199 @@
+/** All that `diff` has found out about one inventory. It may hold secrets, so no printer imports it. */
+import type { NeededSetting } from '../../analysis/playbooks/model.js';
+import type { Source, Span } from '../../base/source/source.js';
+import type { Both } from './both.js';
+import type { FileChange } from './file-changes.js';
+import type { DescribedWarning } from './gate-warning.js';
+import type { Change, Diff, OtherFile, SideName, UncomparedFile } from './model.js';
+import type { SecretPath } from './secret-paths.js';
+import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
+import type { VersionChange } from './version-changes.js';
+
+/** Text and Markdown are for people, and tend to be published. JSON is for programs, and has unencrypted secrets. */
+export type Audience = 'people' | 'programs';
+
+/** What is left to say beside the differences. With `-r`, the files that no inventory uses have their own. */
+export interface Remainder {
+  /** False if only the inventories and their variables were compared. */
+  readonly comparesTasks: boolean;
+  readonly doubts: readonly Doubt[];
+  /** The edits that reach no host, for a known reason. */
+  readonly idleEdits: readonly Edit[];
+}
+
+export interface Comparison extends Diff, Remainder {
+  readonly names: Both<SideName>;
+  /** What a reviewer should know about plays and definitions, but does not count as a difference. */
+  readonly notices: readonly Change[];
+  /** True if a host that `add_host` creates may get a changed variable. Its tasks are compared without its values. */
+  readonly mayReachCreatedHosts?: boolean;
+  /** Set if tasks were to be compared, and could not be. */
+  readonly uncomparedTasks?: UncomparedTasks | undefined;
+  readonly loadFailures: readonly LoadFailure[];
+  /** Only `--fail-on warning` looks for them. Those about the plays are added when they are worded. */
+  readonly warnings?: readonly DescribedWarning[] | undefined;
+  /** The variables that templates use as secrets. Undefined if they were not looked for, which only programs may see. */
+  readonly secrets: readonly SecretPath[] | undefined;
+}
+
+export interface UncomparedTasks {
+  /** Either only one side has the inventory, or the old side has an error. */
+  readonly cause: 'only old' | 'only new' | 'broken old side';
+  /** The inventory, or the file with the error. */
+  readonly file: Pick<Source, 'path' | 'name'>;
+  readonly hosts: readonly string[];
+}
+
+/** What `publish/` makes of the tasks and files that differ. */
+export interface Entries {
+  readonly files: readonly FileChange[];
+  readonly tasks: readonly CallChange[];
+  readonly taskNotices: readonly TaskNotice[];
+  /** The sides on which a line, or a part of one, was hidden because it may be a secret. */
+  readonly hiddenSides: Diff['exposedSides'];
+  /** The words in the lines, by which the ledger knows that an edit is shown. */
+  readonly printedWords: ReadonlySet<string>;
+}
+
+export const noEntries: Entries = {
+  files: [],
+  tasks: [],
+  taskNotices: [],
+  hiddenSides: [],
+  printedWords: new Set(),
+};
+
+/** Its entries may be published, but its variables still hold secrets. */
+export interface WordedComparison extends Comparison, Entries {}
+
+/** A reason why the differences may not be all. `verdict.ts` weighs each kind, and `output/unknowns.ts` gives it a place. */
+export type Doubt =
+  /** A changed file that a play or the inventory may reach, and whose effect is not known. */
+  | { readonly kind: 'uncompared-file'; readonly uncompared: UncomparedFile }
+  /** A role or collection that is required in another version. Unless both were read, its file is an `uncompared-file` too. */
+  | ({ readonly kind: 'version-change' } & VersionChange)
+  /** A changed file that nothing is known to use. */
+  | ({ readonly kind: 'other-file' } & OtherFile)
+  /** One of those that is a playbook, and is taken to run only with the inventory of its own folder. */
+  | { readonly kind: 'other-playbook'; readonly name: string }
+  /** An edit for which the ledger has found neither an effect nor a reason. */
+  | ({ readonly kind: 'unexplained-edit' } & Edit)
+  /** A role that Ansible's search path lacks on both sides, and that was guessed. */
+  | ({ readonly kind: 'guessed-role' } & RoleOffPath)
+  /** A guessed role that Ansible found before the change, or that needs another setting since. */
+  | ({ readonly kind: 'lost-role' } & RoleOffPath)
+  /** A role that was guessed before the change, and that Ansible finds now. */
+  | ({ readonly kind: 'regained-role' } & RoleOffPath)
+  /** A source of the inventory without which the sides were compared. */
+  | {
+      readonly kind: 'left-out-source';
+      readonly file: string;
+      readonly reason: string;
+      readonly help?: string | undefined;
+    }
+  /** The hosts are not known, so stand-ins were compared. `isAccepted` is true for `--without-hosts`. */
+  | {
+      readonly kind: 'unknown-hosts';
+      /** Empty if the project has no inventory. */
+      readonly sources: readonly UnreadSource[];
+      readonly isAccepted: boolean;
+    }
+  /** A source that is kept out of Git, and that both sides have read from this machine. */
+  | { readonly kind: 'private-source'; readonly name: string }
+  /** The repository whose revisions were compared, which is not that of the working directory. */
+  | { readonly kind: 'other-repository'; readonly name: string }
+  /** A group or host whose variables the change may concern, and that got no stand-in because there are too many. */
+  | { readonly kind: 'left-out-guest'; readonly name: string }
+  /** A warning that values are missing, as for a file that cannot be decrypted. */
+  | {
+      readonly kind: 'unread-values';
+      readonly warning: string;
+      readonly help: string | undefined;
+      readonly encryptedFile?: string | undefined;
+    }
+  /** A lookup plugin of the project, which may read what changed. */
+  | { readonly kind: 'own-lookup'; readonly name: string }
+  /** A role or file of tasks that is missing. It is taken to read no file that nothing names. `requirements` would install it. */
+  | {
+      readonly kind: 'missing-code';
+      readonly name: string;
+      readonly requirements?: string | undefined;
+    }
+  /** A role or file that was not read, and may read the changed values of other hosts. */
+  | { readonly kind: 'unread-reader'; readonly name: string }
+  /** An encrypted file of variables, which is taken to override no visible value. */
+  | { readonly kind: 'unread-vault'; readonly name: string; readonly isGitCrypt: boolean }
+  /** The place of a task that seems unchanged, and takes a name for undefined that something unread may set. */
+  | { readonly kind: 'assumed-undefined'; readonly name: string };
+
+export interface RoleOffPath {
+  readonly name: string;
+  readonly needs: Omit<NeededSetting, 'folder'>;
+}
+
+/** A source of hosts for which there are stand-ins. */
+export interface UnreadSource {
+  /** The display name. */
+  readonly file: string;
+  /** A `private` one is kept out of Git, and is withheld from this review. */
+  readonly cause: 'not run' | 'missing' | 'private' | 'submodule';
+}
+
+/** An edit as the ledger names it. */
+export interface Edit {
+  readonly span: Span;
+  /** The variable, keyword or argument. Empty for a whole file. */
+  readonly key: string;
+  readonly reason: string;
+  /** The condition of a template on which the effect depends, as it is written. It may hold a secret, so a review lacks it. */
+  readonly guard?: string | undefined;
+  /** True if the reason only says that no effect was found. */
+  readonly isBare?: boolean | undefined;
+  /** The display name of the folder of its role. */
+  readonly role: string | undefined;
+}
+
+export function doubtUncompared(files: readonly UncomparedFile[]): readonly Doubt[] {
+  return files.map((uncompared) => ({ kind: 'uncompared-file', uncompared }));
+}
+
+/** The comparison of two inventories of which nothing else is known. */
+export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
+  const nothing = { notices: [], loadFailures: [], doubts: [], idleEdits: [] };
+  return { ...diff, ...nothing, names, comparesTasks: false, secrets: [] };
+}
+
+/** One of several inventories. `Result` is its comparison, or its review. */
+export interface InventoryEntry<Result> {
+  /** The display name of the inventory. */
+  readonly file: string;
+  /** The changed files that the inventory depends on, with their roles. */
+  readonly causes: readonly { readonly file: string; readonly role: string }[];
+  /** Those of `causes` that lie in `host_vars` of a host which neither side has. */
+  readonly filesOfOtherHosts?: readonly string[];
+  /** True if a changed file reaches it only through its plays, or through a variable that names the file. */
+  readonly isReached: boolean;
+  /** True if JSON has the fields of its review at the top level too. */
+  readonly isMain: boolean;
+  /** With `errors`, the command fails. A `reason` says why it cannot be read, unless a side has errors. */
+  readonly outcome:
+    | { readonly status: 'unaffected' }
+    | {
+        readonly status: 'errors' | 'not_compared';
+        readonly reason: string | undefined;
+        /** Set if it was compared with stand-ins instead. */
+        readonly result?: Result | undefined;
+      }
+    | { readonly status: 'compared'; readonly result: Result };
+}
+
+export function mapResult<From, To>(
+  { outcome, ...entry }: InventoryEntry<From>,
+  convert: (result: From) => To,
+): InventoryEntry<To> {
+  if (outcome.status === 'unaffected') return { ...entry, outcome };
+  if (outcome.status === 'compared')
+    return { ...entry, outcome: { ...outcome, result: convert(outcome.result) } };
+  const result = outcome.result === undefined ? undefined : convert(outcome.result);
+  return { ...entry, outcome: { ...outcome, result } };
+}

@@ -1,0 +1,78 @@
+/**
+ * What one comparison of tasks has done with the changed files, for the ledger. It says where the comparison has
+ * looked, and never what a task means. All paths are real paths. It may hold secrets, and is never printed.
+ */
+import type { FileUse } from '../../analysis/questions/file-users.js';
+import type { Project } from '../../analysis/playbooks/model.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Both } from './both.js';
+
+/**
+ * How far the comparison got with a task, variable or file, from least to most:
+ * - `unread`: it has seen that a variable changes, and no task that it follows reads it.
+ * - `skipped`: it has evaluated the task, or the readers, and no host runs any.
+ * - `overridden`: the readers of a variable run, and get its value from somewhere else.
+ * - `traced`: a play gets to the task, but it was not evaluated, because it looked unchanged.
+ * - `equal`: calls were compared, and are the same.
+ * - `differs`: a call differs, or may differ.
+ */
+export const stages = ['unread', 'skipped', 'overridden', 'traced', 'equal', 'differs'] as const;
+
+export type Stage = (typeof stages)[number];
+
+export interface Finding {
+  readonly stage: Stage;
+  /** True if a host skips it only because a name is undefined, which an unread vault or a missing role may set. */
+  readonly isSkipAssumed: boolean;
+  /** The names that its calls take for undefined, although something unread may set them. */
+  readonly assumedNames: ReadonlySet<string>;
+}
+
+export interface Evidence {
+  readonly projects: Both<Project>;
+  /** False if stand-ins were compared. */
+  readonly areHostsKnown: boolean;
+  /** The changed files that were compared as a whole: the sources of the inventory, vaults with the same plain text, and what Ansible refuses on one side. */
+  readonly sources: ReadonlySet<string>;
+  /** The changed files that the inventory or a play can reach. `inventory` stands for `group_vars` and `host_vars`. */
+  readonly kinds: ReadonlyMap<string, FileUse['kind'] | 'inventory'>;
+  /** Those of them that a followed play has loaded, on either side. */
+  readonly loaded: ReadonlySet<string>;
+  /** The files whose variables become the keys of another one, as with `name` in `include_vars`. */
+  readonly nested: ReadonlySet<string>;
+  /** The old and the new path of each renamed playbook. */
+  readonly renamed: readonly Both<string>[];
+  /** The files of tasks that a playbook runs only on this side. */
+  readonly gained: Both<ReadonlySet<string>>;
+  /** The tasks, blocks, role entries and plays of the changed files, by `keyOfPlace`. */
+  readonly steps: Both<ReadonlyMap<string, Finding>>;
+  /** The tasks and plays that a host runs only on this side, and the `vars` of the imports of those plays, by `keyOfPlace`. */
+  readonly lone: Both<ReadonlySet<string>>;
+  /** For the tasks and blocks of `steps`: the blocks, role entries and plays whose keywords they inherit. */
+  readonly surroundings: Both<ReadonlyMap<string, ReadonlySet<Node>>>;
+  readonly variables: ReadonlyMap<string, Finding>;
+  readonly files: ReadonlyMap<string, Finding>;
+  /** For the changed templates: the known text of all files that were rendered with them. */
+  readonly renderings: Both<ReadonlyMap<string, string>>;
+  /** The roles in which a host skips an include only because of an undefined name. Undefined stands for plays. */
+  readonly assumingRoles: ReadonlySet<string | undefined>;
+  /** The keywords whose values the comparison looks at, wherever a task inherits them from. */
+  readonly comparedKeywords: ReadonlySet<string>;
+  /** True if an entry of the review says that a task or a play runs in another order. */
+  readonly showsMove: boolean;
+}
+
+export function keyOfPlace(path: string, start: number): string {
+  return `${start} ${path}`;
+}
+
+/** What two findings on the same thing say together. */
+export function joinFindings(left: Finding | undefined, right: Finding): Finding {
+  if (left === undefined) return right;
+  const [first, second] = [left.assumedNames, right.assumedNames];
+  return {
+    stage: stages.indexOf(left.stage) > stages.indexOf(right.stage) ? left.stage : right.stage,
+    isSkipAssumed: left.isSkipAssumed || right.isSkipAssumed,
+    assumedNames: second.size === 0 ? first : new Set([...first, ...second]),
+  };
+}

@@ -1,0 +1,28 @@
+/** What is new and probably a mistake, for `--fail-on warning`. Only a `DescribedWarning` may be published. */
+import type { Code } from '../../base/diagnostics/codes.js';
+import type { Span } from '../../base/source/source.js';
+import type { FileWrite } from '../../analysis/questions/host-files/model.js';
+
+export interface GateWarning {
+  /** The comments and levels of `lint` accept it by this code. */
+  readonly code: Code;
+  /** Its place on the new side. */
+  readonly span: Span;
+  /** Set if the mistake lies elsewhere, such as in the template of the task at `span`. */
+  readonly cause?: Span | undefined;
+  /** The name that it is about, such as that of a variable or a role. */
+  readonly subject: string | undefined;
+  /** The written file that it is about. Its path may hold a secret, and becomes the subject only when it is published. */
+  readonly write?: FileWrite;
+  /** The name that was probably meant. */
+  readonly suggestion?: string | undefined;
+  /** A sentence on what is wrong. It takes the place of the code's first sentence in the catalogue. */
+  readonly description?: string | undefined;
+  /** A sentence beside the description of the code, such as what may still set a name. It quotes no value and no host. */
+  readonly remark?: string | undefined;
+}
+
+/** A warning as a review lists it. */
+export interface DescribedWarning extends Omit<GateWarning, 'write'> {
+  readonly description: string;
+}

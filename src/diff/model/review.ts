@@ -1,0 +1,213 @@
+/**
+ * What the printers get: plain data that `publish/` has made from a `Comparison`. It has no function, no syntax
+ * node, no text of a file, and no secret that its audience may not see.
+ */
+import type { UpstreamJson } from '../../query/explain/explain-json.js';
+import type { Both } from './both.js';
+import type { Doubt, Edit, InventoryEntry } from './comparison.js';
+import type { FileChange } from './file-changes.js';
+import type { DescribedWarning } from './gate-warning.js';
+import type { Cause, Change, Diff, SideKey, SideName } from './model.js';
+import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
+import type { Verdict, Weight } from './verdict.js';
+
+export type { InventoryEntry, Verdict };
+export {
+  findMissingName,
+  findUncertainty,
+  isCertain,
+  nameModule,
+  startsOrStops,
+  type MissingName,
+  type Setting,
+} from './task-changes.js';
+export { isFailingDoubt, isNewFailure } from './verdict.js';
+export type { VersionChange } from './version-changes.js';
+export type { RoleOffPath, UnreadSource } from './comparison.js';
+export type { Action, Cause, SideName, Subject, UncomparedFile } from './model.js';
+
+export interface Place {
+  /** The display name, and the absolute path. */
+  readonly file: string;
+  readonly path: string;
+  readonly line: number;
+  readonly column: number;
+  /** Such as `site.yml:3:5`. */
+  readonly text: string;
+}
+
+/** With a `place` instead of a `span`, which holds the whole text of its file. */
+export type Placed<Entry> = Entry extends { readonly span: unknown }
+  ? Omit<Entry, 'span'> & { readonly place: Place }
+  : Entry;
+
+export type ShownFile = Placed<FileChange>;
+export type ShownTask = Placed<CallChange>;
+export type ShownNotice = Placed<TaskNotice>;
+export type ShownWarning = Placed<DescribedWarning>;
+export type ShownEdit = Placed<Edit>;
+export type ShownDoubt = Placed<Doubt> & { readonly weight: Weight };
+
+export interface ShownRemainder {
+  readonly comparesTasks: boolean;
+  readonly verdict: Verdict;
+  readonly doubts: readonly ShownDoubt[];
+  readonly idleEdits: readonly ShownEdit[];
+}
+
+/** `Changes` is `ChangesForPeople` or `ChangesForPrograms`. */
+export interface Review<Changes = ChangesForPeople>
+  extends ShownRemainder, Pick<Diff, 'hosts' | 'isOrdinary'> {
+  readonly names: Both<SideName>;
+  readonly changes: Changes;
+  readonly files: readonly ShownFile[];
+  readonly tasks: readonly ShownTask[];
+  readonly loadFailures: readonly Placed<LoadFailure>[];
+  readonly warnings: readonly ShownWarning[];
+  readonly taskNotices: readonly ShownNotice[];
+  /** True if arguments of tasks or lines of files are left out, which `--tasks` would show. */
+  readonly omitsLines: boolean;
+  /** The hosts of `files` and `tasks` that neither inventory has, such as the target of a `delegate_to`. */
+  readonly outsideHosts: readonly string[];
+  /** The sides on which values are hidden because the other side has a secret of its own. */
+  readonly hiddenSides: readonly SideKey[];
+}
+
+/** The parts of a change that hold no value. */
+export interface ChangeHead extends Pick<
+  Change,
+  | 'subject'
+  | 'action'
+  | 'switched'
+  | 'name'
+  | 'keys'
+  | 'hosts'
+  | 'cause'
+  | 'reorders'
+  | 'tags'
+  | 'effects'
+  | 'isUncertain'
+> {
+  readonly old: ShownAspect | undefined;
+  readonly new: ShownAspect | undefined;
+  readonly consumers: readonly { readonly reference: string; readonly place: Place }[] | undefined;
+}
+
+/** One side of a change. `type` and `value` are words for people, and JSON for programs. */
+export interface ShownAspect {
+  readonly name: string | undefined;
+  readonly type: string | undefined;
+  readonly value: string | undefined;
+  /** True if a part is redacted, in which case different values may look the same. */
+  readonly isSecret: boolean;
+  readonly place: Place | undefined;
+}
+
+/** Changes that are shown as one are grouped, so that only the values which are printed need to be prepared. */
+export interface ChangesForPeople {
+  /** Those of hosts. The changes in a group have the same action and the same tags. */
+  readonly hosts: readonly {
+    readonly changes: readonly [ChangeHead, ...ChangeHead[]];
+    readonly derived: ShownDerived | undefined;
+  }[];
+  readonly variables: readonly HostGroup<ShownChange>[];
+  readonly others: readonly ShownChange[];
+  readonly notices: readonly ChangeHead[];
+  /** How many values change through templates, and which of them decide a connection. */
+  readonly derived: {
+    readonly count: number;
+    readonly connections: readonly string[];
+    readonly note: string | undefined;
+  };
+}
+
+/** Changes of variables with the same hosts and the same cause. */
+export interface HostGroup<Entry> {
+  readonly hosts: readonly string[];
+  readonly cause: Cause | undefined;
+  readonly changes: readonly Entry[];
+  /** How the other hosts differ from the first one, whose `changes` are shown: in their places only, or in values too. */
+  readonly differ: 'nothing' | 'places' | 'values';
+}
+
+export interface ShownChange extends ChangeHead {
+  /** True if both values are hidden, so that all there is to say is that they differ. */
+  readonly isHidden: boolean;
+  /** For long values: the items or lines that differ. */
+  readonly parts: ItemChanges | PartDifference | undefined;
+  /** For a value of an upstream: a line for each step of its way. */
+  readonly origins: readonly string[];
+  readonly derived: ShownDerived | undefined;
+}
+
+/** The difference of two lists of maps. */
+export interface ItemChanges {
+  readonly unit: 'keys';
+  readonly counts: readonly [number, number];
+  readonly changes: readonly ItemChange[];
+  /** True if the items that both lists have are in another order. */
+  readonly isReordered: boolean;
+}
+
+/** An item or a key in it, with its words on the sides that have it. */
+export interface ItemChange extends Both<string | undefined> {
+  /** Such as `[name=anna].shell`, or `[2].port` if the items have no names. */
+  readonly path: string;
+}
+
+/** The items or lines that only one side has. If there are none, only the order differs. */
+export interface PartDifference {
+  readonly unit: 'items' | 'lines';
+  readonly counts: readonly [number, number];
+  readonly removed: readonly string[];
+  readonly added: readonly string[];
+}
+
+/** The values that a change alters through templates. */
+export interface ShownDerived {
+  readonly isInPlays: boolean;
+  readonly movesConnection: boolean;
+  readonly results: readonly ShownResult[];
+  readonly notes: readonly string[];
+}
+
+export interface ShownResult {
+  readonly name: string;
+  /** The old and the new result, or one remark on both. */
+  readonly words: readonly [old: string, current: string] | string;
+  readonly hosts: readonly string[];
+  /** Set if this is an example: the number of hosts on which the value changes. */
+  readonly exampleOf?: number;
+}
+
+export interface ChangesForPrograms {
+  readonly changes: readonly ListedChange[];
+  readonly notices: readonly ListedChange[];
+}
+
+export interface ListedChange extends ChangeHead {
+  readonly origins: readonly UpstreamJson[] | undefined;
+  readonly derived: readonly ListedDerived[] | undefined;
+}
+
+export interface ListedDerived {
+  readonly name: string;
+  readonly keys: readonly string[];
+  readonly isConnection: boolean;
+  readonly notes: readonly string[];
+  readonly results: readonly (Both<ListedResult> & { readonly hosts: readonly string[] })[];
+}
+
+export type ListedResult =
+  | { readonly kind: 'value'; readonly json: string }
+  | { readonly kind: 'unknown'; readonly reason: string }
+  | { readonly kind: 'too-large' | 'omit' | 'secret' };
+
+/** The reviews of several inventories, and what is left of the change. */
+export interface SeveralReviews<Changes = ChangesForPeople> {
+  readonly inventories: readonly InventoryEntry<Review<Changes>>[];
+  readonly rest: ShownRemainder;
+  readonly exitCode: 0 | 1 | 2;
+  readonly gate?: Verdict['gate'];
+  readonly failOn?: Verdict['failOn'];
+}

@@ -1,0 +1,51 @@
+/** The variables that are secrets because of where a template writes them, whatever their own names say. */
+import type { Path } from '../../analysis/templates/convert-value.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { InspectedValue } from '../../base/secrecy/secrecy.js';
+import { isBooleanWord } from '../../base/secrecy/secret-names.js';
+import { findSecretFallbacks, holderBelow, isSecretAt } from '../../base/secrecy/secret-places.js';
+import type { ValueKeys } from '../../formats/jinja/scan-jinja.js';
+import type { Change } from './model.js';
+
+/** A variable, or a part of one, that is written after the label of a secret. */
+export interface SecretPath {
+  readonly keys: ValueKeys;
+  /** Such as `PrivateKey`. */
+  readonly label: string;
+}
+
+/** The label of a place that has no name, such as the password in a URL. */
+export const unnamedLabel = 'password';
+
+/** Whether the scalar at a path of a variable is a secret. */
+export type SecretTest = (path: Path, scalar: InspectedValue) => boolean;
+
+/** Judges a value as if the label were its key, so the path after `private_key =` is no secret. */
+export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
+  const distinct = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
+  const byName = groupedBy([...distinct.values()], ({ keys }) => keys[0]);
+  return (path, scalar) =>
+    byName.get(String(path[0]))?.some(({ keys, label }) => {
+      if (keys.length > path.length || !overlap(keys, path)) return false;
+      const inner = path.slice(keys.length).findLast((key) => typeof key === 'string');
+      const place = { name: inner ?? label, holder: holderBelow({ name: label }) };
+      const text = String(scalar.value);
+      return (
+        !isBooleanWord(text) &&
+        (isSecretAt(place, scalar) || findSecretFallbacks(place, text).length > 0)
+      );
+    }) === true;
+}
+
+/** The path of a changed value from the name of its variable, if `keys` lead to it. Empty if it is no variable. */
+export function variablePathOf(
+  { subject, reorders }: Pick<Change, 'subject' | 'reorders'>,
+  keys: readonly string[],
+): readonly string[] {
+  return reorders === undefined ? keys.slice(subject === 'group' ? 1 : 0) : [];
+}
+
+/** Whether one path leads to the other, or into it. */
+export function overlap(left: ValueKeys, right: ValueKeys | Path): boolean {
+  return left.every((key, index) => key === null || key === String(right[index] ?? key));
+}

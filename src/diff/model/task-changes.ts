@@ -1,0 +1,262 @@
+/** What a change does to the tasks of hosts. All text in it may be published. */
+import type { Span } from '../../base/source/source.js';
+import type { ChangeLine } from './change-line.js';
+
+/** One task, or another part of a run, that changes alike on some hosts. */
+export type CallChange = CallDescription & Recipients;
+
+/** What a host's call makes of an entry, before the entries of all hosts are joined. */
+export type CallDescription = Subject & Finding & Written & Conditions;
+
+/** What an entry stands for. */
+export type Subject =
+  /** A task, a handler, or a component of a service. */
+  | { readonly kind: 'task'; readonly module: string }
+  /** The keywords and the connection of a play. */
+  | { readonly kind: 'play' }
+  /** A playbook that is renamed, or that Ansible refuses. */
+  | { readonly kind: 'playbook' }
+  /** A role that was not read. */
+  | { readonly kind: 'role' }
+  /** A changed file that Ansible Vault has encrypted. */
+  | { readonly kind: 'vault' }
+  /** Anything else that was not read or compared. */
+  | { readonly kind: 'unread' };
+
+/** What happens to the subject, with the words for it. */
+export type Finding = Outcome & {
+  /** Its changed arguments and keywords; or those that it has, if it is added or removed. */
+  readonly lines: readonly ChangeLine[];
+  /** Why it fails, or why it may change although it looks the same. */
+  readonly reason?: string | undefined;
+  /** True if its whole role starts or stops running, or if it only inherits another keyword. A page folds such entries. */
+  readonly isOfRole?: boolean | undefined;
+};
+
+export type Outcome =
+  | { readonly status: 'changed' }
+  | { readonly status: 'moved' }
+  | { readonly status: 'works again' }
+  | StartOrStop
+  | Failing
+  | PossibleChange;
+
+/** A task that only one side runs. The other fields decide how a page folds it. */
+export interface StartOrStop {
+  readonly status: 'added' | 'no longer run';
+  /** The first of its lines, if it starts or stops because a `when` around it is edited. */
+  readonly inheritedCondition: string | undefined;
+  /** True if it starts or stops with its play, and the host has its role in that playbook on both sides. */
+  readonly isRepeat: boolean;
+  /** True if only some items of its loop start or stop. */
+  readonly isOfItems: boolean;
+  /** A number that is equal for tasks with the same text, by which a page finds those that have moved. */
+  readonly textNumber: number | undefined;
+}
+
+export interface Failing {
+  readonly status: 'fails';
+  /** The name that is not defined, if that is why it fails. */
+  readonly missingName: MissingName | undefined;
+  /** True if it stops the gate. Only `failures/` decides that. */
+  readonly isNewFailure: boolean;
+}
+
+export interface PossibleChange {
+  readonly status: 'may change';
+  readonly why: Uncertainty;
+  /** The role or collection of which both sides have read one version, although they require different ones. */
+  readonly bumped?: string | undefined;
+}
+
+/** Why a change is only possible. */
+export type Uncertainty =
+  /** The `lines` or the `reason` of the entry say it. */
+  | { readonly kind: 'as worded' }
+  /** It looks the same, but an unknown part depends on something else. `names` has what has changed. */
+  | { readonly kind: 'changed inputs'; readonly names: readonly string[] }
+  /** It is edited, but no host is known to run it, or only a run knows its value. `edit` has the edit as it is written. */
+  | { readonly kind: 'edited'; readonly edit: readonly ChangeLine[] }
+  /** It stands for the hosts that a limit on the work has left out. For a gate, `gate` says whether it has seen them. */
+  | { readonly kind: 'over limit'; readonly gate?: 'checked' | 'gave up' | undefined }
+  | UnreadPart;
+
+/** It looks the same, but has a part that was not read. */
+export interface UnreadPart {
+  readonly kind: 'unread part';
+  /** The changed variables and files that this part may read. */
+  readonly mayRead: readonly string[];
+  /** The variables that name the files among these. */
+  readonly handedBy: readonly string[];
+  /** Why the part was not read, if it is a role. A role in a submodule is `not checked out`. */
+  readonly absence: 'not installed' | 'not checked out' | undefined;
+  /** If only a run chooses its source: whether that could `be` one of the files in `mayRead`, or `read` a variable there. */
+  readonly openSource: 'be' | 'read' | undefined;
+}
+
+/** The subject as the project has written it. */
+interface Written {
+  readonly name: string | undefined;
+  readonly role: string | undefined;
+  /** On the newer side, if that has it. */
+  readonly span: Span;
+  readonly isHandler: boolean;
+  /** True if the change edits, adds or removes its text. */
+  readonly isEdited: boolean;
+  readonly notifies: readonly string[];
+  /** Empty unless it starts to run, or has a part that was not read. */
+  readonly settings: readonly Setting[];
+}
+
+/** When it runs. */
+interface Conditions {
+  /** What only a run decides about whether it happens. */
+  readonly conditions: readonly string[];
+  /** Of these, the ones that the project has written as `when`. The others are in our words. */
+  readonly guards: readonly string[];
+  /** Short names for some of the others, such as `rescue`. */
+  readonly labels: readonly string[];
+  /** The `when`s that the change gives the task, also those that are known to hold. Empty if its lines or its file have them. */
+  readonly newGuards: readonly string[];
+  /** The tags that select it, if it has the tag `never`. */
+  readonly onlyWith: readonly string[] | undefined;
+}
+
+/** Who gets it. */
+interface Recipients {
+  /** Display names. Empty for a service. */
+  readonly playbooks: readonly string[];
+  readonly hosts: readonly string[];
+  /** The pattern of a play without hosts, for which a host stood in. */
+  readonly standIn: string | undefined;
+  /** The tasks that read its result, and so may change too. */
+  readonly readers: readonly string[];
+}
+
+/** A value that the change gives a task or file, and that no pair of calls shows. A page shows it once for all that read it. */
+export type Setting = RoleSettings | EditedSetting;
+
+/** An edited variable of a role or play. */
+export interface EditedSetting {
+  readonly kind: 'edited value';
+  readonly name: string;
+  readonly isAdded: boolean;
+  /** Such as `roles/app/defaults/main.yml:2`. */
+  readonly at: string;
+  readonly lines: readonly ChangeLine[];
+}
+
+/** The parameters and `vars` of a role's entry, and the changed variables of its play. */
+export interface RoleSettings {
+  readonly kind: 'role';
+  readonly role: string;
+  /** False if the play had the role before, and only runs more of its tasks. */
+  readonly isAdded: boolean;
+  readonly lines: readonly ChangeLine[];
+}
+
+/** A variable that a task or template needs, and that nothing defines for it. */
+export interface MissingName {
+  readonly name: string;
+  /** Where the old side defined it, such as `group_vars/all.yml:1`. */
+  readonly wasAt?: string | undefined;
+  /** Why that definition no longer counts, if it still exists, such as "the playbook has moved away from group_vars/". */
+  readonly loss?: string | undefined;
+  /** True if neither side defines it and the play asks for it, so that it is no failure. */
+  readonly isExpected: boolean;
+}
+
+/** A file that can no longer be parsed, or a file or role that a play needs and no longer finds. */
+export interface LoadFailure {
+  /** The file or role. Other entries that say that it was not read have the same name. */
+  readonly name: string;
+  readonly isRole?: boolean;
+  /** The error, or what names the missing part. */
+  readonly span: Span;
+  /** Such as "`site.yml` has an error in line 3 (syntax/invalid)". */
+  readonly reason: string;
+  /** Empty if they are not known. */
+  readonly hosts: readonly string[];
+}
+
+/** An edit that changes no call. */
+export interface TaskNotice {
+  /** Set for an edited task that every host skips: its edit, as it is written. Empty if only its name or spelling changes. */
+  readonly edit?: readonly ChangeLine[] | undefined;
+  /** True if that task is not edited. `edit` then has what a changed variable or file would change in it. */
+  readonly isDormant?: boolean | undefined;
+  readonly name: string;
+  readonly span: Span;
+  readonly reason: string;
+}
+
+/** A possible change whose lines or reason say why it is only possible. */
+export const mayChange: PossibleChange = { status: 'may change', why: { kind: 'as worded' } };
+
+/** An entry that no call stands behind, such as that of a file which was not read. */
+export function toEntry(
+  what: Subject & Outcome,
+  part: Pick<CallChange, 'span' | 'name' | 'reason' | 'hosts'>,
+): CallChange {
+  return {
+    ...what,
+    ...part,
+    role: undefined,
+    isHandler: false,
+    isEdited: false,
+    notifies: [],
+    settings: [],
+    lines: [],
+    conditions: [],
+    guards: [],
+    labels: [],
+    newGuards: [],
+    onlyWith: undefined,
+    playbooks: [],
+    standIn: undefined,
+    readers: [],
+  };
+}
+
+/** The entry for something that was not read or compared. */
+export function toUnreadChange(part: Parameters<typeof toEntry>[1]): CallChange {
+  return toEntry({ kind: 'unread', ...mayChange }, part);
+}
+
+/** The module of a task, or else a word for what the entry stands for. JSON has this as `module`. */
+export function nameModule(subject: Subject): string {
+  if (subject.kind === 'task') return subject.module;
+  return subject.kind === 'vault' || subject.kind === 'unread' ? 'unknown' : subject.kind;
+}
+
+export function startsOrStops<Entry extends Outcome>(entry: Entry): entry is Entry & StartOrStop {
+  return entry.status === 'added' || entry.status === 'no longer run';
+}
+
+/** Why an entry only may change, if it has this kind of reason. */
+export function findUncertainty<Kind extends Uncertainty['kind']>(
+  entry: Outcome,
+  kind: Kind,
+): Extract<Uncertainty, { readonly kind: Kind }> | undefined {
+  const hasKind = (why: Uncertainty): why is Extract<Uncertainty, { readonly kind: Kind }> =>
+    why.kind === kind;
+  return entry.status === 'may change' && hasKind(entry.why) ? entry.why : undefined;
+}
+
+/** The undefined name on which a task or file fails. */
+export function findMissingName(entry: {
+  readonly status: string;
+  readonly missingName?: MissingName | undefined;
+}): MissingName | undefined {
+  return entry.status === 'fails' ? entry.missingName : undefined;
+}
+
+/** Whether the hosts of a task or file get its change in any run without flags. */
+export function isCertain({
+  status,
+  conditions,
+  onlyWith,
+}: Pick<CallChange, 'conditions'> &
+  Partial<Pick<CallChange, 'onlyWith'>> & { readonly status: string }): boolean {
+  return status !== 'may change' && conditions.length === 0 && onlyWith === undefined;
+}

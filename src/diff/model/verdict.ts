@@ -1,0 +1,158 @@
+/** Judges a comparison. The exit code, the field `equal` and the first line all come from here. */
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Doubt, InventoryEntry, Remainder, WordedComparison } from './comparison.js';
+import type { FileChange } from './file-changes.js';
+import { findUncertainty, type Outcome } from './task-changes.js';
+
+/**
+ * What a doubt does to the verdict, from most to least:
+ * - `difference`: it gives the exit code 1.
+ * - `assumption`: the first line becomes "no differences in what could be read".
+ * - `caveat`: no line says that nothing else changes, such as "no file on a host changes".
+ * - `remark`: it is only printed.
+ */
+export type Weight = 'difference' | 'assumption' | 'caveat' | 'remark';
+
+/** The values of `--fail-on` that make a gate. */
+export type GateLevel = 'failure' | 'warning';
+
+export interface Verdict {
+  /** With `noteworthy`, nothing differs, but there is more to show than "no differences". */
+  readonly outcome: 'different' | 'noteworthy' | 'equal';
+  /** It is 2 if the hosts are not known, and the user has not accepted that, or if the change is too large for the gate. */
+  readonly exitCode: 0 | 1 | 2;
+  /** Set with `failOn`: whether there is a new failure, or at that level a warning. It then decides between 0 and 1. */
+  readonly gate?: 'passes' | 'fails' | undefined;
+  readonly failOn?: GateLevel | undefined;
+  readonly areHostsKnown: boolean;
+  /** True if the lack of differences would hold only for what could be read. */
+  readonly restsOnAssumption: boolean;
+  /** False if a run may change in a way that the differences do not show. */
+  readonly isExhaustive: boolean;
+}
+
+/** The kinds whose weight does not depend on the rest of the comparison. */
+const fixedWeights = {
+  'uncompared-file': 'difference',
+  'unexplained-edit': 'difference',
+  'lost-role': 'difference',
+  'regained-role': 'difference',
+  'assumed-undefined': 'assumption',
+  'unknown-hosts': 'assumption',
+  'left-out-guest': 'assumption',
+  'other-repository': 'assumption',
+  'left-out-source': 'caveat',
+  'own-lookup': 'caveat',
+  'unread-reader': 'caveat',
+  'guessed-role': 'remark',
+  'version-change': 'remark',
+  'private-source': 'remark',
+  'other-file': 'remark',
+  'other-playbook': 'remark',
+  'unread-vault': 'remark',
+} as const;
+
+export function weigh(doubt: Doubt, { comparesTasks, doubts }: Remainder): Weight {
+  switch (doubt.kind) {
+    // The tasks that it may affect are among the differences.
+    case 'unread-values':
+      return comparesTasks ? 'remark' : 'caveat';
+    case 'missing-code':
+      return hasUnclaimedContent(doubts) ? 'assumption' : 'remark';
+    default:
+      return fixedWeights[doubt.kind];
+  }
+}
+
+type Findings = Pick<
+  WordedComparison,
+  'changes' | 'notices' | 'files' | 'tasks' | 'taskNotices' | 'mayReachCreatedHosts'
+>;
+
+export function judge(comparison: Remainder & Findings): Verdict {
+  const { comparesTasks, doubts, changes, notices, files, tasks, taskNotices } = comparison;
+  const weights = new Set(doubts.map((doubt) => weigh(doubt, comparison)));
+  const isDifferent = weights.has('difference') || changes.length + files.length + tasks.length > 0;
+  const isNoteworthy = notices.length + taskNotices.length > 0;
+  // A template in a file that was not read may pass a changed variable on to a task.
+  const mayPassOn =
+    changes.some(({ subject }) => subject === 'variable') &&
+    doubts.some(({ kind }) => kind === 'unread-values' || kind === 'unread-vault');
+  // If tasks are compared, what a notice is about has been followed to the tasks.
+  const isExhaustive =
+    [...weights].every((weight) => weight === 'remark') &&
+    (comparesTasks || notices.length === 0) &&
+    !mayPassOn &&
+    comparison.mayReachCreatedHosts !== true;
+  const quiet = isNoteworthy ? 'noteworthy' : 'equal';
+  const unknownHosts = findUnknownHosts(doubts);
+  const ofDifferences = isDifferent ? 1 : 0;
+  const givesUp = tasks.some((task) => findUncertainty(task, 'over limit')?.gate === 'gave up');
+  return {
+    outcome: isDifferent ? 'different' : quiet,
+    exitCode: givesUp || unknownHosts?.isAccepted === false ? 2 : ofDifferences,
+    areHostsKnown: areHostsKnown(comparison),
+    restsOnAssumption: weights.has('assumption'),
+    isExhaustive,
+  };
+}
+
+export function areHostsKnown({ doubts }: Remainder): boolean {
+  return findUnknownHosts(doubts) === undefined;
+}
+
+const findUnknownHosts = oncePerObject((doubts: readonly Doubt[]) =>
+  doubts.find((doubt) => doubt.kind === 'unknown-hosts'),
+);
+
+/** For the files that no inventory uses. */
+export function judgeRemainder(remainder: Remainder): Verdict {
+  return judge({ ...remainder, changes: [], notices: [], files: [], tasks: [], taskNotices: [] });
+}
+
+const documentation = /\.(?:md|rst|adoc)$|(?:^|\/)(?:README|LICENSE|CHANGELOG)[^/]*$|(?:^|\/)\.git/;
+
+/** Whether a changed file that no task is known to use could be one that a missing role finds by itself. */
+export const hasUnclaimedContent = oncePerObject((doubts: readonly Doubt[]): boolean =>
+  doubts.some((doubt) => {
+    if (doubt.kind === 'other-file') return !documentation.test(doubt.file);
+    if (doubt.kind !== 'uncompared-file') return false;
+    const { kind, file, isUncertain } = doubt.uncompared;
+    // An uncertain one belongs to a role that is not found, which the review says.
+    return kind === 'content' && !isUncertain && !documentation.test(file);
+  }),
+);
+
+/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes, or may have. */
+export function judgeSeveral(
+  entries: readonly InventoryEntry<WordedComparison>[],
+  rest: Remainder,
+): 0 | 1 | 2 {
+  const codes = entries.map(({ outcome, causes, isReached }) => {
+    if (outcome.status === 'compared') return judge(outcome.result).exitCode;
+    if (outcome.status === 'errors') return 2;
+    const mayChange = isReached || (rest.comparesTasks && causes.length > 0);
+    return outcome.status === 'not_compared' && mayChange ? 1 : 0;
+  });
+  return ([2, 1] as const).find((code) => codes.includes(code)) ?? judgeRemainder(rest).exitCode;
+}
+
+/** Whether a task or file fails the gate of `--fail-on failure`. So does each of the `loadFailures` of a review. */
+export function isNewFailure(
+  entry: Outcome | Pick<FileChange, 'status' | 'isNewFailure'>,
+): boolean {
+  return entry.status === 'fails' && entry.isNewFailure === true;
+}
+
+/** Whether a doubt fails that gate. */
+export function isFailingDoubt<Shown extends Pick<Doubt, 'kind'>>(
+  doubt: Shown,
+): doubt is Shown & { readonly kind: 'lost-role' } {
+  return doubt.kind === 'lost-role';
+}
+
+/** The exit code of the process, for one inventory or several. */
+export function exitCodeOf({ exitCode, gate }: Pick<Verdict, 'exitCode' | 'gate'>): 0 | 1 | 2 {
+  if (gate === undefined || exitCode === 2) return exitCode;
+  return gate === 'fails' ? 1 : 0;
+}

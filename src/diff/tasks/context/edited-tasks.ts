@@ -1,0 +1,92 @@
+/** Tells the tasks whose own text a change has edited from those that it only reaches. */
+import { callOf } from '../../../analysis/questions/catalog/keywords.js';
+import type { Step } from '../../../analysis/questions/plays/steps.js';
+import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
+import { needsTags } from '../../../analysis/playbooks/tasks.js';
+import { findModule } from '../../../analysis/playbooks/written-call.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { once, oncePerObject } from '../../../base/data/memo.js';
+import { positionAt } from '../../../base/source/position.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { collectFromNodes } from '../../../formats/yaml/walk.js';
+import { type Both, mapBoth, otherOf } from '../../model/both.js';
+import type { PlaySide } from '../../plays/play-side.js';
+import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import type { CatalogDiff } from '../differences.js';
+import type { Edits } from '../reach/edits.js';
+import type { CallComparer } from '../pair/call-comparer.js';
+
+/** A task is edited if one side has its text more often, both in its own file and in all edited files together. */
+export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['isEdited'] {
+  const indexTexts = (among: Edits['files']): Both<() => ReadonlyMap<string, readonly Node[]>> =>
+    mapBoth(sides, (side, key) =>
+      once(() => {
+        const roots = among.flatMap(({ paths, kind }) =>
+          kind === 'tasks' || (kind !== 'variables' && /\.ya?ml$/.test(paths[key]))
+            ? (side.plays().project.files.parseIf(paths[key]).root ?? [])
+            : [],
+        );
+        return groupedBy(
+          collectFromNodes(roots, (node, entry) =>
+            node.kind === 'map' && entry === undefined ? node : undefined,
+          ),
+          keyOfValue,
+        );
+      }),
+    );
+  const inAll = indexTexts(files);
+  const ofFiles = files.map((file) => ({ paths: file.paths, texts: indexTexts([file]) }));
+  const tests = mapBoth(sides, (side, key) => {
+    const byPath = new Map(ofFiles.map(({ paths, texts }) => [paths[key], texts]));
+    return oncePerObject((node: Node): boolean => {
+      const inFile = byPath.get(side.inventory.files.system.realPath(node.source.path));
+      const isMoreOften = (texts: typeof inAll): boolean =>
+        (texts[key]().get(keyOfValue(node))?.length ?? 0) >
+        (texts[otherOf(key)]().get(keyOfValue(node))?.length ?? 0);
+      return inFile !== undefined && isMoreOften(inAll) && isMoreOften(inFile);
+    });
+  });
+  return ({ node }, key) => tests[key](node);
+}
+
+/** Equal for a task before and after most edits. */
+export function identifyTask(side: PlaySide, step: Step): string {
+  const { source, start } = step.node;
+  return `${side.identify(source.path)} ${writtenName(step) || positionAt(source, start).line}`;
+}
+
+/** The steps of the edited tasks, each with the calls of the hosts that the edit reaches. */
+export const findEdited = oncePerObject(
+  ({ reached, isEdited }: CatalogDiff): CatalogDiff['reached'] =>
+    mapBoth(
+      reached,
+      (byStep, key) => new Map([...byStep].filter(([step]) => step.task && isEdited(step, key))),
+    ),
+);
+
+/** The edited steps that are only spelled differently: both sides have their task equally often, by `keyOfTask`. */
+export const findRespelled = oncePerObject((compared: CatalogDiff): ReadonlySet<Step> => {
+  const byTask = mapBoth(findEdited(compared), (byStep) =>
+    groupedBy([...byStep.keys()], keyOfTask),
+  );
+  return new Set(
+    [...byTask.old].flatMap(([task, old]) => {
+      const current = byTask.new.get(task) ?? [];
+      return current.length === old.length ? [...old, ...current] : [];
+    }),
+  );
+});
+
+/** Equal for tasks that differ only in names and tags, in the spelling of the module, or in `key=value` against YAML. */
+export function keyOfTask({ task }: Step): string {
+  if (task === undefined) return '';
+  const { module, entries, freeForm } = callOf(task);
+  const own = findModule(task.node);
+  const keywords = task.node.entries.filter(
+    (entry) => entry !== own && !/^(?:name|tags)$/.test(entry.key),
+  );
+  const parts = [entries, keywords].map((list) =>
+    list.map(({ key, value }) => `${key} ${keyOfValue(value)}`).sort(),
+  );
+  return JSON.stringify([module, needsTags(task.node), freeForm && keyOfValue(freeForm), parts]);
+}

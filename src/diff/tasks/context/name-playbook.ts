@@ -1,0 +1,25 @@
+/** The name of a playbook, which is the same on both sides. */
+import { displayName } from '../../../base/source/display-name.js';
+import type { PlayRun } from '../../../analysis/questions/plays/steps.js';
+import type { Both } from '../../model/both.js';
+import type { PlaySide } from '../../plays/play-side.js';
+import { resolve } from 'node:path';
+
+/**
+ * The name under which the playbook of a run is shown, which is its path on the new side, even for a run of the old
+ * side. Empty for a service.
+ */
+export function namePlaybook(
+  { old, new: current }: Both<PlaySide>,
+  { playbook, play, interpreter }: PlayRun,
+): string {
+  const path = playbook || (play.service ? '' : play.node.source.path);
+  const isOld = interpreter.project === old.plays().project;
+  return (
+    path &&
+    displayName(
+      current.inventory.files.system,
+      isOld ? resolve(current.root, old.identify(path)) : path,
+    )
+  );
+}

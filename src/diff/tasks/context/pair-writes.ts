@@ -1,0 +1,134 @@
+/**
+ * Finds how the calls that differ change the files on hosts. Unchanged tasks are looked at too, since they may write
+ * the same file earlier or later.
+ */
+import {
+  findReceiver,
+  isDelegated,
+  listHostFiles,
+  type Within,
+} from '../../../analysis/questions/catalog/files-of-hosts.js';
+import { chooseByDestination } from '../../../analysis/questions/host-files/choose-by-path.js';
+import type { FileWrite } from '../../../analysis/questions/host-files/model.js';
+import { otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+import { memo } from '../../../base/data/memo.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import { addFormerContents, doubtReplaced } from '../../files/lone-writes.js';
+import { pairFiles, type WritePair } from '../../files/pair-files.js';
+import { shareContents } from '../../files/shared-contents.js';
+import { readInventory, type PlaySide } from '../../plays/play-side.js';
+import { leaveOut, listWrites, type CatalogDiff, type Difference } from '../differences.js';
+
+/** A host whose other writers exceed the limit on the work gets no pairs, and is noted in `compared` as left out. */
+export function pairChangedWrites(
+  sides: Both<PlaySide>,
+  compared: CatalogDiff,
+): readonly WritePair[] {
+  const { differences, catalogs, reached, digests, work } = compared;
+  const writing = differences
+    .filter(
+      ({ host, suspects, switches, hiddenBy }) =>
+        host !== otherHost && !suspects && !switches && !hiddenBy,
+    )
+    .filter((difference) => listWrites(difference).length > 0);
+  if (writing.length === 0) return [];
+  const paths = new Set(writing.flatMap(listWrites).map(({ path }) => path));
+  const byHost = indexChangedPaths(sides, writing);
+  const unfinished = new Set<string>();
+  const isSpent = work.startStage();
+  const listOthers: Within['listOthers'] = (step, host, evaluate) => {
+    if (!isDelegated(step) && byHost.get(host)?.mayBeWrittenAt(step) !== true) return [];
+    if (isSpent()) {
+      unfinished.add(host);
+      leaveOut(compared, 'calls', step, host);
+      return [];
+    }
+    const entries = evaluate(host);
+    for (const entry of entries) if (entry.kind === 'call') work.count(entry, host);
+    return entries;
+  };
+  const hasPlaybook = createPlaybookTest(sides, compared, writing);
+  const files = mapBoth(catalogs, ({ plays }, key) => {
+    const components = compared.playbooks.find(({ stops }) => stops[key][0]?.kind === 'components');
+    const within: Within = {
+      hosts: new Set(byHost.keys()),
+      calls: reached[key],
+      listOthers,
+      componentStep: components?.stops[key][0]?.step,
+      hasPlaybook: (path) => hasPlaybook(sides[key].identify(path)),
+    };
+    const question = {
+      isCompared: true,
+      isWanted: (path: string) => paths.has(path),
+      tasks: { hasFile: () => true, hasStep: chooseByDestination([...paths]) },
+      within,
+    };
+    return listHostFiles(plays, question, sides[key].plays()).filter(({ host, path }) =>
+      byHost.get(host)?.paths.has(path),
+    );
+  });
+  const pairs = doubtReplaced(
+    pairFiles(sides, files, digests).filter(({ host }) => !unfinished.has(host)),
+  );
+  const areHostsKnown = sides.new.inventory.unknownHosts === undefined;
+  return shareContents(areHostsKnown ? pairs : addFormerContents(pairs, digests), digests);
+}
+
+/** The host that gets a file of a call. */
+export function hostOf(sides: Both<PlaySide>, { host }: Difference, write: FileWrite): string {
+  return findReceiver(readInventory(sides.new).hosts, host, write);
+}
+
+/** The destinations that the differing calls write on one host. */
+interface ChangedPaths {
+  readonly paths: ReadonlySet<string>;
+  readonly mayBeWrittenAt: (step: Step) => boolean;
+}
+
+/** They are kept for each host, since a new host gets every file, and the others only a few. */
+function indexChangedPaths(
+  sides: Both<PlaySide>,
+  writing: readonly Difference[],
+): ReadonlyMap<string, ChangedPaths> {
+  const byHost = new Map<string, Set<string>>();
+  for (const difference of writing)
+    for (const write of listWrites(difference))
+      for (const host of [
+        difference.host,
+        write.target ?? difference.host,
+        hostOf(sides, difference, write),
+      ])
+        memo(byHost, host, () => new Set()).add(write.path);
+  const shared = new Map<string, ChangedPaths>();
+  const share = (paths: ReadonlySet<string>): ChangedPaths =>
+    memo(shared, [...paths].join('\n'), () => ({
+      paths,
+      mayBeWrittenAt: chooseByDestination([...paths]),
+    }));
+  return new Map(Array.from(byHost, ([host, paths]) => [host, share(paths)]));
+}
+
+/** Returns a test for the playbooks in which other writers count. It takes the name that both sides give a playbook. */
+function createPlaybookTest(
+  sides: Both<PlaySide>,
+  { catalogs }: CatalogDiff,
+  writing: readonly Difference[],
+): (name: string) => boolean {
+  const changed = new Set(
+    (['old', 'new'] as const).flatMap((key) =>
+      [...new Set(writing.flatMap(({ calls }) => calls[key]?.step.run.playbook ?? []))].map(
+        sides[key].identify,
+      ),
+    ),
+  );
+  const all = mapBoth(
+    catalogs,
+    ({ planned }, key) =>
+      new Set(['', ...planned.map(({ playbook }) => playbook)].map(sides[key].identify)),
+  );
+  // A playbook that is new or gone is compared with the others.
+  const takesAll =
+    sides.new.plays().project.isNamed ||
+    [...changed].some((name) => !all.old.has(name) || !all.new.has(name));
+  return (name) => takesAll || changed.has(name);
+}

@@ -1,0 +1,173 @@
+/**
+ * What has become of each changed variable and file in the comparison, as findings for the ledger. Each of them is
+ * a *cause*, and a set of causes is a bit mask. A *visit* is one host at a task that a cause reaches.
+ */
+import { resolve } from 'node:path';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import type { Segment } from '../../../analysis/questions/host-files/model.js';
+import { listPossibleValues } from '../../../analysis/questions/catalog/possible-values.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { entriesOf } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { listParts } from '../../../formats/yaml/walk.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import type { Evidence, Finding } from '../../model/evidence.js';
+import type { Change } from '../../model/model.js';
+import type { PlaySide } from '../../plays/play-side.js';
+import type { Causes, Origin } from '../reach/causes.js';
+import { findUnfollowed, type CatalogDiff } from '../differences.js';
+import type { EditedFile, Edits } from '../reach/edits.js';
+import { findingOf, judgeVisits, listVisits, runs, type Visit } from './visits.js';
+
+/** The most visits that are asked which value they get. The rest count as getting the edited one. */
+const maxAskedReaders = 5000;
+
+export function followCauses(
+  sides: Both<PlaySide>,
+  edits: Edits,
+  compared: CatalogDiff,
+  changes: readonly Change[],
+): Pick<Evidence, 'variables' | 'files' | 'renderings'> {
+  const { origins } = edits;
+  const differing = compared.differences.reduce(
+    (sum, { causes }) => sum | causes,
+    findUnfollowed(compared, origins),
+  );
+  const visitsOf = (causes: Causes): Both<readonly Visit[]> =>
+    mapBoth(compared.reached, (byStep, key) =>
+      [...byStep.keys()].flatMap((step) => {
+        const reaching = (compared.causes.get(step) ?? 0n) & causes;
+        return reaching === 0n
+          ? []
+          : listVisits(compared, key, step).filter(
+              ({ host }) => (reaching & origins.ofHost(host)) !== 0n,
+            );
+      }),
+    );
+  const select = (kinds: readonly Origin['kind'][], name: string): Causes =>
+    origins.select((origin) => kinds.includes(origin.kind) && origin.name === name);
+  const editedPaths = new Set(edits.files.flatMap(({ paths }) => [paths.old, paths.new]));
+  const areHostsKnown = sides.new.inventory.unknownHosts === undefined;
+  // A stand-in gets each changed value of its group, even if it runs none of the roles that read it.
+  const listed = listShownVariables(changes, new Set(areHostsKnown ? [] : edits.changedVariables));
+  const variables = new Map(listed.map((name) => [name, findingOf('differs')]));
+  for (const { kind, name } of origins.list(differing))
+    if (kind === 'variable') variables.set(name, findingOf('differs'));
+  for (const { name } of origins.list(origins.select(({ kind }) => kind === 'variable')))
+    if (!variables.has(name))
+      variables.set(
+        name,
+        followVariable(sides, name, visitsOf(select(['variable'], name)), editedPaths),
+      );
+  const places = new Set(
+    changes.flatMap(({ old, new: current }) => [
+      old?.span?.source.path,
+      current?.span?.source.path,
+    ]),
+  );
+  const files = new Map<string, Finding>();
+  const renderings = mapBoth(sides, () => new Map<string, string>());
+  for (const file of edits.files) {
+    const causes = select(['file', 'near file'], file.name);
+    const isShown =
+      (causes & differing) !== 0n ||
+      places.has(file.paths.old) ||
+      places.has(file.paths.new) ||
+      setsAny(sides, file, variables);
+    // Without hosts, the ledger also looks for the edited lines that a shown template did not render.
+    const isFollowed = !isShown || (!areHostsKnown && file.kind === 'content');
+    const followed = isFollowed
+      ? followFile(sides, file, visitsOf(select(['file'], file.name)), renderings)
+      : undefined;
+    const finding = isShown ? findingOf('differs') : followed;
+    if (finding) for (const path of [file.paths.old, file.paths.new]) files.set(path, finding);
+  }
+  return { variables, files, renderings };
+}
+
+function listShownVariables(
+  changes: readonly Change[],
+  except: ReadonlySet<string>,
+): readonly string[] {
+  return changes
+    .flatMap(({ subject, keys: [name], old }) =>
+      subject === 'variable' ? [name ?? [], old?.name ?? []].flat() : [],
+    )
+    .filter((name) => !except.has(name));
+}
+
+/** For a variable that causes no difference: its readers are skipped, get another value, or make equal calls. */
+function followVariable(
+  sides: Both<PlaySide>,
+  name: string,
+  visits: Both<readonly Visit[]>,
+  editedPaths: ReadonlySet<string>,
+): Finding {
+  const all = [...visits.old, ...visits.new];
+  if (all.length === 0) return findingOf('unread');
+  const finding = judgeVisits(all);
+  const mayWin = (['new', 'old'] as const).some((key) => {
+    const { system } = sides[key].inventory.files;
+    const isEdited: (node: Node) => boolean = oncePerObject(
+      (node: Node) =>
+        editedPaths.has(system.realPath(node.source.path)) || listParts(node).some(isEdited),
+    );
+    return visits[key].filter(runs).some(({ step, host }, index) => {
+      const values = index < maxAskedReaders ? listPossibleValues({ step, host }, name) : undefined;
+      // A task that has only the name, as in `vars`, cannot tell.
+      return values?.some((node) => node === undefined || isEdited(node)) ?? true;
+    });
+  });
+  return finding.stage === 'equal' && !mayWin ? { ...finding, stage: 'overridden' } : finding;
+}
+
+/** Whether a file of variables has one that is the cause of a difference. The ledger cannot look into an encrypted one. */
+function setsAny(
+  sides: Both<PlaySide>,
+  { kind, paths }: EditedFile,
+  variables: Evidence['variables'],
+): boolean {
+  return (
+    kind === 'variables' &&
+    (['old', 'new'] as const).some(
+      (key) =>
+        paths[key] !== '' &&
+        entriesOf(sides[key].plays().project.files.parseIf(paths[key]).root).some(
+          (entry) => variables.get(entry.key)?.stage === 'differs',
+        ),
+    )
+  );
+}
+
+/** Adds to `renderings` what the calls have rendered with the file. Undefined if it reaches no task. */
+function followFile(
+  sides: Both<PlaySide>,
+  { paths }: EditedFile,
+  visits: Both<readonly Visit[]>,
+  renderings: Both<Map<string, string>>,
+): Finding | undefined {
+  for (const key of ['old', 'new'] as const) {
+    const { root, files } = sides[key].plays().project;
+    const isUsed = oncePerObject((used: Call['used']) =>
+      [...used].some((path) => files.system.realPath(resolve(root, path)) === paths[key]),
+    );
+    const writes = new Set(visits[key].flatMap(({ calls }) => calls.flatMap((call) => call.files)));
+    const texts = [...writes].flatMap(({ content, used }) =>
+      content.kind === 'text' && isUsed(used) ? textOf(content.segments) : [],
+    );
+    if (texts.length > 0) renderings[key].set(paths[key], [...new Set(texts)].join('\n'));
+  }
+  const all = [...visits.old, ...visits.new];
+  return all.length === 0 ? undefined : judgeVisits(all);
+}
+
+/** With every branch that only a run decides. */
+function textOf(segments: readonly Segment[]): string {
+  return segments
+    .map((segment) => {
+      if (segment.kind === 'open')
+        return segment.branches.map((branch) => textOf(branch.segments)).join('');
+      return segment.kind === 'hole' ? '' : segment.text;
+    })
+    .join('');
+}

@@ -1,0 +1,61 @@
+/** What the comparison has seen of one step on its hosts, as a finding for the ledger. */
+import {
+  assumesUndefined,
+  isAssumedSkipped,
+} from '../../../analysis/questions/catalog/assumed-undefined.js';
+import type { Catalog } from '../../../analysis/questions/catalog/catalog.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { mayRunTask } from '../../../analysis/questions/catalog/stops.js';
+import { isWork, otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+import type { Finding, Stage } from '../../model/evidence.js';
+import type { SideKey } from '../../model/model.js';
+import type { CatalogDiff } from '../differences.js';
+
+/** One host at a step that an edit reaches. */
+export interface Visit {
+  readonly catalog: Catalog;
+  readonly step: Step;
+  readonly host: string;
+  /** Empty for a handler that nothing notifies. */
+  readonly calls: readonly Call[];
+}
+
+const noNames: ReadonlySet<string> = new Set();
+
+export function findingOf(stage: Stage): Finding {
+  return { stage, isSkipAssumed: false, assumedNames: noNames };
+}
+
+export function listVisits(
+  { reached, catalogs, idleHandlers }: CatalogDiff,
+  key: SideKey,
+  step: Step,
+): readonly Visit[] {
+  return Array.from(reached[key].get(step) ?? [], ([host, calls]) => ({
+    catalog: catalogs[key],
+    step,
+    host,
+    calls: idleHandlers.get(step)?.has(host) === true ? [] : calls,
+  }));
+}
+
+/** A task such as `set_fact` or an include runs without a call. The start of a role or file is no task, so it does not count. */
+export function runs({ catalog, step, host, calls }: Visit): boolean {
+  return calls.length > 0 || (!isWork(step) && mayRunTask(catalog, step, host));
+}
+
+/** Gives the finding for visits in which no call differs. An empty list means that the step was not evaluated. */
+export function judgeVisits(visits: readonly Visit[]): Finding {
+  if (visits.length === 0) return findingOf('traced');
+  const real = visits.filter(({ host }) => host !== otherHost);
+  const assuming = new Set(
+    real.flatMap(({ calls, host }) => calls.filter((call) => assumesUndefined(call, host))),
+  );
+  return {
+    stage: visits.some(runs) ? 'equal' : 'skipped',
+    isSkipAssumed: real.some(
+      (visit) => !runs(visit) && isAssumedSkipped(visit.catalog, visit.step, visit.host),
+    ),
+    assumedNames: new Set([...assuming].flatMap(({ unset = noNames }) => [...unset])),
+  };
+}

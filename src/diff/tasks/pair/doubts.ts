@@ -1,0 +1,195 @@
+/**
+ * Why a call that looks the same on both sides may differ: a part of it was not read, and a change can reach that. For
+ * example, an encrypted template may read a changed `port`, or include a changed file in `templates/`.
+ */
+import { basename, dirname } from 'node:path';
+import type { Catalog } from '../../../analysis/questions/catalog/catalog.js';
+import { mayReadAnyVariable } from '../../../analysis/questions/catalog/compared-calls.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { mayReadFile } from '../../../analysis/questions/catalog/open-sources.js';
+import { listUnrendered } from '../../../analysis/questions/catalog/unknown.js';
+import type { Digests } from '../../../analysis/questions/host-files/digests.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import type { Causes, Origin, Origins, Spread } from '../reach/causes.js';
+import { findChangedNames } from '../../plays/changed-names.js';
+import { entryOf, listLayersAt, traceName } from '../../../analysis/questions/catalog/stops.js';
+import type { EditedFile } from '../reach/edits.js';
+import { folderWord, wordOfPath, wordsIn } from '../../../analysis/questions/catalog/words.js';
+import { listPossibleValues } from '../../../analysis/questions/catalog/possible-values.js';
+import { listComputedWords } from '../../../analysis/questions/catalog/computed-files.js';
+import { judgeHanding } from '../../../analysis/questions/catalog/handed-files.js';
+import type { Verdict } from '../../../analysis/playbooks/value.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { findGivenValue } from '../../../analysis/questions/plays/given-value.js';
+
+export interface Surroundings {
+  readonly catalogs: Both<Catalog>;
+  readonly origins: Origins;
+  readonly spread: Spread;
+  readonly digests: Digests;
+  readonly files: readonly EditedFile[];
+}
+
+/** The most variables that are evaluated in the search for one that differs. The next one counts as changed. */
+const maxEvaluated = 300;
+/** So many edited variables are evaluated even if one is known to differ, in order to name them. */
+const maxNamed = 4;
+
+export interface Suspects {
+  /** The changed variables and files that a call may read. */
+  readonly suspects: readonly string[];
+  /** If the call stands for a role or file that was not read: the variables that name those files. */
+  readonly handedBy: readonly string[];
+}
+
+/** `causes` are those that reach the calls on this host. */
+export function listSuspects(
+  around: Surroundings,
+  calls: Both<Call>,
+  host: string,
+  causes: Causes,
+): Suspects {
+  const { origins } = around;
+  const byFile = origins
+    .list(causes)
+    .flatMap((origin) => findSuspectFile(around, calls, host, origin) ?? []);
+  const files = [...new Set(byFile.flatMap(({ suspects }) => suspects))];
+  const handedBy = [...new Set(byFile.flatMap((file) => file.handedBy))];
+  if (!mayReadAnyVariable(calls.new)) return { suspects: files, handedBy };
+  const ofOthers = origins
+    .list(calls.new.gap ? 0n : causes & origins.fromOthers())
+    .filter((origin) => mayBeOfOthers(calls.new, host, origin))
+    .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
+  const variables = listSuspectVariables(around, calls, host, causes);
+  return { suspects: [...new Set([...variables, ...files, ...ofOthers])], handedBy };
+}
+
+const layersOutsideHostvars: ReadonlySet<string> = new Set([
+  'role_defaults',
+  'role_vars',
+  'play_vars',
+  'vars_files',
+]);
+
+/** Whether a cause may change what `hostvars` or `groups` has. The variables of plays and roles are in neither. */
+function mayBeOfOthers({ step }: Call, host: string, { kind, name, hosts }: Origin): boolean {
+  if (kind !== 'variable') return kind === 'group';
+  return (
+    hosts !== undefined || !layersOutsideHostvars.has(findGivenValue(step, host, name)?.kind ?? '')
+  );
+}
+
+function isCodeUnread(call: Call): boolean {
+  return call.gap !== undefined || listUnrendered(call).length > 0;
+}
+
+const indexFiles = oncePerObject(
+  (files: readonly EditedFile[]) => new Map(files.map((file) => [file.name, file])),
+);
+
+function findSuspectFile(
+  around: Surroundings,
+  calls: Both<Call>,
+  host: string,
+  { kind, name }: Origin,
+): Suspects | undefined {
+  if (kind !== 'file' && kind !== 'near file' && kind !== 'far file') return undefined;
+  const file = indexFiles(around.files).get(name);
+  if (file === undefined) return undefined;
+  if (calls.new.gap)
+    return findHandedFile(around, calls, host, { file, isByName: kind === 'file' });
+  if (kind !== 'file' && !isCodeUnread(calls.new)) return undefined;
+  const mayRead =
+    mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old);
+  return mayRead ? { suspects: [file.name], handedBy: [] } : undefined;
+}
+
+/**
+ * A role or file that was not read gets a file of the project only if its own entry or a variable of the host names it.
+ * A file of variables that the play loads counts through its variables. `isByName` is false if the file only fits a computed name.
+ */
+function findHandedFile(
+  { spread, catalogs }: Surroundings,
+  calls: Both<Call>,
+  host: string,
+  { file, isByName }: { readonly file: EditedFile; readonly isByName: boolean },
+): Suspects | undefined {
+  if (file.role !== undefined || file.kind === 'playbook' || !file.listHosts().includes(host))
+    return undefined;
+  const isRemoved =
+    calls.new.step.run.interpreter.project.files.system.kindOf(file.paths.new) === undefined;
+  const key = isRemoved ? 'old' : 'new';
+  const { step, gap } = calls[key];
+  const word = wordOfPath(file.paths[key]);
+  const { ofValue } = wordsIn(step.run.interpreter.project);
+  const namesFile = (node: Node | undefined): boolean =>
+    node !== undefined && ofValue(node).includes(word);
+  const judge = (name: string): Verdict =>
+    judgeHanding(catalogs[key], { step, host }, name, file.paths[key]);
+  if (!isByName) {
+    const words = file.kind === 'content' ? listWordsOfComputed(file.paths[key]) : [];
+    const computing = new Set(words.flatMap((computed) => [...spread.readersOf(computed)]));
+    const handedBy = [...computing].filter((name) => judge(name) === 'yes');
+    return handedBy.length > 0 ? { suspects: [file.name], handedBy } : undefined;
+  }
+  const namers = [...spread.readersOf(word)];
+  const handedBy = namers.filter(
+    (name) =>
+      (listPossibleValues({ step, host }, name)?.some(namesFile) ?? true) && judge(name) !== 'no',
+  );
+  // Without such variables, the name comes from a task, such as a `set_fact`.
+  const isFromTask = namers.length === 0 && file.kind !== 'variables';
+  const isInEntry = namesFile(step.task?.node ?? (gap && entryOf(gap, step)));
+  return handedBy.length > 0 || isFromTask || isInEntry
+    ? { suspects: [file.name], handedBy }
+    : undefined;
+}
+
+/** The words of a value that may compute this path, as `files/{{ inventory_hostname }}.conf` does. */
+function listWordsOfComputed(path: string): readonly string[] {
+  return [...listComputedWords('near', path), folderWord(basename(dirname(path)))];
+}
+
+function listSuspectVariables(
+  { catalogs, origins, spread, digests }: Surroundings,
+  calls: Both<Call>,
+  host: string,
+  causes: Causes,
+): readonly string[] {
+  const all = origins.list(causes);
+  const layers =
+    isCodeUnread(calls.new) && all.some(({ kind }) => kind === 'task')
+      ? mapBoth(calls, ({ step }) => listLayersAt(step, host))
+      : undefined;
+  const named = causes & ~origins.select(({ kind }) => kind === 'near file' || kind === 'far file');
+  const isReached = (name: string): boolean => (spread.causesOf([name]) & named) !== 0n;
+  const edited = [
+    ...all.flatMap(({ kind, name }) => (kind === 'variable' && isReached(name) ? name : [])),
+    ...(layers ? findChangedNames(layers.old, layers.new) : []),
+  ];
+  const differs = (name: string): boolean => {
+    const values = mapBoth(calls, ({ step }, key) =>
+      digests.ofInputs(traceName(catalogs[key], step, host, name)),
+    );
+    return values.old !== values.new;
+  };
+  return findDiffering(edited, () => [...spread.variables].filter(isReached), differs);
+}
+
+/** Evaluating a variable is slow. The edited ones come first, and those that read them only if none of these differs. */
+function findDiffering(
+  edited: readonly string[],
+  listReaders: () => readonly string[],
+  differs: (name: string) => boolean,
+): readonly string[] {
+  const listValid = (names: readonly string[]): readonly string[] =>
+    [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
+  const first = listValid(edited).slice(0, maxNamed);
+  const differing = first.filter(differs);
+  if (differing.length > 0) return differing;
+  const next = listValid([...edited, ...listReaders()])
+    .slice(first.length)
+    .find((name, index) => index >= maxEvaluated || differs(name));
+  return next === undefined ? [] : [next];
+}

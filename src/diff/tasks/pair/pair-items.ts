@@ -1,0 +1,155 @@
+/**
+ * Pairs the items of an edited loop. Their places say little once an item is added or dropped, so two calls are one
+ * item only if they agree in the arguments that the edit keeps:
+ *
+ *     /srv/old        root
+ *     /srv/mail/data  postfix   →   /srv/mail  postfix
+ *     /srv/shop/data  www       →   /srv/shop  www
+ *
+ * The others count as removed and added, which is always true.
+ */
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import type { Digests } from '../../../analysis/questions/host-files/digests.js';
+import { listChain, type Step } from '../../../analysis/questions/plays/steps.js';
+import { findLoop } from '../../../analysis/playbooks/tasks.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import { otherOf, mapBoth, type Both } from '../../model/both.js';
+import { digestArgument, partsOfCall, subjectOf } from '../../files/call-parts.js';
+import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
+import { itemAt } from '../../../base/data/arrays.js';
+import { segmentsOf } from '../../../analysis/questions/host-files/arguments.js';
+
+type Items = Both<readonly PlacedCall[]>;
+
+/** `pairs` has found out which tasks are the same, and may have joined any of their items. */
+export function pairItems(
+  comparer: CallComparer,
+  calls: Items,
+  pairs: readonly CallPair[],
+): readonly CallPair[] {
+  const edited = pairs.flatMap(({ old, new: current }) =>
+    old &&
+    current &&
+    isInLoop(old.call.step) &&
+    isInLoop(current.call.step) &&
+    comparer.digestOf(old.call) !== comparer.digestOf(current.call)
+      ? { old, new: current }
+      : [],
+  );
+  if (edited.length === 0) return pairs;
+  const partners = new Map<PlacedCall, PlacedCall>();
+  const join = (pair: Both<PlacedCall>): void =>
+    void partners.set(pair.old, pair.new).set(pair.new, pair.old);
+  for (const { old, new: current } of pairs) if (old && current) join({ old, new: current });
+  const byTask = mapBoth(calls, (list) => groupedBy(list, ({ call }) => identifyTask(call.step)));
+  const fellows = new Map<PlacedCall, Call>();
+  for (const ofTask of groupedBy(edited, (pair) => identifyTask(pair.new.call.step)).values()) {
+    const [first] = ofTask;
+    if (ofTask.some(({ old }) => identifyTask(old.call.step) !== identifyTask(first.old.call.step)))
+      continue;
+    const all: Items = mapBoth(
+      first,
+      ({ call }, key) => byTask[key].get(identifyTask(call.step)) ?? [],
+    );
+    for (const placed of ofTask.flatMap((pair) => [pair.old, pair.new])) partners.delete(placed);
+    const listFree = (): Items =>
+      mapBoth(all, (items) => items.filter((placed) => !partners.has(placed)));
+    for (const nameOf of [subjectOf, ({ item }: Call) => item])
+      pairByName(comparer.digests, listFree(), nameOf).forEach(join);
+    pairByArguments(comparer.digests, listFree(), all).forEach(join);
+    const free = listFree();
+    for (const key of ['old', 'new'] as const) {
+      const others = all[otherOf(key)];
+      const fellow =
+        others.find((placed) => !partners.has(placed) && mayBeAnyItem(placed.call)) ??
+        first[otherOf(key)];
+      for (const placed of free[key]) fellows.set(placed, fellow.call);
+    }
+  }
+  return [
+    ...calls.new.map((placed) => ({
+      old: partners.get(placed),
+      new: placed,
+      fellow: fellows.get(placed),
+    })),
+    ...calls.old.flatMap((old) =>
+      partners.has(old) ? [] : { old, new: undefined, fellow: fellows.get(old) },
+    ),
+  ];
+}
+
+/** Whether a call stands for items that only a run knows, and so may be one that the other side has. */
+export function mayBeAnyItem(call: Call): boolean {
+  const subject = segmentsOf(subjectOf(call));
+  return (
+    call.conditions.some(({ kind }) => kind === 'loop') ||
+    subject?.every(({ kind }) => kind === 'hole') === true
+  );
+}
+
+/** The loop may be that of an include around the task. */
+const isInLoop = oncePerObject(
+  (step: Step) =>
+    step.task !== undefined && listChain(step).some(({ task }) => task && findLoop(task)),
+);
+
+const tasksBelow = oncePerObject((_outermostLoop: Step) =>
+  oncePerObject((node: Step['node']) => ({ node })),
+);
+
+/** The same object for the steps of one task in all passes of the loops around it. */
+const identifyTask = oncePerObject((step: Step): object =>
+  tasksBelow(listChain(step).find(({ task }) => task && findLoop(task)) ?? step)(step.node),
+);
+
+/** Groups the items by a key, and keeps the groups that both sides have equally often. */
+function matchGroups(
+  items: Items,
+  keyOf: (call: Call) => string | undefined,
+): readonly (readonly Both<PlacedCall>[])[] {
+  const groups = mapBoth(items, (list) => groupedBy(list, ({ call }) => keyOf(call)));
+  return Array.from(groups.new, ([key, group]) => {
+    const others = groups.old.get(key) ?? [];
+    return others.length === group.length
+      ? group.map((placed, index) => ({ old: itemAt(others, index), new: placed }))
+      : [];
+  });
+}
+
+/** Pairs the items with a name, such as their `path`, that no other has. */
+function pairByName(
+  digests: Digests,
+  items: Items,
+  nameOf: (call: Call) => Call['item'],
+): readonly Both<PlacedCall>[] {
+  const groups = matchGroups(items, (call) => {
+    const name = nameOf(call);
+    return name && digestArgument(digests, name);
+  });
+  return groups.filter(({ length }) => length === 1).flat();
+}
+
+/** An argument is *kept* if both sides have one of its values. `all` also has the items that are paired already. */
+function pairByArguments(digests: Digests, items: Items, all: Items): readonly Both<PlacedCall>[] {
+  const valueOf = (call: Call, name: string): string => {
+    const argument = partsOfCall(call).args.get(name);
+    return argument ? digestArgument(digests, argument) : '';
+  };
+  const names = new Set(
+    [...items.old, ...items.new].flatMap(({ call }) => [...partsOfCall(call).args.keys()]),
+  );
+  const kept = [...names].filter((name) => {
+    const before = new Set(items.old.map(({ call }) => valueOf(call, name)));
+    return items.new.some(({ call }) => before.has(valueOf(call, name)));
+  });
+  const groups = matchGroups(items, (call) =>
+    JSON.stringify(kept.map((name) => valueOf(call, name))),
+  );
+  if (groups.length > 1 || names.size - kept.length < 2) return groups.flat();
+  // Nothing tells these items apart, and several arguments differ, so only an item that stays in its place is the same.
+  const places = new Map(
+    [all.old, all.new].flatMap((list) => list.map((placed, index) => [placed, index])),
+  );
+  return groups.flat().filter((pair) => places.get(pair.old) === places.get(pair.new));
+}

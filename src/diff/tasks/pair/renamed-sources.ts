@@ -1,0 +1,45 @@
+/**
+ * A `copy` or `template` whose `dest` is a folder names the file after its `src`. Only the host knows which it is, so a renamed
+ * source may write another file, unless the destination plainly is a file.
+ */
+import { posix } from 'node:path';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { textOfArgument } from '../../../analysis/questions/host-files/arguments.js';
+import { mapBoth, type Both } from '../../model/both.js';
+
+/** Says what may happen. Undefined if the name of the source stays, or does not matter. */
+export function describeRenamedSource(calls: Both<Call>): string | undefined {
+  const [old, current] = [calls.old.files[0], calls.new.files[0]];
+  if (old?.source === undefined || current?.source === undefined) return undefined;
+  // The path of a file from a folder already ends with its name.
+  if (old.path !== current.path || copiesFolder(calls.old) || copiesFolder(calls.new))
+    return undefined;
+  const names = mapBoth({ old: old.source, new: current.source }, (path) => posix.basename(path));
+  if (names.old === names.new || [names.old, names.new].some((name) => isFile(current.path, name)))
+    return undefined;
+  return 'its `src` has another name, which the file gets if `dest` is a folder';
+}
+
+function copiesFolder({ args }: Call): boolean {
+  return textOfArgument(args.get('src'))?.endsWith('/') === true;
+}
+
+/** A path in a folder that holds only files, such as `/usr/bin/app` or `/etc/sudoers.d/app`. */
+const inFolderOfFiles = /(?:\.d|\/s?bin|\/etc\/(?:default|sysconfig|cron\.\w+))\/[^/]+$/;
+
+const endOfFile = /\.(?:conf|cfg|cnf|ini|json|ya?ml|toml|xml|txt|html|sh|py|pem|crt|key|service)$/;
+
+/**
+ * Whether `dest` plainly is a file, as `/etc/app.conf` is. A dot alone says nothing, as `/srv/example.com` shows. A
+ * source such as `motd.j2` implies a file too, because nobody wants that name on the host.
+ */
+function isFile(dest: string, source: string): boolean {
+  const extension = posix.extname(source);
+  return (
+    extension === '.j2' ||
+    posix.basename(dest) === source ||
+    (/^\.[a-z]/i.test(extension) && dest.endsWith(extension)) ||
+    endOfFile.test(dest) ||
+    inFolderOfFiles.test(dest)
+  );
+}

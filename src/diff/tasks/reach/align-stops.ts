@@ -1,0 +1,164 @@
+/**
+ * Lines up the two sides of a playbook in *rows*, as a diff of texts does with lines. A *stop* is a place at which a
+ * host may call something, such as a task. Two stops share a row if they have the same text in the same surroundings.
+ */
+import { countEarlierRepeats } from '../../../analysis/questions/host-files/trace-writers.js';
+import { isTemplated } from '../../../analysis/playbooks/name-pattern.js';
+import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { entriesOf } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { Play } from '../../../analysis/playbooks/model.js';
+import { entryOf, listNotified, type Stop } from '../../../analysis/questions/catalog/stops.js';
+import type { Step, PlayRun } from '../../../analysis/questions/plays/steps.js';
+import { listWritten } from '../../../analysis/questions/catalog/flows.js';
+import {
+  findHandler,
+  isNamed,
+  resolveHandlerName,
+  writtenName,
+} from '../../../analysis/questions/catalog/picked-handlers.js';
+import { listSections } from '../../../analysis/questions/catalog/keywords.js';
+import { mapBoth, type Both } from '../../model/both.js';
+import type { SideKey } from '../../model/model.js';
+import { pairBy } from '../../plays/pair-plays.js';
+import type { PlaySide } from '../../plays/play-side.js';
+import { patternOf } from '../../../analysis/playbooks/model.js';
+import { checkEntryPoint } from '../../../analysis/questions/catalog/unknown.js';
+
+/** A stop on both sides, or on one. */
+export type Row = Both<Stop | undefined>;
+
+export interface Alignment {
+  /** The stops of each side are in their order. */
+  readonly rows: readonly Row[];
+  /**
+   * Returns a key for the handlers that a step reaches by notifying these names. A renamed handler counts under its new
+   * name, so the key is equal on both sides.
+   */
+  readonly resolve: (step: Step, names: readonly string[]) => string;
+}
+
+export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop[]>) => Alignment {
+  const numbers = new Map<string, number>();
+  const numberOf = (text: string): number => memo(numbers, text, () => numbers.size);
+  const ofNode = oncePerObject((node: Node) => numberOf(keyOfValue(node)));
+  const ofStep = mapBoth(sides, ({ identify }) => {
+    const places = new Map<string, string>();
+    const keyOf: (step: Step) => number = oncePerObject((step: Step) => {
+      const { kind, parent, path, use, play, isHandler, task } = step;
+      const place =
+        path ??
+        (kind === 'role' ? use?.role.path : undefined) ??
+        (kind === 'play' ? play.folder.path : '');
+      const sections = task?.blocks.length ? listSections(step) : [];
+      return numberOf(
+        [
+          kind,
+          isHandler,
+          parent && keyOf(parent),
+          memo(places, place, identify),
+          sections,
+          checkEntryPoint(step).length,
+          countEarlierRepeats(step),
+          listWritten(step).map(ofNode),
+        ].join(' '),
+      );
+    });
+    return keyOf;
+  });
+  return (stops) => {
+    const resolve = createResolver(stops);
+    const keyOf = ({ kind, step, missed, isReplaced, counterpart }: Stop, key: SideKey): string => {
+      const entry = missed && entryOf(missed.gap, step);
+      return [
+        kind,
+        ofStep[key](step),
+        isReplaced,
+        counterpart && ofStep[key](counterpart),
+        missed?.gap.name,
+        entry && ofNode(entry),
+        resolve(step, listNotified(step)),
+      ].join(' ');
+    };
+    const pairs = pairBy(stops, [
+      (stop, key) => `${keyOf(stop, key)} ${ofPlay(stop.step.play)}`,
+      keyOf,
+    ]);
+    return { resolve, rows: toRows(stops, pairs) };
+  };
+}
+
+const ofPlay = oncePerObject((play: Play) => `${play.name ?? ''} ${patternOf(play)}`);
+
+/** Keeps the pairs that are in the same order on both sides, and in the same pair of plays. */
+function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly Row[] {
+  const indexes = new Map(stops.old.map((stop, index) => [stop, index]));
+  const runs = new Map<PlayRun, PlayRun>();
+  const candidates = pairs.flatMap(({ old, new: current }) => {
+    if (old === undefined || current === undefined) return [];
+    if (current.kind === 'components' || (current.kind === 'step' && current.step.kind === 'play'))
+      runs.set(current.step.run, old.step.run);
+    return runs.get(current.step.run) === old.step.run
+      ? { current, index: indexes.get(old) ?? 0 }
+      : [];
+  });
+  const inOrder = longestIncreasingSubsequence(candidates.map(({ index }) => index));
+  const kept = new Map(
+    candidates.filter((_pair, at) => inOrder.has(at)).map(({ current, index }) => [current, index]),
+  );
+  const rows: Row[] = [];
+  let next = 0;
+  const addOld = (end: number): void => {
+    for (; next < end; next++) rows.push({ old: stops.old[next], new: undefined });
+  };
+  for (const stop of stops.new) {
+    addOld(kept.get(stop) ?? 0);
+    rows.push({ old: kept.has(stop) ? stops.old[next++] : undefined, new: stop });
+  }
+  addOld(stops.old.length);
+  return rows;
+}
+
+/** A handler that is renamed together with its notifiers stays the same. */
+function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
+  const handlers = mapBoth(stops, (own) =>
+    own.flatMap(({ kind, step }) =>
+      kind === 'step' && step.isHandler && findHandler(step) === step ? step : [],
+    ),
+  );
+  const textOfCall = ({ node }: Step): string =>
+    entriesOf(node)
+      .map(({ key, value }) => (key === 'name' ? '' : key + keyOfValue(value)))
+      .join();
+  const pairs = pairBy(handlers, [
+    (step) => writtenName(step) + textOfCall(step),
+    textOfCall,
+    writtenName,
+    (step) => writtenName(step).toLowerCase(),
+  ]);
+  const renamed = new Map(pairs.map(({ old, new: current }) => [old, current]));
+  const byRun = groupedBy([...handlers.old, ...handlers.new], ({ run }) => run);
+  const answers = oncePerObject((_run: PlayRun) => new Map<string, readonly string[]>());
+  const resolveOne = (run: PlayRun, name: string): readonly string[] => {
+    const names = (byRun.get(run) ?? [])
+      .filter((handler) => isNamed(handler, resolveHandlerName(handler), [name]))
+      .map((handler) => writtenName(renamed.get(handler) ?? handler));
+    return names.length === 0 || names.some(isTemplated)
+      ? [...names, keyWithoutHandler(name)]
+      : names;
+  };
+  return ({ run }, names) =>
+    names.length === 0
+      ? ''
+      : [...new Set(names.flatMap((name) => memo(answers(run), name, () => resolveOne(run, name))))]
+          .sort()
+          .join('\n');
+}
+
+/** What `resolve` gives for a name that no handler has. */
+export function keyWithoutHandler(name: string): string {
+  return `"${name}"`;
+}

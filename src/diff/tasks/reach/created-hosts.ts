@@ -1,0 +1,67 @@
+/**
+ * The hosts that `add_host` may create, and the later plays that select them. The inventory lacks such a host, so a
+ * made-up one takes its place.
+ */
+import { stringsIn } from '../../../analysis/playbooks/fields.js';
+import { findLoop } from '../../../analysis/playbooks/tasks.js';
+import { canCreate, type Created } from '../../../analysis/playbooks/run-time.js';
+import type { PlayRun, Step } from '../../../analysis/questions/plays/steps.js';
+import { reachableFrom } from '../../../base/data/reachable.js';
+import { compileGlob } from '../../../inventory/hosts/patterns/glob.js';
+
+export interface CreatedHost {
+  /** Its name and its groups, as the task writes them. */
+  readonly written: readonly Created[];
+  /** The groups that have no template in their name. */
+  readonly groups: readonly string[];
+}
+
+/** One for each `add_host` that runs before a play, unless it only puts hosts of the inventory into groups. */
+export function listCreatedBefore({ state, index, interpreter }: PlayRun): readonly CreatedHost[] {
+  const isNew = (created: Created): boolean =>
+    created.kind === 'host' && !interpreter.hosts.read().hosts.has(fixedNameOf(created) ?? '');
+  return state.joins
+    .filter(
+      ({ step, written }) =>
+        step.run.index < index && written.some(isNew) && !namesListedHosts(step),
+    )
+    .map(({ written }) => ({
+      written,
+      groups: written.flatMap((one) => (one.kind === 'group' ? (fixedNameOf(one) ?? []) : [])),
+    }));
+}
+
+function fixedNameOf({ isOpen, patterns: [parts] }: Created): string | undefined {
+  return !isOpen && parts?.length === 1 ? parts[0] : undefined;
+}
+
+/** Whether the task takes its names from the inventory, as with `loop: "{{ groups.web }}"`. */
+function namesListedHosts({ task }: Step): boolean {
+  const names = task?.args.entries.filter(({ key }) => /^(?:name|host|hostname)$/.test(key)) ?? [];
+  const values = [...names, (task && findLoop(task)) ?? []].flat().map(({ value }) => value);
+  return stringsIn(values).some((text) =>
+    /^\{\{\s*(?:groups|inventory_hostname|(?:ansible_)?play_hosts(?:_all)?)\b[^{]*\}\}$/.test(text),
+  );
+}
+
+/** Whether the pattern of a play selects a created host. */
+export function selectsCreated(run: PlayRun, { written }: CreatedHost): boolean {
+  const inventory = run.interpreter.hosts.read();
+  const isCreated = (name: string): boolean =>
+    written.some(
+      (one) =>
+        canCreate(one, name) ||
+        // A computed name is taken for that of a group which the inventory leaves without hosts.
+        (one.kind === 'group' &&
+          one.isOpen &&
+          name !== 'localhost' &&
+          !inventory.hosts.has(name) &&
+          inventory.membersOf(name).length === 0),
+    );
+  const has = (term: string): boolean =>
+    term === 'all' ||
+    written.some((one) => compileGlob(term)(fixedNameOf(one) ?? '')) ||
+    [...reachableFrom([term], (name) => inventory.groups.get(name)?.children)].some(isCreated);
+  const { added, required, excluded } = run.listTerms();
+  return added.some(has) && required.every(has) && !excluded.some(has);
+}

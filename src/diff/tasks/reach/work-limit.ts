@@ -1,0 +1,147 @@
+/**
+ * Counts the work of a review, and says when the rest must be left out. Beyond the limit, only the rows next to an edit are
+ * still compared, and each stage of the review stops within a reserve.
+ */
+import type { Catalog } from '../../../analysis/questions/catalog/catalog.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { isGuest, type Step } from '../../../analysis/questions/plays/steps.js';
+import { effortOf } from '../../../analysis/questions/host-files/effort.js';
+
+/**
+ * `calls` limits the work for all hosts, and `guests` that for the stand-ins of groups and hosts which no play names.
+ * A gate has two in place of `calls`: past `shown` it keeps only what may stop it, and past `gate` it gives up.
+ */
+export type WorkLimit = 'calls' | 'guests' | 'shown' | 'gate';
+
+/**
+ * The limit on calls, whose unit is one simple call. The lower one is for a user who has not asked for tasks, and is
+ * worth about five seconds.
+ */
+const maxCalls = { asked: 200_000, unasked: 15_000 };
+
+const maxOfGate = 2_000_000;
+
+/** Each guest joins every play that reads its variables, so that their work grows with guests times plays. */
+const maxOfGuests = 10_000;
+
+/** The inventories of a review share the limit on calls, but each gets at least this part, so that it shows something. */
+const shareOfInventory = 1 / 10;
+
+/** The *reserve*, as a part of the limit on calls. Each stage may take that much beyond the limit, to finish what the earlier ones have found. */
+const shareOfReserve = 1 / 4;
+
+/** The part of the limit that the search for doubts may take. The entry of the limit says much the same as they do. */
+const shareOfDoubts = 1 / 6;
+
+/** The work that all inventories of a review share. */
+export interface ReviewWork {
+  readonly limit: keyof typeof maxCalls;
+  /** That of each inventory which has been compared so far. */
+  readonly spent: (() => number)[];
+}
+
+export function startReviewWork(isAsked: boolean): ReviewWork {
+  return { limit: isAsked ? 'asked' : 'unasked', spent: [] };
+}
+
+/** How many of each take about as much time and memory as a simple call. */
+const perUnit = {
+  expressions: 10,
+  reads: 14,
+  readsOfPlays: 7,
+  segments: 400,
+  sharedCalls: 200,
+  stops: 5,
+  traces: 1.25,
+};
+
+export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
+  /** A call that an earlier host has made too counts far less. */
+  readonly count: (call: Call, host: string) => void;
+  /** Counts a step at which a host makes no call. */
+  readonly countSkip: () => void;
+  /** Counts the places of a playbook that were traced and lined up, whichever hosts get there. */
+  readonly countStops: (count: number) => void;
+  /** Whether the work has passed the limit on calls, so that no host is compared in full any more. */
+  readonly isOverLimit: () => boolean;
+  /** The limit that keeps a host from being compared in the playbook of a step, if there is one. */
+  readonly findExceeded: (step: Step, host: string) => WorkLimit | undefined;
+  /** Whether even a gate must stop. */
+  readonly isPastGate: () => boolean;
+  /** Starts a stage, such as the search for the other writers of a file. The result says whether that has spent its reserve. */
+  readonly startStage: () => () => boolean;
+  /** Runs a search for the doubts about equal calls. Undefined if such searches have spent their share. */
+  readonly searchDoubts: <T>(search: () => T) => T | undefined;
+}
+
+/**
+ * The work includes all that is evaluated for these catalogs from now on, also for tasks that are skipped, and for the
+ * conditions, loops and names of files that the interpreter of plays needs.
+ */
+export function createWorkCounter(catalogs: readonly Catalog[], ofReview: ReviewWork): WorkCounter {
+  const max = maxCalls[ofReview.limit];
+  const left = ofReview.spent.reduce((rest, spent) => rest - spent(), max);
+  const limit = Math.max(left, max * shareOfInventory);
+  const reserve = limit * shareOfReserve;
+  const counted = new WeakSet<Call>();
+  const weighEfforts = openEfforts(catalogs);
+  const earlier = weighEfforts();
+  const work = { calls: 0, guests: 0, doubts: 0 };
+  const total = (): number => work.calls + weighEfforts() - earlier;
+  ofReview.spent.push(total);
+  return {
+    limit: ofReview.limit,
+    count(call, host) {
+      work.calls += 1 / perUnit.sharedCalls;
+      if (counted.has(call)) return;
+      counted.add(call);
+      // A source that only a run knows may have a thousand candidates, and each is a file.
+      const cost = Math.max(1, call.files.length) + countSegments(call) / perUnit.segments;
+      work.calls += cost;
+      if (isGuest(call.step, host)) work.guests += cost;
+    },
+    countSkip() {
+      work.calls += 1 / perUnit.sharedCalls;
+    },
+    countStops(count) {
+      work.calls += count / perUnit.stops;
+    },
+    isOverLimit: () => total() > limit,
+    findExceeded(step, host) {
+      if (work.guests > maxOfGuests && isGuest(step, host)) return 'guests';
+      return total() > limit ? 'calls' : undefined;
+    },
+    isPastGate: () => total() > maxOfGate,
+    searchDoubts(search) {
+      if (work.doubts > limit * shareOfDoubts) return undefined;
+      const before = total();
+      const result = search();
+      work.doubts += total() - before;
+      return result;
+    },
+    startStage() {
+      const ceiling = Math.max(total(), limit) + reserve;
+      return () => total() > ceiling;
+    },
+  };
+}
+
+/** Returns a function that weighs all that has been evaluated for the catalogs so far. */
+function openEfforts(catalogs: readonly Catalog[]): () => number {
+  const efforts = [...new Set(catalogs.map(({ plays }) => effortOf(plays.project)))];
+  const runners = [...new Set(catalogs.map(({ interpreter }) => interpreter.templates))];
+  return () =>
+    efforts.reduce(
+      (sum, { expressions, reads, traces }) =>
+        sum + expressions / perUnit.expressions + reads / perUnit.reads + traces / perUnit.traces,
+      runners.reduce((sum, { countReads }) => sum + countReads() / perUnit.readsOfPlays, 0),
+    );
+}
+
+/** The size of the files that a call writes. */
+function countSegments({ files }: Call): number {
+  return files.reduce(
+    (sum, { content }) => sum + ('segments' in content ? content.segments.length : 0),
+    0,
+  );
+}
