@@ -1,5 +1,6 @@
 /** The fate of one leaf of an edited variable. The first rule that fits wins. */
 import { findUses, findWrittenUses } from '../../analysis/questions/uses.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { otherOf } from '../model/both.js';
 import type { PlacedUnit } from './find-edits.js';
 import { describeUnexplained, isExtractedOrTemplate, namesAny, type Change } from './judge-leaf.js';
@@ -15,7 +16,7 @@ import {
   type Fate,
   type Leaf,
 } from './model.js';
-import { readFlag } from './spelling.js';
+import { readFlag, spell } from './spelling.js';
 import type { Finding } from '../model/evidence.js';
 
 const unread = unexplained('no task that runs reads it');
@@ -27,7 +28,7 @@ export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fat
   if (finding?.stage === 'differs' || evidence.isPrinted(unit.name)) return shown;
   if (evidence.isNested(unit.path) && evidence.ofFile(unit.path)?.stage === 'differs') return shown;
   if (task?.stage === 'differs' && !isReadByAnsible(unit)) return shown;
-  if (belongsToLoneStep(change, unit)) return shown;
+  if (belongsToLoneStep(change, unit) || isDisplacedByShown(change, unit, leaf)) return shown;
   if (counterparts.survives(unit, leaf) || counterparts.isRenamed(unit)) return harmless;
   if (task?.stage === 'skipped') return task.isSkipAssumed ? hangsOnUndefined : skippedByAll;
   return judgeByReaders(change, unit, leaf);
@@ -90,6 +91,32 @@ function belongsToLoneStep({ evidence, counterparts }: Change, unit: PlacedUnit)
   if (!evidence.isInLoneStep(unit) && !isOfLonePlays(evidence, unit)) return false;
   return side === 'old' || isReadByAnsible(unit) || isNamed(evidence, name);
 }
+
+/**
+ * Whether a leaf in the `vars` of a task only gets another position, because of an edit that the review shows. If a list
+ * gains an item, those behind it shift, but only the new side has a call that differs.
+ */
+function isDisplacedByShown(
+  { evidence, counterparts }: Change,
+  unit: PlacedUnit,
+  leaf: Leaf,
+): boolean {
+  if (unit.task === undefined || isReadByAnsible(unit)) return false;
+  return (counterparts.variables[otherOf(unit.side)].get(unit.name) ?? []).some(
+    (rival) =>
+      rival.task !== undefined &&
+      evidence.ofStep(rival)?.stage === 'differs' &&
+      listSpellings(rival).has(spellWithoutPosition(leaf)),
+  );
+}
+
+function spellWithoutPosition(leaf: Leaf): string {
+  return JSON.stringify([leaf.keys.map((key) => (/^\d+$/.test(key) ? '' : key)), spell(leaf)]);
+}
+
+const listSpellings = oncePerObject(
+  ({ leaves }: PlacedUnit): ReadonlySet<string> => new Set(leaves.map(spellWithoutPosition)),
+);
 
 /** Whether the new side reads a variable by its name. */
 function isNamed({ projects }: Change['evidence'], name: string): boolean {

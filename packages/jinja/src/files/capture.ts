@@ -190,7 +190,7 @@ function reduce(context: Context, node: Node): Input {
   const { callee } = node;
   if (isMutation(callee))
     context.mutations.giveUp(attempt(context, () => evaluateNode(context, callee.object)));
-  if (mayReadMore(node, read) && !readsOneVariable(context, node))
+  if (mayReadMore(node, read, codeOf(context, node)) && !readsOneVariable(context, node))
     context.host
       .inputs()
       .push(readsOnlyFiles(node, codeOf(context, node)) ? anyPlainFile : anything);

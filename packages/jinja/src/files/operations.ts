@@ -29,17 +29,24 @@ export function operationOf(node: Node): string {
 const closedLookup =
   /(?:^|\.)(?:env|url|dig|password|random_\w+|sequence|items|dict|nested|flattened|subelements)$/;
 
-/** Whether a call that is not known may read a variable or file which is not among its inputs. */
+/** These ask a service for a secret, and have no setting that a variable gives. */
+const storeLookup =
+  /^(?:(?:amazon\.aws\.)?(?:aws_ssm|aws_secret|ssm_parameter|secretsmanager_secret)|community\.general\.(?:onepassword(?:_raw|_doc)?|bitwarden|lastpass))$/;
+
+/** Whether a call that is not known may read a variable or file which is not among its inputs. So may a template in its `code`. */
 export function mayReadMore(
   { callee, args }: Extract<Node, { type: 'call' }>,
   read: Inputs,
+  code: string,
 ): boolean {
   if (callee.type !== 'name' || !/^(?:lookup|query|q)$/.test(callee.name)) return false;
   const [plugin] = args.positional;
   const hasReadFile = read.some(
     (one) => !('kind' in one) && one.some((part) => 'kind' in part && part.kind === 'file'),
   );
-  return !hasReadFile && (plugin?.type !== 'constant' || !closedLookup.test(String(plugin.value)));
+  const name = plugin?.type === 'constant' ? String(plugin.value) : '';
+  const isClosed = closedLookup.test(name) || (storeLookup.test(name) && !holdsTemplate(code));
+  return !hasReadFile && !isClosed;
 }
 
 /** Whether a lookup finds or reads files without rendering them. A template in its `code` may read more. */
