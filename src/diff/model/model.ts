@@ -298,6 +298,8 @@ export interface UncomparedFile {
   readonly hosts: readonly string[];
   /** True for a file of requirements that has bumps among other edits. */
   readonly hasOtherEdits?: boolean;
+  /** For a file of requirements: the names of the roles and collections that only one side asks for. */
+  readonly loneRequirements?: Readonly<Record<SideKey, readonly string[]>>;
   /** True for a file of requirements in which only versions change. The review lists those in its place. */
   readonly hasOnlyBumps?: boolean;
   /** True for a removed variables file that a play still names, without an alternative. */

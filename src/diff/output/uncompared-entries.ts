@@ -52,6 +52,12 @@ function remarkOn(file: UncomparedFile): string {
   const { action, reordered, hasOtherEdits, isStillNamed } = file;
   if (reordered !== undefined) return ` (the order of keys in ${nameSome(reordered)})`;
   if (isStillNamed) return ' (removed, but a play may still need it)';
+  const { old = [], new: added = [] } = file.loneRequirements ?? {};
+  const edits = [
+    ...(added.length > 0 ? [`adds ${nameSome(added)}`] : []),
+    ...(old.length > 0 ? [`removes ${nameSome(old)}`] : []),
+  ];
+  if (edits.length > 0) return ` (${edits.join('; ')})`;
   if (hasOtherEdits) return ' (edits other than those versions)';
   return action === 'changed' ? '' : ` (${action})`;
 }

@@ -34,8 +34,9 @@ export function findBumps(
     const paired = file && readPairs(sides, file);
     if (file === undefined || paired === undefined) return { bumps: [], left: [entry] };
     const bumps = paired.bumped.map((pair) => describeBump(sides.new, pair, file.new, changed));
-    if (bumps.length === 0) return { bumps, left: [entry] };
-    if (paired.hasOtherEdits) return { bumps, left: [{ ...entry, hasOtherEdits: true }] };
+    const named = { ...entry, loneRequirements: paired.lone };
+    if (bumps.length === 0) return { bumps, left: [named] };
+    if (paired.hasOtherEdits) return { bumps, left: [{ ...named, hasOtherEdits: true }] };
     const isCompared = bumps.every(({ change }) => change.isCompared);
     return { bumps, left: isCompared ? [] : [{ ...entry, hasOnlyBumps: true }] };
   });

@@ -8,12 +8,14 @@ import {
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { mapParts } from '../../formats/yaml/walk.js';
-import { mapBoth, type Both } from '../model/both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 
 export interface PairedRequirements {
   /** The entries that both sides have, with another version or source. */
   readonly bumped: readonly Both<Requirement>[];
+  /** The names of the entries that only one side has. */
+  readonly lone: Both<readonly string[]>;
   /** True if anything else differs, such as a new entry. */
   readonly hasOtherEdits: boolean;
 }
@@ -36,7 +38,10 @@ export function pairRequirements(roots: Both<Node>): PairedRequirements {
     omitVersions(root, new Set(bumped.map((pair) => pair[side].node))),
   );
   const hasOtherLogin = bumped.some((pair) => listLogins(pair.old) !== listLogins(pair.new));
-  return { bumped, hasOtherEdits: hasOtherLogin || !isSameInOrder(rest.old, rest.new) };
+  const lone = mapBoth(byName, (own, side) =>
+    [...own].flatMap(([key, [{ name }]]) => (byName[otherOf(side)].has(key) ? [] : name)),
+  );
+  return { bumped, lone, hasOtherEdits: hasOtherLogin || !isSameInOrder(rest.old, rest.new) };
 }
 
 /** The credentials in the URLs of an entry, which its `source` lacks. */
