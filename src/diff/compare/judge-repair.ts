@@ -4,11 +4,11 @@
  */
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
-import { positionAt } from '../../base/source/position.js';
 import type { Claimant } from './account-for-change.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { compareInventories } from './compare.js';
 import { toComparison, type Comparison } from '../model/comparison.js';
+import { toLoadFailure } from '../failures/new-mistakes.js';
 import { differs, onBothSides } from '../plays/changed-files.js';
 import { openLoadedSides } from '../plays/open-sides.js';
 import type { OpenLinter } from '../lint/side-linter.js';
@@ -55,7 +55,6 @@ export async function judgeRepair(
   };
 }
 
-/** The reason quotes no message, which may name values and hosts. */
 async function listEditedErrors(
   system: System,
   { origins, loaded, playbooks, openLinter }: Repair,
@@ -76,14 +75,5 @@ async function listEditedErrors(
   return linter.current.findings
     .filter(({ code, isError }) => isError || linter.isAboutUnreadableFile(code))
     .filter(({ span }) => differs(files, onBothSides(span.source.path)))
-    .map(({ code, span }) => {
-      const { name } = span.source;
-      const { line } = positionAt(span.source, span.start);
-      return {
-        name,
-        span,
-        reason: `\`${name}\` has an error in line ${line} (${code})`,
-        hosts: [],
-      };
-    });
+    .map(toLoadFailure);
 }

@@ -15,16 +15,12 @@ export function listNewMistakes(
   );
   const identify = ({ code, span }: Diagnostic): string => `${code} ${textAt(span)}`;
   const earlier = new Set(mistakes.old.map(identify));
-  return mistakes.new
-    .filter((mistake) => !earlier.has(identify(mistake)))
-    .map(({ code, span }) => {
-      const { name } = span.source;
-      const { line } = positionAt(span.source, span.start);
-      return {
-        name,
-        span,
-        reason: `\`${name}\` has an error in line ${line} (${code})`,
-        hosts: [],
-      };
-    });
+  return mistakes.new.filter((mistake) => !earlier.has(identify(mistake))).map(toLoadFailure);
+}
+
+/** The reason quotes no message, which may name values and hosts. */
+export function toLoadFailure({ code, span }: Pick<Diagnostic, 'code' | 'span'>): LoadFailure {
+  const { name } = span.source;
+  const { line } = positionAt(span.source, span.start);
+  return { name, span, reason: `\`${name}\` has an error in line ${line} (${code})`, hosts: [] };
 }
