@@ -19,7 +19,7 @@ const inventories = {
     `plugin: inventory-script\nhosts: [${hosts.map((host) => `{name: ${host}}`).join()}]`,
 };
 
-/** Runs a command after an edit that adds a host, and a name to each of two encrypted files. */
+/** Runs a command after an edit that adds a host, and a name to each of two encrypted files, and changes a value that a task reads. */
 async function run(
   kind: keyof typeof inventories,
   passwordFile: string,
@@ -39,7 +39,7 @@ async function run(
   write({
     [name]: inventories[kind](['web1', 'web2']),
     'group_vars/all/vault.yml': vault('{first: a, of_group: c}'),
-    'secrets.yml': vault('{second: b, of_play: d}'),
+    'secrets.yml': vault('{second: d, of_play: d}'),
   });
   const real = server.systemIn(root);
   const system = overlay(real, { env: { ...real.env, ANSIBLE_CONFIG: join(root, 'ansible.cfg') } });
@@ -66,7 +66,7 @@ describe('a vault password in ansible.cfg', () => {
     it(`is ignored by ${line}, with ${file} and the ${kind} inventory`, async () => {
       expect(await run(kind, file, line))
         .to.include(reason)
-        .and.not.match(/of_group|of_play/);
+        .and.not.match(/of_group|of_play|second changed/);
     });
 
   const using = [
@@ -78,7 +78,7 @@ describe('a vault password in ansible.cfg', () => {
       const output = await run(kind, file, line);
       expect(output)
         .to.include('of_group')
-        .and.include('of_play')
+        .and.include('second changed')
         .and.not.match(/encrypted|ignored/);
     });
 });

@@ -23,7 +23,7 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
   'a keyword': {
     patches: [
       [
-        'call-parts.ts',
+        'files/call-parts.ts',
         'return !/^(?:notify|listen|collections)$/',
         "if (key === 'environment') return false;",
       ],
@@ -33,14 +33,18 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
   },
   'an argument': {
     patches: [
-      ['call-parts.ts', 'const segments = segmentsOf(value);', "if (key === 'shell') continue;"],
+      [
+        'files/call-parts.ts',
+        'const segments = segmentsOf(value);',
+        "if (key === 'shell') continue;",
+      ],
     ],
     files: { 'roles/app/tasks/main.yml': '- user: {name: app, shell: /bin/«false→bash»}' },
     line: /\? shell .* roles\/app\/tasks\/main\.yml:1$/m,
   },
   'the type of a variable': {
     patches: [
-      ['call-parts.ts', "const value = only?.kind === 'value'", "return 'text';"],
+      ['files/call-parts.ts', "const value = only?.kind === 'value'", "return 'text';"],
       ['plays/changed-names.ts', 'const [left = [], right = []]', 'return false;'],
     ],
     files: {
@@ -52,7 +56,7 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
   'a kind of file': {
     patches: [
       [
-        'tasks/call-comparer.ts',
+        'tasks/pair/call-comparer.ts',
         'const parts = Object.values(partsOfCall(call))',
         "if (moduleOf(call) === 'script') return 'script';",
       ],
@@ -64,7 +68,7 @@ const blindSpots: Readonly<Record<string, BlindSpot>> = {
     line: /roles\/app\/files\/clean\.sh /,
   },
   'the order of plays': {
-    patches: [['tasks/pair-calls.ts', 'const certain = findMoved(', "return () => 'no';"]],
+    patches: [['tasks/pair/pair-calls.ts', 'const certain = findMoved(', "return () => 'no';"]],
     files: {
       'site.yml': [
         '- {hosts: all, name: «Stop→Start», tasks: [command: «stop→start»]}',

@@ -23,7 +23,12 @@ function project(files: Files, env: Record<string, string> = {}) {
 }
 
 const site = (play: string): Files => ({ 'plays/site.yml': `- {hosts: web, ${play}}\n` });
-const role = { ...site('roles: [app]'), 'plays/roles/app/defaults/main.yml': 'port: 80\n' };
+const reader = '{command: "serve {{ port }}"}';
+const role = {
+  ...site('roles: [app]'),
+  'plays/roles/app/defaults/main.yml': 'port: 80\n',
+  'plays/roles/app/tasks/main.yml': `- ${reader}\n`,
+};
 const named = ['--playbook', 'plays/site.yml'];
 
 /** A title, the files before, the edit, the flags, and the lines after the summary. */
@@ -112,45 +117,46 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
     role,
     { 'plays/roles/app/defaults/main.yml': 'port: 81\n' },
     named,
-    '@@ 1 of 3 hosts, because of default of role app, in the play at plays/site.yml:1\n    web2\n~ port  80 → 81',
+    'On web2, in plays/site.yml\n~ app : command  plays/roles/app/tasks/main.yml:1\n    cmd  serve 80 → serve 81',
   ],
   [
     'with --playbook, the default of an included role',
     { ...role, ...site('tasks: [{include_role: {name: app}}]') },
     { 'plays/roles/app/defaults/main.yml': 'port: 81\n' },
     named,
-    'in the role app in the play at plays/site.yml:1\n    web2\n~ port  80 → 81',
+    'On web2, in plays/site.yml\n~ app : command  plays/roles/app/tasks/main.yml:1\n    cmd  serve 80 → serve 81',
   ],
   [
     'with --playbook, a parameter of a role',
     role,
-    site('roles: [{role: app, size: 2}]'),
+    site('roles: [{role: app, port: 2}]'),
     named,
-    'parameter of role app, in the role app in the play at plays/site.yml:1\n    web[1:2]\n+ size  2',
+    'On web[1:2], in plays/site.yml\n~ app : command  plays/roles/app/tasks/main.yml:1\n    + port  2',
   ],
   [
-    'with --playbook, nothing for a value that the play replaces',
-    site('vars: {port: 5}'),
+    'with --tasks, no task for a value that the play replaces',
+    site(`vars: {port: 5}, tasks: [${reader}]`),
     { 'fleet/inventory.yaml': inventory.replace('port: 1', 'port: 2') },
-    named,
-    'no differences',
+    [...named, '--tasks'],
+    '1 variable changes on 1 of 3 hosts, but no task or file changes.',
   ],
   [
     'with --playbook, a file of include_vars',
-    { ...site('tasks: [{include_vars: more.yml}]'), 'plays/vars/more.yml': 'size: 1\n' },
-    { 'plays/vars/more.yml': 'size: 2\n' },
+    { ...site(`tasks: [{include_vars: more.yml}, ${reader}]`), 'plays/vars/more.yml': 'port: 3\n' },
+    { 'plays/vars/more.yml': 'port: 4\n' },
     named,
-    'because of include_vars, in the play at plays/site.yml:1\n    web[1:2]\n~ size  1 → 2',
+    'On web[1:2]\n~ command  plays/site.yml:1\n    cmd  serve 3 → serve 4',
   ],
   [
     'the default of a role that a service names',
     {
       'fleet/inventory.yaml': `services: {app: {order: 1, roles: [app]}}\n${inventory.replace('web: {}', 'web: {services: {app: {}}}')}`,
       'fleet/roles/app/defaults/main.yml': 'port: 80\n',
+      'fleet/roles/app/tasks/main.yml': `- ${reader}\n`,
     },
     { 'fleet/roles/app/defaults/main.yml': 'port: 81\n' },
     [],
-    'in the role app in the service app (fleet/inventory.yaml:1)\n    web2\n~ port  80 → 81',
+    'On web2\n~ app : command  fleet/roles/app/tasks/main.yml:1\n    cmd  serve 80 → serve 81',
   ],
 ];
 
@@ -169,9 +175,9 @@ describe('with playbooks,', () => {
         );
     });
 
-  it('diff lists a result beside other hosts only if no play answers for it', async () => {
+  it('diff lists the results of the inventory, and the task that reads one with the variables of its play', async () => {
     const { write, run } = project({
-      ...site('vars: {path: /shop, fixed: 1}'),
+      ...site('vars: {path: /shop, fixed: 1}, tasks: [{command: "get {{ url }} {{ fixed }}"}]'),
       'fleet/group_vars/all.yml': 'domain: org\n',
       'fleet/host_vars/db1.yml': 'size: 1\nown: "db.{{ domain }}"\n',
       'fleet/group_vars/web.yml':
@@ -181,11 +187,13 @@ describe('with playbooks,', () => {
       'fleet/group_vars/all.yml': 'domain: net\n',
       'fleet/host_vars/db1.yml': 'size: 2\nown: "db.{{ domain }}"\n',
     });
-    const { stdout } = await run('diff', ...named);
+    const { stdout } = await run('diff', '--tasks', ...named);
+    expect(stdout).to.include('cmd  get {{ url }} 1  domain changed');
     expect(stdout.match(/(?<=^ {4}~ )\w.*/gm)).to.have.members([
       'own  "db.org" → "db.net"  on 1 host: db1',
       'peer  1 → 2  on 2 hosts: web[1:2]',
-      'url  "org{{ path }}" → "net{{ path }}"  on 2 hosts: web[1:2]',
+      'fixed  "org" → "net"  on 2 hosts: web[1:2]',
+      'url  may change (not known: `path` is not defined)  on 2 hosts: web[1:2]',
     ]);
   });
 
@@ -219,7 +227,7 @@ describe('with playbooks,', () => {
 
   it('secrets in vars_files and roles are decrypted, and shown only by get --reveal', async () => {
     const { write, run } = project({
-      ...site('vars_files: [secrets.yml], roles: [app]'),
+      ...site(`vars_files: [secrets.yml], roles: [app], tasks: [${reader}]`),
       'plays/secrets.yml': vaultText('port: hunter2\n', 'pw'),
       'plays/roles/app/defaults/main.yml': vaultText('port: hunter3\n', 'pw'),
       pw: 'pw',
@@ -233,7 +241,6 @@ describe('with playbooks,', () => {
       ['get', 'web1', 'port'],
       ['hosts', '--format', 'json', '--vars'],
       ['diff'],
-      ['diff', '--json'],
     ];
     for (const command of commands) {
       const output = JSON.stringify(await run(...command, ...flags));
@@ -245,7 +252,10 @@ describe('with playbooks,', () => {
       stdout: 'hunter4\n',
       stderr: '',
     });
-    expect((await run('diff', ...named)).stdout).to.include('~ file plays/secrets.yml');
+    expect((await run('diff', '--json', ...flags)).stdout)
+      .to.include('port changed')
+      .and.not.include('hunter');
+    expect((await run('diff', ...named)).stdout).to.include('plays/secrets.yml');
   });
 
   it('diff hides a value that moves into a vault', async () => {
@@ -262,12 +272,15 @@ describe('with playbooks,', () => {
 
   it('an installed role is read, but diff does not print its values', async () => {
     const installed = temporaryFolder('roles');
-    writeFiles(installed, { 'app/defaults/main.yml': 'port: 4242\n' });
+    writeFiles(installed, {
+      'app/defaults/main.yml': 'port: p4242\n',
+      'app/tasks/main.yml': `- ${reader}\n`,
+    });
     const { write, run } = project(site('roles: []'), { ANSIBLE_ROLES_PATH: installed });
     write(site('roles: [app]'));
-    expect((await run('get', 'web2', 'port', ...named)).stdout).to.equal('4242\n');
-    expect((await run('diff', '--json', ...named)).stdout)
-      .to.include('"name": "port"')
+    expect((await run('get', 'web2', 'port', ...named)).stdout).to.equal('p4242\n');
+    expect((await run('diff', ...named)).stdout)
+      .to.match(/^1 task is added on 2 of 3 hosts[^]*app : command/)
       .and.not.include('4242');
   });
 
