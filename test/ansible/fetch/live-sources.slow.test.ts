@@ -41,7 +41,9 @@ function createPool(options = 'max_age: 5m') {
   };
   const fleet = createFleet(declare(options), {
     now: () => Date.now() + pool.minutes * 60_000,
-    async run(_program, _args, runOptions) {
+    async run(program, _args, runOptions) {
+      if (program === 'git')
+        return { exitCode: 128, stdout: '', stderr: 'fatal: not a git repository' };
       const stdout = JSON.stringify(pool.names.map((name) => ({ name })));
       pool.fetches++;
       pool.env = runOptions?.env;
