@@ -67,6 +67,7 @@ describe('beyond what the heap holds,', () => {
       const { status, output } = run(files(), line);
       expect(status).to.equal(1);
       expect(output).to.include(message).and.include('--max-old-space-size=128');
+      if (line === '--list') expect(output).to.include('[syntax/too-large]');
     });
 
   it('a larger heap has larger limits', () => {

@@ -46,7 +46,7 @@ describe('an imported project with group_by', () => {
     const gate = ['diff', 'HEAD~1', 'HEAD', '--tasks', '--fail-on', 'warning'];
     const ofImport = await runCommandLine(system, gate);
     expect(ofImport.exitCode, ofImport.stdout + ofImport.stderr).to.equal(0);
-    expect(ofImport.stdout).to.include('no task is known to change').and.not.include('variable');
+    expect(ofImport.stdout).to.include('no task or file changes').and.not.include('variable');
     const lint = await runCommandLine(system, ['lint']);
     expect(lint.stdout + lint.stderr).to.include('inventory.yaml: no findings');
 

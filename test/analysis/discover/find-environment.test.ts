@@ -130,13 +130,19 @@ describe('if Ansible would use another inventory,', () => {
   const notice =
     'inventory-script: using `inventory.yaml`, but Ansible uses `hosts.ini` (from `ansible.cfg`); choose one with -i, or change the setting\n';
 
-  for (const command of ['hosts', 'validate', 'lint', 'show', 'explain typed1', 'format --check'])
+  for (const command of ['hosts', 'validate', 'show', 'explain typed1', 'format --check'])
     it(`\`${command}\` says so once, and passes`, async () => {
       const { exitCode, stderr } = await run(both, ...command.split(' '));
       expect([exitCode, stderr]).to.deep.equal([0, notice]);
     });
 
-  for (const command of ['--list', '--host typed1', 'hosts -i inventory.yaml', 'validate -r'])
+  for (const command of [
+    '--list',
+    '--host typed1',
+    'hosts -i inventory.yaml',
+    'validate -r',
+    'lint',
+  ])
     it(`\`${command}\` does not mention it`, async () => {
       const { exitCode, stderr } = await run(both, ...command.split(' '));
       expect(exitCode, stderr).to.equal(0);

@@ -149,8 +149,11 @@ async function listStacked(): Promise<Case[]> {
     if (outputs === undefined) continue;
     for (const [index, sources] of stacks.entries())
       for (const hashBehaviour of ['replace', 'merge'] as const) {
-        // Merging a source with itself makes Ansible decrypt vault values, to compare them.
-        const isPointless = hashBehaviour === 'merge' && !sources.includes('static.yml');
+        // Merging a source with itself, or a host with the copies in its groups, makes Ansible decrypt vault values, to compare them.
+        const mergesCopies =
+          sources.includes('constructed.yml') && /!vault[^]*group_variables/.test(text);
+        const isPointless =
+          hashBehaviour === 'merge' && (mergesCopies || !sources.includes('static.yml'));
         if (isPointless || (text === handWritten && index > 1)) continue;
         const title = `SEED=${seed} -i ${sources.join(' -i ')}, ${hashBehaviour}\n${text}`;
         cases.push({ title, outputs, sources, hashBehaviour });

@@ -18,6 +18,7 @@ describe('with group_vars and host_vars,', () => {
   it('diff reports a file that wins, and ignores one that loses', async () => {
     const { write, run } = project({
       'ansible.cfg': '[defaults]\n',
+      'site.yml': '- hosts: all\n',
       'host_vars/web1.yml': 'workers: 99\n',
       'group_vars/web.yml': 'workers: 5\n',
     });

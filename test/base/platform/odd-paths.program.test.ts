@@ -44,7 +44,7 @@ describe('a path that is not UTF-8', () => {
     [
       'a changed file',
       `echo '- hosts: all' > "$BAD.yml" && ${commit} && echo '- hosts: gena' > "$BAD.yml" && "$TOOL" diff HEAD`,
-      0,
+      1,
       'its path is not valid UTF-8',
     ],
     [

@@ -138,7 +138,7 @@ for (const [title, code, inventory, others = {}] of mistakes)
     it('is accepted by a comment, and by a level', async () => {
       const commented = inventory.replace('#!', `# inventory-script: ignore ${code}`);
       for (const text of [commented, withLevel(inventory, `${code}: off`)])
-        for (const line of ['--list', 'validate --strict', 'lint', 'show']) {
+        for (const line of ['--list', 'validate --strict', 'lint -i inventory.yaml', 'show']) {
           const { exitCode, stderr } = await run(project(text), line);
           expect(exitCode, `${line}: ${stderr}`).to.equal(0);
           expect(stderr).not.to.include(code);

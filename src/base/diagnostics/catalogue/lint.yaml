@@ -222,11 +222,14 @@ lint/foreign-template:
     hosts: [{name: web1, tags: [web]}]
   fix: >-
     Rewrite the template in Jinja.
-  corrected: |
-    services:
-      app: {order: 1, configs: {main: {path: /etc/app.conf, template: {file: app.j2}}}}
-    tags: {web: {services: {app: {}}}}
-    hosts: [{name: web1, tags: [web]}]
+  corrected:
+    inventory.yaml: |
+      services:
+        app: {order: 1, configs: {main: {path: /etc/app.conf, template: {file: app.j2}}}}
+      tags: {web: {services: {app: {}}}}
+      hosts: [{name: web1, tags: [web]}]
+    app.j2: |
+      port = {{ port | default(80) }}
 
 lint/empty-section:
   severity: hint
