@@ -90,7 +90,8 @@ describe('hosts', () => {
     ['csv', '{{.Name}},"{""b"": [""{{.ID}}""]}"'],
   ] as const)
     it(`prints the text of an unsafe value in a cell of the format ${format}`, async () => {
-      const text = 'hosts: [{name: web1, vars: {a: !unsafe "{{.Name}}", m: {b: [!unsafe "{{.ID}}"]}}}]\n';
+      const text =
+        'hosts: [{name: web1, vars: {a: !unsafe "{{.Name}}", m: {b: [!unsafe "{{.ID}}"]}}}]\n';
       const args = ['hosts', '--format', format, '--columns', 'vars.a,vars.m'];
       const { stdout } = await runCommandLine(memorySystem({ '/inventory.yaml': text }), args);
       expect(stdout.split('\n')[1]).to.equal(row);

@@ -68,11 +68,7 @@ function combineWithAmendedTags(
   { path, complete, documents }: Workspace,
   files: readonly FileDefinitions[],
 ): Outcome<Inventory> {
-  const combined = combineDefinitions(
-    path,
-    files,
-    documents,
-  );
+  const combined = combineDefinitions(path, files, documents);
   if (!files.some(({ tags }) => tags.some((tag) => tag.amendment))) return combined;
   const { value, diagnostics } = amendTags(combined.value, files, complete);
   return { value, diagnostics: [...combined.diagnostics, ...diagnostics] };

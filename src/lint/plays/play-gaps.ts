@@ -15,7 +15,9 @@ export const listGaps = oncePerObject((project: Project): readonly Gap[] => {
     ...project.plays.flatMap((play) => contentsOf(project, play).gaps),
     ...[...below, ...above].flatMap(({ gap }) => gap ?? []),
     ...project.plays.flatMap((play) => contentsOf(project, play).untried),
-    ...listNamedFiles(project).flatMap(({ isCut, text, span }) => isCut === true ? noteCut(project.files, text, span) : []),
+    ...listNamedFiles(project).flatMap(({ isCut, text, span }) =>
+      isCut === true ? noteCut(project.files, text, span) : [],
+    ),
     ...listUnreadTasks(project),
   ]);
 });
