@@ -32,8 +32,11 @@ export async function listNestedProjects(
     // A role may bring settings for its own tests.
     if (rolesPaths.includes(dirname(folder))) return [];
     if (members.some(({ environment }) => environment.config === config)) return [];
-    const own = openProject(files.withConfig(config), { inventories: [folder], within: folder });
-    if (own.playbooks.length === 0) return [];
+    const project = openProject(files.withConfig(config), {
+      inventories: [folder],
+      within: folder,
+    });
+    if (project.playbooks.length === 0) return [];
     const lenders = chooseLenders(files, config, members);
     const borrowing = lenders.filter((member) => !readsPlaybooksIn(files, member, folder));
     if (lenders.length > 0 && borrowing.length === 0) return [];

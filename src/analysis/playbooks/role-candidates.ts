@@ -73,7 +73,9 @@ function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSea
     ...[...homes, folder.path, folder.config.start].flatMap((parent) =>
       namesIn(
         parent,
-        [name, ...deeper].flatMap((own) => expandPattern(files, parent, own).paths).filter(isRole),
+        [name, ...deeper]
+          .flatMap((pattern) => expandPattern(files, parent, pattern).paths)
+          .filter(isRole),
       ),
     ),
   ];

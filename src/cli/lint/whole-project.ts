@@ -25,7 +25,9 @@ export function requireDefault(
   const { system } = inventories.files;
   const isDefault = ({ environment }: Member): boolean =>
     environment.sources.some((source) =>
-      [...sources, ...typed].some((own) => isWithin(system.realPath(own), system.realPath(source))),
+      [...sources, ...typed].some((ofDefault) =>
+        isWithin(system.realPath(ofDefault), system.realPath(source)),
+      ),
     );
   const members = inventories.members.map((member) =>
     isDefault(member) ? { ...member, isRequired: true, isBesideTyped: false } : member,
@@ -52,10 +54,10 @@ export async function addNestedFindings(
   }: { readonly inventories: Inventories; readonly nested: readonly NestedProject[] },
   settings: TypedSettings,
 ): Promise<CheckReport> {
+  if (nested.length === 0) return report;
   const reports = [report];
   for (const project of nested)
     reports.push(await lintNestedProject(inventories, project, settings));
-  if (nested.length === 0) return report;
   return {
     ...report,
     diagnostics: distinctFindings(reports.flatMap(({ diagnostics }) => diagnostics)),
@@ -77,8 +79,8 @@ async function lintNestedProject(
     if (findings !== undefined) ofMembers.push(findings);
   }
   const all = ofMembers.length > 0 ? ofMembers.flat() : lintWithoutHosts(files, folder, settings);
-  const own = distinctFindings(all.filter(({ span }) => isWithin(folder, span.source.path)));
-  const diagnostics = applyStrict(own, settings.strict);
+  const inFolder = distinctFindings(all.filter(({ span }) => isWithin(folder, span.source.path)));
+  const diagnostics = applyStrict(inFolder, settings.strict);
   const name = displayName(files.system, folder);
   return { diagnostics, lines: [`the project in ${name}: ${summarize(true, diagnostics)}`] };
 }
@@ -90,8 +92,9 @@ async function lintBorrowed(
   settings: TypedSettings,
 ): Promise<readonly Diagnostic[] | undefined> {
   if (path !== undefined) {
-    const own = files.withConfig(environment.config);
-    return (await lintTyped(files.system, own, path, { ...settings, environment })).diagnostics;
+    const configured = files.withConfig(environment.config);
+    return (await lintTyped(files.system, configured, path, { ...settings, environment }))
+      .diagnostics;
   }
   const playbookDir = settings.reading.playbookDir ?? findPlaybookFolder(files, environment);
   const opened = await analysis.open(environment, { ...settings.reading, playbookDir });

@@ -86,12 +86,10 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const { differences } = compared;
   const doubtful = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
   const changes = followIntoRoles(sides, edits, compared, request.diff.changes);
+  const secrets = changes ? request.findSecrets(changes) : request.secrets;
   return {
-    calls,
-    ...(changes && {
-      changes,
-      calls: { ...calls, request: { ...request, secrets: request.findSecrets(changes) } },
-    }),
+    calls: { ...calls, request: { ...request, secrets } },
+    ...(changes && { changes }),
     loadFailures: listLoadFailures(sides, edits, differences),
     warnings: request.findsWarnings
       ? [

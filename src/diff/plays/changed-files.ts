@@ -90,7 +90,7 @@ function onlyNamesSides(sides: Both<PlaySide>, file: ChangedFile): boolean {
     return (
       unreadSources.length === 0 &&
       sources.every((source) => isNamedBy(system, named, source)) &&
-      named.every((one) => sources.some((source) => isNamedBy(system, [one], source)))
+      named.every((setting) => sources.some((source) => isNamedBy(system, [setting], source)))
     );
   });
   return old && current;

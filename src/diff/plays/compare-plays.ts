@@ -45,7 +45,7 @@ export function comparePlays(sides: Both<PlaySide>, owners: readonly OwnerFiles[
   const inFolders = compareFolders(comparison, pairRuns(sides, pairs, isBesideChange));
   const addedHosts = new Set(added.map(({ host }) => host.name));
   const reached = [
-    ...owners.flatMap((own) => findReach(own, sides.new, addedHosts) ?? []),
+    ...owners.flatMap((owner) => findReach(owner, sides.new, addedHosts) ?? []),
     ...(owners.length > 0 ? findLoaded(sides) : []),
   ];
   const inFiles = [

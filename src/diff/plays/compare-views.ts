@@ -46,7 +46,9 @@ const notes = [
 export function compareFolders(comparison: Comparison, runs: readonly RunPair[]): ViewChanges {
   const byFolders = groupedBy(runs, ({ folders }) => `${folders.old}\n${folders.new}`);
   const parsed: ParsedTemplates = { trees: new Map(), paths: new Map() };
-  const results = Array.from(byFolders.values(), (own) => compareFolder(comparison, own, parsed));
+  const results = Array.from(byFolders.values(), (inFolder) =>
+    compareFolder(comparison, inFolder, parsed),
+  );
   return {
     changes: results.flatMap(({ changes }) => changes),
     differences: results.flatMap(({ differences }) => differences),

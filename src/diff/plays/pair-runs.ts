@@ -28,12 +28,12 @@ export function pairRuns(
       return play?.folder.path ?? resolve(sides[key].root, path);
     });
     const runs = mapBoth(plays, (play, key) => (play ? sides[key].plays().listPlanned(play) : []));
-    const own = hosts.filter((pair) =>
+    const reached = hosts.filter((pair) =>
       (['old', 'new'] as const).some((key) =>
         runs[key].some((planned) => appliesTo(planned, pair[key].host.name) !== 'no'),
       ),
     );
     const play = plays.new ?? plays.old;
-    return play && own.length > 0 ? { play, folders, hosts: own } : [];
+    return play && reached.length > 0 ? { play, folders, hosts: reached } : [];
   });
 }

@@ -1,4 +1,5 @@
 /** Leaves the arguments of tasks and the lines of files out of a review, so that it only names what changes. */
+import { mapResult } from '../model/comparison.js';
 import { distinctLines, type ChangeLine } from '../model/change-line.js';
 import type { Review, SeveralReviews, Setting, ShownTask } from '../model/review.js';
 
@@ -28,11 +29,9 @@ export function selectLinesOfSeveral<Changes>(
   reviews: SeveralReviews<Changes>,
   shown: ShownLines,
 ): SeveralReviews<Changes> {
-  const inventories = reviews.inventories.map((entry) => {
-    const { outcome } = entry;
-    if (outcome.status === 'unaffected' || outcome.result === undefined) return entry;
-    return { ...entry, outcome: { ...outcome, result: selectLines(outcome.result, shown) } };
-  });
+  const inventories = reviews.inventories.map((entry) =>
+    mapResult(entry, (review) => selectLines(review, shown)),
+  );
   return { ...reviews, inventories };
 }
 

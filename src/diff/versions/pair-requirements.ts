@@ -38,8 +38,8 @@ export function pairRequirements(roots: Both<Node>): PairedRequirements {
     omitVersions(root, new Set(bumped.map((pair) => pair[side].node))),
   );
   const hasOtherLogin = bumped.some((pair) => listLogins(pair.old) !== listLogins(pair.new));
-  const lone = mapBoth(byName, (own, side) =>
-    [...own].flatMap(([key, [{ name }]]) => (byName[otherOf(side)].has(key) ? [] : name)),
+  const lone = mapBoth(byName, (entries, side) =>
+    [...entries].flatMap(([key, [{ name }]]) => (byName[otherOf(side)].has(key) ? [] : name)),
   );
   return { bumped, lone, hasOtherEdits: hasOtherLogin || !isSameInOrder(rest.old, rest.new) };
 }

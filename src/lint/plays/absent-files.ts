@@ -19,6 +19,7 @@ import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { textAt, type Span } from '../../base/source/source.js';
+import { reachableFrom } from '../../base/data/reachable.js';
 import { isIgnoredByGit } from '../../analysis/playbooks/ignore-files.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { isThirdParty } from './third-party.js';
@@ -142,15 +143,11 @@ function isOfUnrelatedRole(project: Project, path: string, file: string): boolea
 
 /** The roles that name a role, also through others, whether or not a play uses them. */
 function listNamingRoles(project: Project, role: string): readonly string[] {
-  const roles = new Set([role]);
-  for (const inner of roles)
-    for (const caller of listRoleCallers(
-      project.files.all,
-      project.root,
-      join(inner, 'tasks', 'main.yml'),
-    ))
-      roles.add(classifyPath(project, caller).role ?? inner);
-  return [...roles];
+  const listCallers = (inner: string): readonly string[] =>
+    listRoleCallers(project.files.all, project.root, join(inner, 'tasks', 'main.yml')).flatMap(
+      (caller) => classifyPath(project, caller).role ?? [],
+    );
+  return [...reachableFrom([role], listCallers)];
 }
 
 /** For a template, the files of that name in the folders `files/`. */

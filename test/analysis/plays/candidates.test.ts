@@ -57,7 +57,7 @@ describe('the candidates of a play', () => {
     );
     const planned = plays.listPlanned();
     const positionsOf = (host: string): readonly number[] =>
-      listApplying(planned, host).map((one) => planned.indexOf(one));
+      listApplying(planned, host).map((play) => planned.indexOf(play));
     expect(['web1', 'web2', 'db1', 'spare'].map(positionsOf)).to.deep.equal([
       [0],
       [0, 2],

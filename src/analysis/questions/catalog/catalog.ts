@@ -152,7 +152,9 @@ export function listPlay({ callsOf }: Catalog, run: PlayRun, host: string): Play
 
 /** The runs of the plays that may apply to a host, with those that stand for its services. */
 export function listRuns({ planned }: Catalog, host: string): readonly PlayRun[] {
-  return listApplying(planned, host).flatMap((one) => (isDeploy(one.play) ? [] : one.run()));
+  return listApplying(planned, host).flatMap((applying) =>
+    isDeploy(applying.play) ? [] : applying.run(),
+  );
 }
 
 /** Whether the play is one of our own playbook, which applies the services. */

@@ -134,7 +134,7 @@ export function createPlays(
     takeVisible: (flags) => memo(kept, flags ?? true, () => open(true, flags)),
     listStarts: (host) =>
       runs().interpreter.keep(plays, host, () =>
-        listApplying(runs().all, host).map((one) => startOf(one.run(), host)),
+        listApplying(runs().all, host).map((planned) => startOf(planned.run(), host)),
       ),
     appliesTo: (play, host) => appliesInAny(plays.listPlanned(play), host),
     mayJoin: (play, host, group) =>
@@ -174,7 +174,7 @@ export function appliesTo(planned: PlannedPlay, host: string): Verdict {
 }
 
 const indexOf = oncePerObject((planned: readonly PlannedPlay[]) =>
-  indexByHost(planned, (one) => one.open().run.candidates),
+  indexByHost(planned, (play) => play.open().run.candidates),
 );
 
 /** The plays of a list that may apply to a host. Each list gets an index, so pass the same one for all hosts. */
@@ -183,7 +183,7 @@ export function listApplying(
   host: string,
 ): readonly PlannedPlay[] {
   const possible = host === otherHost ? planned : indexOf(planned)(host);
-  return possible.filter((one) => appliesTo(one, host) !== 'no');
+  return possible.filter((play) => appliesTo(play, host) !== 'no');
 }
 
 /** The hosts of the inventory to which a play may apply at any of its places. */

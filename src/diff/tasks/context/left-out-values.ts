@@ -98,8 +98,11 @@ function openPlaces(
   return ({ steps, hosts }) => {
     const views = mapBoth(sides, ({ side }, key) => {
       const playLayers = (host: string): PlayLayers => conceal[key](listLayersAt(steps[key], host));
-      const own = hosts.map((pair) => pair[key]);
-      return { ...side, resolved: catalogs[key].plays.view(steps[key], own, { playLayers }).value };
+      const ofSide = hosts.map((pair) => pair[key]);
+      return {
+        ...side,
+        resolved: catalogs[key].plays.view(steps[key], ofSide, { playLayers }).value,
+      };
     });
     const pairs = hosts.map((pair, index) =>
       mapBoth(views, ({ resolved }, key) => resolved.hosts[index] ?? pair[key]),

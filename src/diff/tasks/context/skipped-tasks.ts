@@ -71,11 +71,11 @@ function keepAssumedSkips(
   { catalogs }: CatalogDiff,
   steps: readonly EditedStep[],
 ): readonly EditedStep[] {
-  return steps.flatMap((one) => {
-    const hosts = one.hosts.filter(
-      (host) => host !== otherHost && isAssumedSkipped(catalogs[one.key], one.step, host),
+  return steps.flatMap((edited) => {
+    const hosts = edited.hosts.filter(
+      (host) => host !== otherHost && isAssumedSkipped(catalogs[edited.key], edited.step, host),
     );
-    return hosts.length === 0 ? [] : { ...one, hosts };
+    return hosts.length === 0 ? [] : { ...edited, hosts };
   });
 }
 

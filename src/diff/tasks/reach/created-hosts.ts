@@ -27,7 +27,9 @@ export function listCreatedBefore({ state, index, interpreter }: PlayRun): reado
     )
     .map(({ written }) => ({
       written,
-      groups: written.flatMap((one) => (one.kind === 'group' ? (fixedNameOf(one) ?? []) : [])),
+      groups: written.flatMap((created) =>
+        created.kind === 'group' ? (fixedNameOf(created) ?? []) : [],
+      ),
     }));
 }
 
@@ -49,18 +51,18 @@ export function selectsCreated(run: PlayRun, { written }: CreatedHost): boolean 
   const inventory = run.interpreter.hosts.read();
   const isCreated = (name: string): boolean =>
     written.some(
-      (one) =>
-        canCreate(one, name) ||
+      (created) =>
+        canCreate(created, name) ||
         // A computed name is taken for that of a group which the inventory leaves without hosts.
-        (one.kind === 'group' &&
-          one.isOpen &&
+        (created.kind === 'group' &&
+          created.isOpen &&
           name !== 'localhost' &&
           !inventory.hosts.has(name) &&
           inventory.membersOf(name).length === 0),
     );
   const has = (term: string): boolean =>
     term === 'all' ||
-    written.some((one) => compileGlob(term)(fixedNameOf(one) ?? '')) ||
+    written.some((created) => compileGlob(term)(fixedNameOf(created) ?? '')) ||
     [...reachableFrom([term], (name) => inventory.groups.get(name)?.children)].some(isCreated);
   const { added, required, excluded } = run.listTerms();
   return added.some(has) && required.every(has) && !excluded.some(has);

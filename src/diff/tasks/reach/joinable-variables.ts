@@ -9,7 +9,9 @@ export function selectJoinable(
   { stops, standIn }: PlaybookPair,
 ): readonly string[] {
   if (standIn !== undefined || names.length === 0) return names;
-  const sides = [stops.old, stops.new].map((own) => [...new Set(own.map(({ step }) => step.run))]);
+  const sides = [stops.old, stops.new].map((ofSide) => [
+    ...new Set(ofSide.map(({ step }) => step.run)),
+  ]);
   const joins = sides.flat().flatMap((run) => run.joins);
   if (joins.length === 0) return [];
   if (joins.some(({ step }) => step.run.interpreter.hosts.world)) return names;

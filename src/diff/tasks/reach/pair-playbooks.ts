@@ -99,7 +99,7 @@ export function* pairPlaybooks(
     );
     for (const run of [...runs.old, ...runs.new]) memo(played, run.play, () => []).push(run);
     const hosts = [...new Set([...runs.new, ...runs.old].flatMap((run) => [...run.listHosts()]))];
-    yield { catalogs, hosts, stops: mapBoth(runs, (own) => own.flatMap(listStops)) };
+    yield { catalogs, hosts, stops: mapBoth(runs, (ofSide) => ofSide.flatMap(listStops)) };
   }
   yield pairComponents(sides);
   yield* pairPlaysWithoutHosts(sides, edits, played);
@@ -124,8 +124,8 @@ function* pairForCreatedHosts(
       run.listHosts().has(otherHost) ? [] : listCreatedBefore(run),
     );
     for (const [pattern, hosts] of groupedBy(created, ({ groups }) => groups.join(':&'))) {
-      const selecting = mapBoth(runs, (own) =>
-        own.find((run) => hosts.some((host) => selectsCreated(run, host))),
+      const selecting = mapBoth(runs, (ofSide) =>
+        ofSide.find((run) => hosts.some((host) => selectsCreated(run, host))),
       );
       const { play } = selecting.new ?? selecting.old ?? {};
       if (play === undefined) continue;
