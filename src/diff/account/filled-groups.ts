@@ -23,17 +23,15 @@ export function listSourcesOfFilledGroups(sides: Both<PlaySide>): FilledGroups {
     if (isTyped || group === 'all' || sources.has(path) || !isEmpty(group)) continue;
     const fillers = listFillers();
     isAny ||= fillers.length > 0;
-    const filler = fillers.find(({ how }) => how === 'add_host');
-    if (filler === undefined) continue;
+    if (!fillers.some(({ how }) => how === 'add_host')) continue;
     const file = displayName(files.system, path);
-    const reason = `the variables of the group ${group} change, and ${filler.how} may put hosts into it`;
     sources.set(path, {
       file,
       action: 'changed',
       kind: 'source',
       role: undefined,
       hosts: [],
-      reason,
+      reason: { kind: 'filled-group', group },
     });
   }
   return { isAny, uncompared: [...sources.values()] };

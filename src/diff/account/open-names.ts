@@ -19,6 +19,7 @@ import { formatLocation } from '../../base/source/position.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
+import type { FileReason } from '../model/reasons.js';
 
 /** The name of a file that starts with a variable. */
 interface OpenName {
@@ -28,17 +29,14 @@ interface OpenName {
 }
 
 /** Says which task may read a file. Undefined if none does, or if the file plainly serves something else. */
-export function explainOpenName(project: Project, path: string): string | undefined {
+export function explainOpenName(project: Project, path: string): FileReason | undefined {
   if (servesOthers.test(relativePath(project.root, path)) || ofProjectTools.test(basename(path)))
     return undefined;
   if (!liesIn(project, path, 'other')) return undefined;
   const name = listOpenNames(project).find(({ written }) =>
     mayNamePath(written, path, (folder) => folder),
   );
-  return (
-    name &&
-    `${formatLocation(name.span)} reads the file that \`${name.variable}\` names, and only the inventory knows which`
-  );
+  return name && { kind: 'open-name', variable: name.variable, at: formatLocation(name.span) };
 }
 
 /** What lies outside the project, is hidden, or belongs to its documentation or tests. */

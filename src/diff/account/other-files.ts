@@ -21,6 +21,7 @@ import { doubtUncompared, type Doubt } from '../model/comparison.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 import { actionOf, type OtherFile, type UncomparedFile } from '../model/model.js';
 import { differs, type ChangedFile } from '../plays/changed-files.js';
+import type { FileReason } from '../model/reasons.js';
 
 export interface Surroundings {
   readonly files: Both<Files>;
@@ -29,7 +30,7 @@ export interface Surroundings {
   /** The hosts that a file of variables may reach. */
   readonly hosts: readonly string[];
   /** Says why a file may change a host after all. */
-  readonly findDoubt: (file: ChangedFile) => string | undefined;
+  readonly findDoubt: (file: ChangedFile) => FileReason | undefined;
 }
 
 export function accountForRest(

@@ -11,7 +11,6 @@ import type { Step } from '../../analysis/questions/plays/steps.js';
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { mapBoth, type Both } from '../model/both.js';
-import { listSome } from '../model/change-line.js';
 import type { UncomparedFile } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { CatalogDiff } from '../tasks/differences.js';
@@ -39,7 +38,7 @@ export function listRetaggedFiles(
     kind: 'tasks',
     role: undefined,
     hosts: sides.new.inventory.listHosts(),
-    reason: `ansible.cfg selects tasks by their tags, so the new tags decide whether these run: ${listSome([...new Set(ofFile.map(({ node }) => lineOf(node)))], 3)}`,
+    reason: { kind: 'retagged', tasks: [...new Set(ofFile.map(({ node }) => lineOf(node)))] },
   }));
 }
 

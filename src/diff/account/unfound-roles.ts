@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { listMissing } from '../../analysis/questions/project-gaps.js';
 import { listRoleUses } from '../../analysis/questions/role-uses.js';
 import type { Files } from '../../ansible/files/files.js';
-import { adviseOnSettings, findNeededSetting } from '../../analysis/playbooks/needed-setting.js';
+import { findNeededSetting } from '../../analysis/playbooks/needed-setting.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -16,6 +16,7 @@ import { mapBoth, type Both } from '../model/both.js';
 import { actionOf, type UncomparedFile } from '../model/model.js';
 import { differs, type ChangedFile } from '../plays/changed-files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
+import type { UnfoundRole } from '../model/reasons.js';
 
 export interface UnfoundSearch {
   readonly files: Both<Files>;
@@ -64,7 +65,7 @@ export function listUnfoundFiles(
 }
 
 /** Says why a folder counts for the plays of a project, although they only name a missing role that it may be, or serve. */
-export function explainNamesake(project: Project, role: string): string | undefined {
+export function explainNamesake(project: Project, role: string): UnfoundRole | undefined {
   const missing = listMissing(project).filter(({ kind }) => kind === 'missing-role');
   const { all } = project.files;
   const reason = explainUnfound(all, role, missing) ?? explainByNeighbour(all, role, missing);
@@ -73,12 +74,16 @@ export function explainNamesake(project: Project, role: string): string | undefi
   );
 }
 
-function explainUnfound(files: Files, role: string, missing: readonly Gap[]): string | undefined {
+function explainUnfound(
+  files: Files,
+  role: string,
+  missing: readonly Gap[],
+): UnfoundRole | undefined {
   const [reason] = missing.flatMap(({ name, span }) => {
     if (!role.endsWith(name.slice(name.lastIndexOf('.') + 1))) return [];
     const searches = (collection: string): boolean => span.source.text.includes(collection);
     const needs = findNeededSetting(files.system, role, { name, config: files.config(), searches });
-    return needs ? `the role \`${name}\` is not found; ${adviseOnSettings([needs])}` : [];
+    return needs ? { kind: 'unfound-role' as const, role: name, needs } : [];
   });
   return reason;
 }
@@ -88,10 +93,10 @@ function explainByNeighbour(
   files: Files,
   role: string,
   missing: readonly Gap[],
-): string | undefined {
+): UnfoundRole | undefined {
   const names = new Set(missing.map(({ name }) => name.split(/[./]/).at(-1)));
   const [reason] = (files.system.listFolder(dirname(role)) ?? [])
     .filter((name) => names.has(name.split('.').at(-1)))
     .flatMap((name) => explainUnfound(files, join(dirname(role), name), missing) ?? []);
-  return reason && `it may be needed, but ${reason}`;
+  return reason && { ...reason, isNeighbour: true };
 }

@@ -7,8 +7,8 @@ import type { Files } from '../../ansible/files/files.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import { findEnclosingRole } from '../../analysis/playbooks/enclosing-role.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { adviseOnSettings, linkAsRole } from '../../analysis/playbooks/needed-setting.js';
-import { someNames } from '../../base/text/some-names.js';
+import { linkAsRole } from '../../analysis/playbooks/needed-setting.js';
+import type { FileReason } from '../model/reasons.js';
 
 /**
  * Returns the explanation for the file at `path`. Undefined unless the role of that file holds a playbook, and the
@@ -18,13 +18,13 @@ export function explainUnnamedRole(
   files: Files,
   path: string,
   listProjects: () => readonly Project[],
-): string | undefined {
+): FileReason | undefined {
   const { role } = classifyPath({ files }, path);
   if (role === undefined) return undefined;
   return listProjects().flatMap((project) => explainInProject(project, role) ?? [])[0];
 }
 
-function explainInProject(project: Project, role: string): string | undefined {
+function explainInProject(project: Project, role: string): FileReason | undefined {
   const { files, plays } = project;
   const play = plays.find(({ folder }) => findEnclosingRole(files, folder) === role);
   if (play === undefined) return undefined;
@@ -33,8 +33,6 @@ function explainInProject(project: Project, role: string): string | undefined {
   const [first, second] = names;
   if (first === undefined) return undefined;
   const name = second === undefined ? first : 'NAME';
-  const advice = adviseOnSettings([linkAsRole(files.system, role, name, play.folder.config)]);
-  return second === undefined
-    ? `the role \`${first}\` is not found; if it is the role that has this file, ${advice}`
-    : `the roles ${someNames(names)} are not found; if one is the role that has this file, ${advice}`;
+  const needs = linkAsRole(files.system, role, name, play.folder.config);
+  return { kind: 'unnamed-role', roles: names, needs };
 }

@@ -12,13 +12,14 @@ import type { Project } from '../../analysis/playbooks/model.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
+import type { FileReason } from '../model/reasons.js';
 
 /** Undefined unless the file belongs to such a project. `listProjects` gives those of the compared inventories. */
 export function explainUnreadProject(
   files: Files,
   path: string,
   listProjects: () => readonly Project[],
-): string | undefined {
+): FileReason | undefined {
   const { system } = files;
   const { kind, role, isTest } = classifyPath({ files }, path);
   if (isTest || (kind === 'other' && !isPlaybook(files, path))) return undefined;
@@ -30,7 +31,7 @@ export function explainUnreadProject(
   const covers = ({ root, isNamed, plays }: Project): boolean =>
     isNamed || isWithin(home, root) || plays.some(({ folder }) => isWithin(home, folder.path));
   if (listProjects().some(covers)) return undefined;
-  return `the playbooks in ${displayName(system, home)} were not compared; run diff there, with -i`;
+  return { kind: 'unread-project', folder: displayName(system, home) };
 }
 
 function hasInventory(files: Files, home: string): boolean {

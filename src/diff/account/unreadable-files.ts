@@ -8,6 +8,7 @@ import type { Both } from '../model/both.js';
 import type { Change, Diff, SideKey, UncomparedFile } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
+import type { FileReason } from '../model/reasons.js';
 
 /** What is known of a change before the tasks of hosts are compared. */
 export interface PlaybookFindings {
@@ -17,17 +18,17 @@ export interface PlaybookFindings {
 }
 
 export interface UnreadableFile extends ChangedFile {
-  readonly reason: string;
+  readonly reason: FileReason;
 }
 
 export function listUnreadable(
   sides: Both<PlaySide>,
   files: readonly ChangedFile[],
 ): readonly UnreadableFile[] {
-  const findReason = (file: ChangedFile, key: SideKey): string | undefined => {
+  const findReason = (file: ChangedFile, key: SideKey): FileReason | undefined => {
     const read = sides[key].inventory.files.system.stampOf(file[key]);
     const isUnread = 'failure' in read && read.failure !== 'missing' && read.failure !== 'folder';
-    return isUnread ? `cannot be read on the ${key} side: ${read.detail}` : undefined;
+    return isUnread ? { kind: 'unreadable', side: key, detail: read.detail } : undefined;
   };
   return files.flatMap((file) => {
     const reason = findReason(file, 'old') ?? findReason(file, 'new');

@@ -14,6 +14,7 @@ import { differs, type ChangedFile } from '../plays/changed-files.js';
 import type { SideOrigin } from '../sides/side.js';
 import { listNamedBySettings } from './named-by-settings.js';
 import type { Claims } from './unclaimed-files.js';
+import type { FileReason } from '../model/reasons.js';
 
 export interface UnseenSearch {
   /** One for each inventory. */
@@ -31,7 +32,7 @@ export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[]
   const files = mapBoth(sides, ({ analysis }) => analysis.files);
   const isNamed = createSettingsTest(search);
   const isUsed = createUseTest(search);
-  const describe = (file: ChangedFile, reason: string): UncomparedFile => {
+  const describe = (file: ChangedFile, reason: FileReason): UncomparedFile => {
     const kinds = mapBoth(file, (path, key) => files[key].system.kindOf(path));
     const name = displayName(files.new.system, file.new);
     const action = actionOf(kinds.old, kinds.new);
@@ -46,9 +47,9 @@ export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[]
     const bits = mapBoth(sides, ({ isExecutable }, key) => isExecutable(file[key]));
     if (bits.old === undefined || bits.new === undefined || bits.old === bits.new) return [];
     if (paths.has(file.new) || !(isNamed(file) || isUsed(file))) return [];
-    return describe(file, bits.new ? 'it becomes executable' : 'it is no longer executable');
+    return describe(file, { kind: 'new-mode', isExecutable: bits.new });
   });
-  return [...named.map((file) => describe(file, 'ansible.cfg leads to it')), ...ofModes];
+  return [...named.map((file) => describe(file, { kind: 'named-by-settings' })), ...ofModes];
 }
 
 /** A removed file is named only on the old side. */

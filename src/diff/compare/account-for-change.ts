@@ -31,6 +31,7 @@ import { explainOpenName } from '../account/open-names.js';
 import { explainUnnamedRole } from '../account/unnamed-role.js';
 import { explainUnreadProject } from '../account/unread-projects.js';
 import type { Files } from '../../ansible/files/files.js';
+import type { FileReason } from '../model/reasons.js';
 
 /** What one inventory has made of the changed files. */
 export interface Claimant<Result = Comparison> {
@@ -109,7 +110,7 @@ function openDoubts(
   files: Files,
   claimants: readonly Claimant[],
   listProjects: () => readonly Project[],
-): (file: ChangedFile) => string | undefined {
+): (file: ChangedFile) => FileReason | undefined {
   const lacksHosts = claimants.some(({ comparison }) =>
     comparison?.doubts.some(({ kind }) => kind === 'unknown-hosts'),
   );
@@ -126,7 +127,7 @@ function openDoubts(
 }
 
 function doubtEdit(edit: Edit): Doubt {
-  return { kind: 'unexplained-edit', ...edit };
+  return { ...edit, kind: 'unexplained-edit' };
 }
 
 /** Leaves out the edits inside the tasks that have a notice. */

@@ -15,7 +15,6 @@ import type { PlaySide } from '../plays/play-side.js';
 import { compareCatalogs, type WorkRequest } from '../tasks/compare-catalogs.js';
 import { findEditedValues, type EditedValue } from '../tasks/context/edited-values.js';
 import { findEdits, type EditedFile, type EditRequest, type Edits } from '../tasks/reach/edits.js';
-import { followIntoRoles } from '../tasks/context/left-out-values.js';
 import { gatherEvidence } from '../tasks/evidence/gather-evidence.js';
 import { listRefusedChanges, type RefusedChanges } from '../failures/refused-changes.js';
 import type { Bump } from '../versions/find-bumps.js';
@@ -74,8 +73,6 @@ export interface CallFindings extends Pick<Comparison, 'loadFailures' | 'doubts'
   readonly evidence: Evidence | undefined;
   /** The changed files that only fit a computed name, and that no host picks. */
   readonly unpicked?: readonly EditedFile[];
-  /** Past the limit on the work: the changes of the request, with what they do to the variables of plays and roles. */
-  readonly changes?: Diff['changes'];
   /** Empty unless the request `findsWarnings`. */
   readonly warnings: readonly GateWarning[];
 }
@@ -85,11 +82,8 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const { edits, compared, writes, skipped, refused } = calls;
   const { differences } = compared;
   const doubtful = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
-  const changes = followIntoRoles(sides, edits, compared, request.diff.changes);
-  const secrets = changes ? request.findSecrets(changes) : request.secrets;
   return {
-    calls: { ...calls, request: { ...request, secrets } },
-    ...(changes && { changes }),
+    calls,
     loadFailures: listLoadFailures(sides, edits, differences),
     warnings: request.findsWarnings
       ? [

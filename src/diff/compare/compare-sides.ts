@@ -241,7 +241,6 @@ async function compareProjects(
   const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
   const comparison: Comparison = {
     ...diff,
-    changes: ofHosts.changes ?? diff.changes,
     loadFailures: ofHosts.loadFailures,
     secrets,
     names,

@@ -7,14 +7,13 @@ import type { System } from '../../base/platform/system.js';
 import type { Claimant } from './account-for-change.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { compareInventories } from './compare.js';
-import { toComparison, type Comparison } from '../model/comparison.js';
+import { toComparison, type Comparison, type LoadFailure } from '../model/comparison.js';
 import { toLoadFailure } from '../failures/new-mistakes.js';
 import { differs, onBothSides } from '../plays/changed-files.js';
 import { openLoadedSides } from '../plays/open-sides.js';
 import type { OpenLinter } from '../lint/side-linter.js';
 import { listStoppingErrors } from '../sides/load-sides.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
-import type { LoadFailure } from '../model/task-changes.js';
 
 interface Repair {
   readonly origins: Both<SideOrigin>;

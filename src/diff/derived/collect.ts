@@ -28,8 +28,6 @@ export interface EvaluatedValue extends WrittenValue {
 }
 
 export interface CollectorContext {
-  /** Every value gets these notes. */
-  readonly notes: readonly ResultNote[];
   readonly allowance: Allowance;
   readonly evaluated: EvaluatedSides;
 }
@@ -52,7 +50,7 @@ const omitted: TemplateResult = { kind: 'omit' };
 const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 
 export function createCollector(context: CollectorContext): Collector {
-  const { notes: common, allowance, evaluated } = context;
+  const { allowance, evaluated } = context;
   const { isWritten } = evaluated.new.evaluator;
   const byCause = new Map<Change, Map<unknown, Collected>>();
   return {
@@ -63,7 +61,7 @@ export function createCollector(context: CollectorContext): Collector {
       const collected = memo(byPath, path.length === 1 ? path[0] : pathText(path), () => ({
         path,
         results: [],
-        notes: new Map(common.map((note) => [note.text, note])),
+        notes: new Map<string, ResultNote>(),
       }));
       const { last, results, notes } = collected;
       // Neighbouring hosts often share their evaluations.
@@ -190,6 +188,7 @@ export function joinDerived(values: readonly DerivedValue[]): readonly DerivedVa
     .map((same) => ({
       ...same[0],
       results: same.flatMap(({ results }) => results),
+      lacksPlayVariables: same.some((value) => value.lacksPlayVariables),
       notes: distinctNotes(same.flatMap(({ notes }) => notes)),
     }))
     .sort(connectionFirst);

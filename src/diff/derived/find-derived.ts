@@ -12,9 +12,8 @@ import {
   variablesOfHost,
 } from '../../analysis/templates/resolved-variables.js';
 import type { TemplateScope } from '../../analysis/templates/scopes.js';
-import { stopAtRunTime } from '../../analysis/templates/members.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
-import type { Evaluation, HostVariables } from '../../analysis/templates/template-inventory.js';
+import type { Evaluation } from '../../analysis/templates/template-inventory.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
@@ -33,7 +32,7 @@ import { chargingOmitted, createAllowance, type Allowance } from './allowance.js
 import type { EvaluatedSide } from '../model/model.js';
 import { followReaders, type Readers } from './reach.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
-import type { ResultNote } from '../../analysis/templates/notes.js';
+import { withoutMembership } from '../../analysis/templates/stand-in-host.js';
 
 export interface DerivedRequest {
   readonly old: Side;
@@ -45,8 +44,6 @@ export interface DerivedRequest {
    * and `groups`. The changes are then not all that can reach a template.
    */
   readonly viewAll?: (key: SideKey) => ResolvedInventory;
-  /** Notes that hold for every result. */
-  readonly notes?: readonly ResultNote[];
   /** Pass the same one to requests that are to share the limit on their results. */
   readonly allowance?: Allowance;
   readonly parsed?: ParsedTemplates;
@@ -89,7 +86,6 @@ export function withDerivedValues(
     roots.has(name) || ofOthers.has(name) || name.startsWith('inventory_');
   const findCause = createCauseFinder({ index, old, new: current, roots, mayReach });
   const collector = createCollector({
-    notes: request.notes ?? [],
     allowance: chargingOmitted(request.allowance ?? createAllowance(), interpreter),
     evaluated: { ...sides, index },
   });
@@ -146,7 +142,7 @@ function openSides(
       openScope: (host) =>
         evaluator.openScope(host.host.name, {
           ...variablesOfHost(resolved, host),
-          ...(hasStandIns(resolved.inventory) && hideMembership(host.host.name)),
+          ...(hasStandIns(resolved.inventory) && withoutMembership(host.host.name)),
         }),
     };
   };
@@ -156,22 +152,6 @@ function openSides(
 const hasStandIns = oncePerObject(({ hosts }: ResolvedInventory['inventory']) =>
   hosts.some(({ name }) => isStandInName(name)),
 );
-
-/** Among stand-ins, a template cannot know the hosts and groups, nor the name of its own host. */
-function hideMembership(host: string): Pick<HostVariables, 'getRaw'> {
-  const names = [
-    'groups',
-    'hostvars',
-    'group_names',
-    ...(isStandInName(host)
-      ? ['inventory_hostname', 'inventory_hostname_short', 'ansible_host']
-      : []),
-  ];
-  return {
-    getRaw: (name) =>
-      names.includes(name) ? stopAtRunTime(`\`${name}\` needs the real hosts`) : undefined,
-  };
-}
 
 interface Run {
   readonly index: ChangeIndex;

@@ -1,6 +1,5 @@
 /** Decides whether the fault that the catalog gives a call is new, whether it stops the gate, and which name is missing. */
 import { missesFact } from '../../analysis/questions/catalog/compared-calls.js';
-import { describeFault } from '../../analysis/questions/catalog/faults/describe-fault.js';
 import { endsRun, type Fault } from '../../analysis/questions/catalog/faults/model.js';
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
@@ -12,7 +11,7 @@ import type { Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
-import { mayChange, type MissingName, type Outcome } from '../model/task-changes.js';
+import { mayChange, type Outcome } from '../model/task-changes.js';
 import type { Failure } from '../tasks/differences.js';
 import type { FaultyCall } from '../tasks/pair/faulty-calls.js';
 import { findLostName } from './lost-names.js';
@@ -30,7 +29,7 @@ export function judgeCall(
   const lost = fault.isCaught ? undefined : findLost(sides, faulty);
   if (lost !== undefined)
     return {
-      reason: isEvident(faulty) ? describeFault(fault) : `\`${lost.name}\` is no longer defined`,
+      reason: isEvident(faulty) ? { kind: 'fault', fault } : { kind: 'lost-name', name: lost.name },
       missingName: lost,
       isNewFailure: true,
       isNewIfReached: false,
@@ -54,8 +53,7 @@ export function judgeCall(
     !isOld();
   const isNewFailure = isNew && !fault.isConditional;
   return {
-    reason:
-      fault.kind === 'false assertion' ? 'an assertion no longer holds' : describeFault(fault),
+    reason: { kind: 'fault', fault },
     missingName,
     isNewFailure,
     isNewIfReached: isNew && fault.isConditional && isOnRealHost,
@@ -110,7 +108,7 @@ function isEvident({ call, fault, old }: FaultyCall): boolean {
 function findLost(
   sides: Both<PlaySide>,
   { call, fault, old, host, findOldStep }: FaultyCall,
-): MissingName | undefined {
+): Failure['missingName'] {
   const lackedBefore = new Set(old?.fault?.neededNames);
   const names = fault.neededNames.filter((name) => !lackedBefore.has(name));
   const oldStep = names.length === 0 ? undefined : findOldStep();

@@ -21,7 +21,7 @@ import type { Both } from '../model/both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
 import { listRemovedSubmodules } from './removed-submodules.js';
-import type { LoadFailure } from '../model/task-changes.js';
+import type { LoadFailure } from '../model/comparison.js';
 import type { Difference } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
 import { checkEntryPoint } from '../../analysis/questions/catalog/unknown.js';
@@ -86,7 +86,8 @@ function listUnparsed(
     const fault = findFault(sides.new, paths.new, expected);
     if (fault === undefined || findFault(sides.old, paths.old, expected) !== undefined) return [];
     if (expected === 'data' && isRefusedWithPlaybook(sides.new, fault)) return [];
-    const { span, reason } = fault;
+    const { span } = fault;
+    const reason = { kind: 'message', message: fault.reason } as const;
     return { name: span.source.name, span, reason, hosts: inHostOrder(sides.new, listHosts()) };
   });
 }
@@ -127,7 +128,12 @@ function listLostPlaybooks(sides: Both<PlaySide>): readonly LoadFailure[] {
       ({ kind, name, submodule }) =>
         kind === 'missing-playbook' && /\.ya?ml$/.test(name) && !submodule && !before.has(name),
     )
-    .map(({ name, span, message }) => ({ name, span, reason: message, hosts: [] }));
+    .map(({ name, span, message }) => ({
+      name,
+      span,
+      reason: { kind: 'message', message },
+      hosts: [],
+    }));
 }
 
 /** The roles and files that a host certainly needs, and that are missing on the new side alone. */
@@ -145,12 +151,11 @@ function listLostParts(
     if (!isLost(sides, call, gap)) return [];
     const { name, span, message, kind } = gap;
     const isRole = kind === 'missing-role';
-    const reason = isRole ? `the role \`${name}\` is no longer found` : message;
     return {
       name,
       isRole,
       span,
-      reason,
+      reason: isRole ? { kind: 'lost-role', role: name } : { kind: 'message', message },
       hosts: inHostOrder(
         sides.new,
         group.map(({ host }) => host),

@@ -9,9 +9,9 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { mapBoth, type Both } from '../model/both.js';
-import { listSome } from '../model/change-line.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { MissingName } from '../model/task-changes.js';
+import type { Loss } from '../model/reasons.js';
 
 interface Reader {
   readonly steps: Both<Step>;
@@ -23,7 +23,7 @@ export function findLostName(
   sides: Both<PlaySide>,
   reader: Reader,
   name: string,
-): MissingName | undefined {
+): MissingName<Loss> | undefined {
   const given = findGivenValue(reader.steps.old, reader.host, name);
   if (given === undefined) return undefined;
   const { source, start } = given.span;
@@ -60,16 +60,14 @@ function explainLoss(
   reader: Reader,
   { kind }: GivenValue,
   definition: Definition,
-): string | undefined {
+): Loss | undefined {
   if (kind === 'inventory')
     return explainMove(sides, reader, definition) ?? explainLeftGroup(reader, definition);
   const { owner } = definition;
   const roles = mapBoth(reader.steps, ({ run }) => listRoles(run));
   if (owner !== undefined && roles.old.has(owner) && !roles.new.has(owner))
-    return `the play no longer has the role ${owner}`;
-  return kind === 'vars_files' || kind === 'include_vars'
-    ? 'the play no longer loads that file'
-    : undefined;
+    return { kind: 'dropped-role', role: owner };
+  return kind === 'vars_files' || kind === 'include_vars' ? { kind: 'dropped-file' } : undefined;
 }
 
 const listRoles = oncePerObject(
@@ -81,7 +79,7 @@ function explainMove(
   sides: Both<PlaySide>,
   { steps }: Reader,
   { kind, span }: Definition,
-): string | undefined {
+): Loss | undefined {
   const parent = findVarsParent(sides.old.plays().project, span.source.path);
   if (parent === undefined) return undefined;
   const home = identifyFile(sides.old, parent);
@@ -91,18 +89,14 @@ function explainMove(
   );
   const isOfInventory = sides.old.plays().project.inventoryFolders.includes(parent);
   if (isOfInventory || !isBeside.old || isBeside.new) return undefined;
-  return `the playbook has moved away from ${relativePath(sides.old.root, join(parent, kind))}/`;
+  return { kind: 'moved-playbook', varsFolder: relativePath(sides.old.root, join(parent, kind)) };
 }
 
 /** A definition inside the inventory does not name its group, so each group that the host has left counts. */
-function explainLeftGroup(
-  { steps, host }: Reader,
-  { kind, owner }: Definition,
-): string | undefined {
+function explainLeftGroup({ steps, host }: Reader, { kind, owner }: Definition): Loss | undefined {
   const groups = mapBoth(steps, ({ run }) => new Set(run.interpreter.hosts.listGroups(host)));
   const left = [...groups.old].filter(
     (group) => !groups.new.has(group) && (kind === 'inventory' || group === owner),
   );
-  if (left.length === 0) return undefined;
-  return `the host has left the ${left.length === 1 ? 'group' : 'groups'} ${listSome(left)}`;
+  return left.length === 0 ? undefined : { kind: 'left-groups', groups: left };
 }

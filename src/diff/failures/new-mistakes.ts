@@ -4,9 +4,8 @@ import { listMistakes, stopsPlays } from '../../base/diagnostics/likely-mistakes
 import { positionAt } from '../../base/source/position.js';
 import { textAt } from '../../base/source/source.js';
 import { mapBoth, type Both } from '../model/both.js';
-import type { LoadFailure } from '../model/task-changes.js';
+import type { LoadFailure } from '../model/comparison.js';
 
-/** The reason quotes no message, which may name values and hosts. */
 export function listNewMistakes(
   sides: Both<{ readonly diagnostics: readonly Diagnostic[] }>,
 ): readonly LoadFailure[] {
@@ -22,5 +21,5 @@ export function listNewMistakes(
 export function toLoadFailure({ code, span }: Pick<Diagnostic, 'code' | 'span'>): LoadFailure {
   const { name } = span.source;
   const { line } = positionAt(span.source, span.start);
-  return { name, span, reason: `\`${name}\` has an error in line ${line} (${code})`, hosts: [] };
+  return { name, span, reason: { kind: 'error-in-file', file: name, line, code }, hosts: [] };
 }

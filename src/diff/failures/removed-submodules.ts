@@ -13,7 +13,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Both } from '../model/both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
-import type { LoadFailure } from '../model/task-changes.js';
+import type { LoadFailure } from '../model/comparison.js';
 
 /** Only the roles that Ansible loads with a playbook count, since a host may never get to an include. */
 export function listRemovedSubmodules(sides: Both<PlaySide>): readonly LoadFailure[] {
@@ -33,7 +33,7 @@ export function listRemovedSubmodules(sides: Both<PlaySide>): readonly LoadFailu
       name: gap.name,
       isRole: true,
       span: gap.span,
-      reason: `the role \`${gap.name}\` is no longer found`,
+      reason: { kind: 'lost-role', role: gap.name },
       hosts: inHostOrder(sides.new, hosts),
     };
   });

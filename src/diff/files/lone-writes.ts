@@ -18,7 +18,7 @@ export function doubtReplaced(pairs: readonly WritePair[]): readonly WritePair[]
     if (old === undefined || current !== undefined || old.path.includes('⟦')) return pair;
     const candidates = [...(openPaths.get(keyOfTask(pair.host, old)) ?? [])];
     return candidates.some((path) => fitsPattern(path.split(/⟦[^⟧]*⟧/), old.path))
-      ? { ...pair, doubt: 'only a run knows whether its task still writes it' }
+      ? { ...pair, mayStay: true }
       : pair;
   });
 }

@@ -16,8 +16,8 @@ export interface WritePair {
   readonly writes: Both<FileWrite | undefined>;
   /** True if both sides write the file, and one has another write that may come after this one. */
   readonly hasRivals: boolean;
-  /** Set if it is not known whether the writes differ: why they may. */
-  readonly doubt?: string;
+  /** True if only the old side is known to write the file, but its task now writes a path that may be the same. */
+  readonly mayStay?: boolean;
 }
 
 /** Only those that differ. */
@@ -88,8 +88,7 @@ function excuseUndefined(writes: WritePair['writes']): WritePair['writes'] {
 const withHoles = oncePerObject((write: FileWrite): FileWrite => {
   const content = write.content.kind === 'fails' ? write.content.withHoles?.content : undefined;
   if (content?.kind !== 'text') return write;
-  const note = 'a name that neither side defines is a hole; a file that Git ignores may set it';
-  return { ...write, content: { ...content, notes: [...(content.notes ?? []), note] } };
+  return { ...write, content: { ...content, hasUndefinedNames: true } };
 });
 
 /** Only those that differ. If the writers have merely changed places, the last such place counts. */

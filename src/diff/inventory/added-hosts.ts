@@ -246,7 +246,7 @@ function listChanges(
     groupedBy(changes, (change) => `${keyOf(change)}\n${placeOf(change)}`).values(),
     (equal) => {
       const hosts = equal.flatMap((change) => change.hosts ?? []);
-      const where = `for ${hosts.length === 1 ? 'an added host' : 'added hosts'}`;
+      const where = { kind: 'added-hosts', isSingle: hosts.length === 1 } as const;
       const [first] = equal;
       return { ...first, hosts, cause: first.cause && { ...first.cause, where } };
     },

@@ -1,7 +1,6 @@
 /** Builds the values that a change has on its two sides. They still hold secrets, which `publish/` hides. */
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { Data } from '../../inventory/model/component-data.js';
 import { dataToJson, nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import type { ComparedValue } from '../model/model.js';
 
@@ -17,11 +16,6 @@ export function nodeValue(
   keys: readonly string[],
 ): ComparedValue {
   return { kind: 'node', node, counterpart, keys };
-}
-
-/** A field of a component, or the text of a file. */
-export function dataValue(data: Data, holdsPlainText: boolean): ComparedValue {
-  return { kind: 'data', data, holdsPlainText };
 }
 
 /** A name, type or state, which is no secret. */
@@ -47,9 +41,9 @@ export function jsonOfNode(node: Node): string {
 
 /** Equal for values that look the same. */
 export function keyOfCompared(value: ComparedValue | undefined): string {
-  if (value === undefined || value.kind === 'secret') return value?.kind ?? '';
-  if (value.kind === 'label') return value.json;
-  return value.kind === 'node' ? jsonOfNode(value.node) : dataToJson(value.data, style, '');
+  if (value?.kind === 'node') return jsonOfNode(value.node);
+  if (value?.kind === 'label') return value.json;
+  return value?.kind === 'part' ? dataToJson(value.data, style, '') : JSON.stringify(value ?? '');
 }
 
 /** Whether a value has a string or number that could be the plain text of a secret. */

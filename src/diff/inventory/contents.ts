@@ -1,5 +1,5 @@
 /** Compares the content of a file that a service uses. */
-import { dataValue, secretValue } from './compared-values.js';
+import { secretValue } from './compared-values.js';
 import { actionOf, type Aspect, type Change, type TemplateFile } from '../model/model.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 
@@ -31,7 +31,7 @@ function describe(
   isSecret: boolean,
 ): Aspect {
   const start = other === undefined ? 0 : findFirstDifference(source.text, other.source.text);
-  const value = isSecret ? secretValue : dataValue(source.text, true);
+  const value = isSecret ? secretValue : ({ kind: 'text', text: source.text } as const);
   return { value, span: { source, start, end: start } };
 }
 

@@ -1,6 +1,5 @@
 /** Compares services and secret sources, component by component, and finds the hosts that gained or lost a service. */
-import { redacted } from '../../base/secrecy/secrecy.js';
-import { componentData, type Data } from '../../inventory/model/component-data.js';
+import { componentData } from '../../inventory/model/component-data.js';
 import { secretSourceData } from '../../inventory/model/secret-source-data.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
@@ -9,21 +8,14 @@ import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Span } from '../../base/source/source.js';
-import { dataDifferences, fieldsOf } from './data-differences.js';
+import { dataDifferences } from './data-differences.js';
 import { memoizePairs, hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import {
-  addedOrRemoved,
-  actionOf,
-  type Cause,
-  type Change,
-  type ComparedValue,
-  type Side,
-} from '../model/model.js';
+import { addedOrRemoved, actionOf, type Cause, type Change, type Side } from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
-import { dataValue, jsonValue, secretValue, textValue } from './compared-values.js';
+import { jsonValue, textValue } from './compared-values.js';
 import { compareTemplates, findUnitEffects } from './templates.js';
 import { compareRoleVars } from './role-vars.js';
 import { compareServiceTasks } from './service-tasks.js';
@@ -125,43 +117,19 @@ function compareComponents(
       before === undefined
         ? undefined
         : {
-            value: displayPart(before, keys, sensitiveByPath),
+            value: { kind: 'part', data: before, keys, sensitiveByPath },
             span: spanInService(old, oldService, keys),
           },
     new:
       after === undefined
         ? undefined
         : {
-            value: displayPart(after, keys, sensitiveByPath),
+            value: { kind: 'part', data: after, keys, sensitiveByPath },
             span: spanInService(current, newService, keys),
           },
     hosts: undefined,
     cause: undefined,
   }));
-}
-
-/**
- * A part of a component. The text of a file that is sensitive on either side is not shown.
- * `sensitiveByPath` has an entry for the inline template of each file.
- */
-function displayPart(
-  data: Data,
-  keys: readonly string[],
-  sensitiveByPath: ReadonlyMap<string, boolean>,
-): ComparedValue {
-  if (sensitiveByPath.get(pathText(keys)) === true) return secretValue;
-  let holdsPlainText = false;
-  const redact = (part: Data, path: readonly string[]): Data => {
-    const isSensitive = sensitiveByPath.get(pathText(path));
-    if (isSensitive === true) return redacted;
-    holdsPlainText ||= isSensitive === false;
-    const fields = fieldsOf(part);
-    return fields === undefined
-      ? part
-      : new Map([...fields].map(([key, field]) => [key, redact(field, [...path, key])]));
-  };
-  const shown = redact(data, keys);
-  return dataValue(shown, holdsPlainText);
 }
 
 /** Returns a function that compares paths, allowing for inventories in different folders. */

@@ -134,17 +134,8 @@ function displayResult(
   result: UsableResult,
   counterpart: ReferenceUse['result'],
 ): ComparedValue {
-  if (result.kind === 'unknown') {
-    const text = `(known after upstream apply: ${name})`;
-    return {
-      kind: 'label',
-      json: JSON.stringify({
-        $unknown: { ref: name, type: typeText(result.type), reason: result.reason, text },
-      }),
-      words: text,
-      holdsPlainText: false,
-    };
-  }
+  if (result.kind === 'unknown')
+    return { kind: 'unapplied', ref: name, type: typeText(result.type), reason: result.reason };
   return result.sensitive
     ? secretValue
     : nodeValue(

@@ -122,10 +122,17 @@ function keyOf(
   ].join('\n');
 }
 
-export function causeKey(cause: Cause | undefined): string {
+export function causeKey(cause: Cause<unknown> | undefined): string {
   return cause === undefined
     ? ''
-    : [cause.kind, cause.reason, cause.name, cause.over, cause.where, cause.plays].join(' ');
+    : [
+        cause.kind,
+        cause.reason,
+        cause.name,
+        cause.over,
+        JSON.stringify(cause.where),
+        cause.plays,
+      ].join(' ');
 }
 
 /**

@@ -273,7 +273,7 @@ function judgeOrder(
   const [first] = findReordered(quiet, (unit) => (equalUnits.get(identify(unit))?.length ?? 0) > 1);
   if (first === undefined) return [];
   const { kind, span } = first.new;
-  return [{ fate: withoutEffect('its order changes, but no call does'), span, key: kind }];
+  return [{ fate: withoutEffect('only-order'), span, key: kind }];
 }
 
 /** A key that is listed on the new side of a file is not listed again for the old one. */
@@ -284,15 +284,7 @@ function listEdits(
   newPathOf: (path: string) => string,
 ): readonly Edit[] {
   const edits = judged.flatMap(({ fate, span, key }) =>
-    'reason' in fate && fate.kind === kind
-      ? {
-          span,
-          key,
-          reason: fate.reason,
-          isBare: 'isBare' in fate,
-          guard: 'guard' in fate ? fate.guard : undefined,
-        }
-      : [],
+    'reason' in fate && fate.kind === kind ? { ...fate, span, key } : [],
   );
   const byKey = groupedBy(edits, ({ span, key }) => `${newPathOf(span.source.path)}\n${key}`);
   return [...byKey.values()]

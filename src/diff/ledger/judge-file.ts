@@ -10,7 +10,6 @@ import { judgeTemplate, judgeWithoutHosts } from './judge-template.js';
 import {
   hangsOnUndefined,
   idle,
-  outsideFolders,
   rewritten,
   shown,
   skippedByAll,
@@ -29,12 +28,10 @@ export function judgeUnreached(
   path: string,
   listProjects: () => readonly Project[],
 ): Fate {
-  const outside = path.endsWith('.j2') ? strayTemplate : unreached(outsideFolders);
-  if (files.system.kindOf(path) === undefined)
-    return unreached('it is removed, and no play used it');
+  const outside = path.endsWith('.j2') ? strayTemplate : unreached('outside-folders');
+  if (files.system.kindOf(path) === undefined) return unreached('no-play-used');
   const { kind, home, role, isTest } = classifyPath({ files }, path);
-  if (kind === 'group_vars' || kind === 'host_vars')
-    return idle('no host of the inventory gets it');
+  if (kind === 'group_vars' || kind === 'host_vars') return idle('no-host-gets');
   const mayBeOfAnsible = kind !== 'other' && kind !== 'plugins';
   if (!mayBeOfAnsible || /(?:\.md|\/\.gitkeep|\/\.gitignore)$/.test(path)) return outside;
   const projects = listProjects();
@@ -43,13 +40,13 @@ export function judgeUnreached(
   );
   if (role !== undefined && !isBesidePlaybook) {
     return isTest || !projects.some(hasOpenRoles)
-      ? unreached('no play uses it')
-      : unexplained('no play is known to use it, but a role is missing or has a computed name');
+      ? unreached('no-play-uses')
+      : unexplained('open-roles');
   }
   if (!isBesidePlaybook) return outside;
   return projects.every(({ isNamed }) => isNamed)
-    ? unreached('the named playbooks do not use it')
-    : unexplained('no task is known to use it');
+    ? unreached('no-named-playbook')
+    : unexplained('no-known-task');
 }
 
 /** Whether a play may reach a role that we do not see it reach. */
@@ -93,8 +90,8 @@ export function judgeContent(
   if (finding?.stage === 'skipped') return skippedByAll;
   if (finding === undefined)
     return files.new.system.kindOf(file.new) === undefined
-      ? idle('it is removed, and no task used it')
-      : unexplained('no task that runs uses it');
-  if (rendering === undefined) return withoutEffect('its content changes, but no call does');
+      ? idle('no-task-used')
+      : unexplained('no-task-uses');
+  if (rendering === undefined) return withoutEffect('only-content');
   return judgeTemplate(readTexts(), rendered, finding.assumedNames);
 }

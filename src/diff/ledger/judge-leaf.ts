@@ -89,8 +89,8 @@ function isPatternOfShownPlay(
  */
 function judgeUntraced(evidence: JoinedEvidence, { side, path }: PlacedUnit): Fate {
   if (evidence.mayBeIncluded(path)) return hangsOnUndefined;
-  if (side === 'old') return idle('it is removed, and no play ran it');
-  return evidence.isLoaded(path) ? unexplained('no play runs it') : skippedByAll;
+  if (side === 'old') return idle('no-play-ran');
+  return evidence.isLoaded(path) ? unexplained('no-play-runs') : skippedByAll;
 }
 
 function isRewritten(change: Change, unit: PlacedUnit, leaf: Leaf, { stage }: Finding): boolean {
@@ -181,7 +181,6 @@ export function namesAny({ value }: Leaf, names: ReadonlySet<string>): boolean {
 }
 
 export function describeUnexplained({ counterparts }: Change, unit: PlacedUnit, leaf: Leaf): Fate {
-  if (counterparts.listRivals(unit, leaf).length > 0)
-    return withoutEffect('its value changes, but no call does');
-  return withoutEffect(`it is ${unit.side === 'old' ? 'removed' : 'added'}, but no call changes`);
+  if (counterparts.listRivals(unit, leaf).length > 0) return withoutEffect('only-value');
+  return withoutEffect(unit.side === 'old' ? 'only-removed' : 'only-added');
 }

@@ -48,15 +48,13 @@ export function judgeTemplate(
     readLines(text, assumedNames).filter((line) => line.text.trim() !== ''),
   );
   const edited = findEditedLines(lines, ({ isAssumed }) => isAssumed);
-  if (edited.old.length + edited.new.length > maxSearched)
-    return withoutEffect('its text changes, but no file does');
+  if (edited.old.length + edited.new.length > maxSearched) return withoutEffect('only-text');
   const fates = (['new', 'old'] as const).flatMap((side) =>
     edited[side].map(({ text, isAssumed }): Fate => {
       const isRendered = isIn(renderings[side], text);
-      if (isRendered && !isIn(renderings[otherOf(side)], text))
-        return withoutEffect('its text changes, but no file does');
+      if (isRendered && !isIn(renderings[otherOf(side)], text)) return withoutEffect('only-text');
       if (isAssumed || (!isRendered && assumedNames.size > 0)) return hangsOnUndefined;
-      return isRendered ? rewritten : idle('no host renders the edited lines');
+      return isRendered ? rewritten : idle('unrendered-lines');
     }),
   );
   return (
@@ -89,7 +87,7 @@ export function judgeWithoutHosts(
     listHiddenBranches(lines[side], edited[side], renderings[side], isPrinted),
   );
   if (hidden !== undefined)
-    return { kind: 'unexplained', reason: 'it may change a file', guard: hidden.guard };
+    return { kind: 'unexplained', reason: 'untaken-branch', guard: hidden.guard };
   return isShown ? shown : rewritten;
 }
 

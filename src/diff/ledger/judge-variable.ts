@@ -19,7 +19,7 @@ import {
 import { readFlag, spell } from './spelling.js';
 import type { Finding } from '../model/evidence.js';
 
-const unread = unexplained('no task that runs reads it');
+const unread = unexplained('no-task-reads');
 
 export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const { evidence, counterparts } = change;
@@ -40,18 +40,18 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const isEditedInPlace = counterparts.variables[otherOf(unit.side)].has(unit.name);
   const finding = findReaders(evidence, unit, isEditedInPlace);
   if (evidence.kindOf(unit.path) === 'inventory') {
-    if (!evidence.areHostsKnown) return unexplained('its effect on the tasks is not known');
+    if (!evidence.areHostsKnown) return unexplained('unknown-effect');
     // The review lists each value of the inventory that changes on any host.
     if (!isEditedInPlace || (finding !== undefined && finding.stage !== 'equal'))
-      return idle('every host keeps its value');
+      return idle('kept-value');
   } else if (!evidence.isLoaded(unit.path))
     return evidence.mayBeIncluded(unit.path) ? hangsOnUndefined : skippedByAll;
   if (isReadByAnsible(unit)) return unread;
   if (finding === undefined || finding.stage === 'unread')
     return judgeUnread(change, unit, finding !== undefined);
   if (finding.isSkipAssumed || namesAny(leaf, finding.assumedNames)) return hangsOnUndefined;
-  if (finding.stage === 'skipped') return idle('every host skips the tasks that read it');
-  if (finding.stage === 'overridden') return idle('another value wins on every host');
+  if (finding.stage === 'skipped') return idle('skipped-readers');
+  if (finding.stage === 'overridden') return idle('overridden');
   const isRewritten =
     !isEditedInPlace ||
     isExtractedOrTemplate(counterparts, unit, leaf) ||
@@ -152,13 +152,10 @@ function judgeUnread(
     const isComputed = projects.some((project) =>
       findUses(project, name).uses.some(({ how }) => how === 'computed'),
     );
-    if (!isComputed && !isNamed(evidence, name))
-      return unreached('it is removed, and nothing names it');
+    if (!isComputed && !isNamed(evidence, name)) return unreached('nothing-names');
   }
   const readers = evidence.projects[side].flatMap((project) => findWrittenUses(project, name));
   if (!isNoticed || readers.length === 0) return unread;
   const paths = [path, ...readers.map(({ span }) => span.source.path)];
-  return paths.some(evidence.mayBeIncluded)
-    ? hangsOnUndefined
-    : idle('no host gets to the tasks that read it');
+  return paths.some(evidence.mayBeIncluded) ? hangsOnUndefined : idle('unreached-readers');
 }

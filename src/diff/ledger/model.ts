@@ -1,6 +1,7 @@
 /** The parts into which the ledger cuts a change, and the fates that it gives them. */
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
+import type { EditReason } from '../model/reasons.js';
 
 /** A task, a variable, the entry of a role, a key of a role's metadata, or a block or play without its tasks. */
 export interface Unit {
@@ -39,44 +40,41 @@ export interface Leaf {
  */
 export type Fate =
   | { readonly kind: 'shown' | 'harmless' | 'rewritten' }
-  | { readonly kind: 'idle'; readonly reason: string; readonly isUnreached: boolean }
+  | { readonly kind: 'idle'; readonly reason: EditReason; readonly isUnreached: boolean }
   | {
       readonly kind: 'unexplained';
-      readonly reason: string;
+      readonly reason: EditReason;
       readonly isBare?: boolean;
       readonly guard?: string;
+      readonly isOfGitVariables?: boolean;
     };
 
 export const shown: Fate = { kind: 'shown' };
 export const harmless: Fate = { kind: 'harmless' };
 export const rewritten: Fate = { kind: 'rewritten' };
 
-export function idle(reason: string): Fate {
+export function idle(reason: EditReason): Fate {
   return { kind: 'idle', reason, isUnreached: false };
 }
 
 /** Idle for a reason that holds whatever the hosts and their variables are. */
-export function unreached(reason: string): Fate {
+export function unreached(reason: EditReason): Fate {
   return { kind: 'idle', reason, isUnreached: true };
 }
 
 /** Unexplained, with a reason that says no more than that no effect was found. */
-export function withoutEffect(reason: string): Fate {
+export function withoutEffect(reason: EditReason): Fate {
   return { kind: 'unexplained', reason, isBare: true };
 }
 
-export function unexplained(reason: string): Fate {
+export function unexplained(reason: EditReason): Fate {
   return { kind: 'unexplained', reason };
 }
 
 /** The fate of an edit whose lack of effect rests on a name that is not known to be undefined. */
-export const hangsOnUndefined = unexplained(
-  'it has no effect only if no encrypted file or missing role sets an undefined variable',
-);
+export const hangsOnUndefined = unexplained('hangs-on-undefined');
 
-export const skippedByAll = idle('every host skips it');
-
-export const outsideFolders = "it is outside Ansible's folders";
+export const skippedByAll = idle('skipped');
 
 /** The fate of a template that no task names. A variable of an unseen inventory may name it, wherever it is. */
-export const strayTemplate = idle(outsideFolders);
+export const strayTemplate = idle('outside-folders');

@@ -17,14 +17,14 @@ import { spell } from './spelling.js';
 /**
  * The fate of an edit that changes no call with the variables in Git, but may do so with those of the unseen inventory.
  */
-export const noChangeWithGitVariables = withoutEffect('with the variables in Git, no call changes');
+export const noChangeWithGitVariables = withoutEffect('equal-calls');
 
 export function withoutHosts(fate: Fate): Fate {
   if (fate.kind === 'rewritten') return noChangeWithGitVariables;
   if (fate.kind !== 'idle' || fate.isUnreached) return fate;
   return fate === strayTemplate
-    ? unexplained('no task names it, but a variable of the inventory may')
-    : unexplained(`with the variables in Git, ${fate.reason}`);
+    ? unexplained('unnamed-template')
+    : { kind: 'unexplained', reason: fate.reason, isOfGitVariables: true };
 }
 
 /**
@@ -55,14 +55,14 @@ export function listDisplaced(
     const unit = pair.new;
     if (unit.kind === 'variable' && unit.task === undefined)
       return changesFile && evidence.ofVariable(unit.name)?.stage !== 'differs'
-        ? { pair, fate: unexplained('it moves, so another value may win on some host') }
+        ? { pair, fate: unexplained('moved-variable') }
         : [];
     const isQuiet =
       unit.kind === 'task' &&
       evidence.ofStep(unit)?.stage !== 'differs' &&
       !evidence.feedsDifference(unit);
     return isQuiet && (changesFile || changesBlock(pair))
-      ? { pair, fate: unexplained('it moves, so other conditions may apply to it') }
+      ? { pair, fate: unexplained('moved-task') }
       : [];
   });
 }

@@ -1,13 +1,13 @@
 /** All that `diff` has found out about one inventory. It may hold secrets, so no printer imports it. */
-import type { NeededSetting } from '../../analysis/playbooks/model.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Both } from './both.js';
 import type { FileChange } from './file-changes.js';
 import type { DescribedWarning } from './gate-warning.js';
 import type { Change, Diff, OtherFile, SideName, UncomparedFile } from './model.js';
 import type { SecretPath } from './secret-paths.js';
-import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
+import type { CallChange, TaskNotice } from './task-changes.js';
 import type { VersionChange } from './version-changes.js';
+import type { EditReason, FailureReason, Needs, SourceReason } from './reasons.js';
 
 /** Text and Markdown are for people, and tend to be published. JSON is for programs, and has unencrypted secrets. */
 export type Audience = 'people' | 'programs';
@@ -34,6 +34,18 @@ export interface Comparison extends Diff, Remainder {
   readonly warnings?: readonly DescribedWarning[] | undefined;
   /** The variables that templates use as secrets. Undefined if they were not looked for, which only programs may see. */
   readonly secrets: readonly SecretPath[] | undefined;
+}
+
+/** A file that can no longer be parsed, or a file or role that a play needs and no longer finds. */
+export interface LoadFailure<Why = FailureReason> {
+  /** The file or role. Other entries that say that it was not read have the same name. */
+  readonly name: string;
+  readonly isRole?: boolean;
+  /** The error, or what names the missing part. */
+  readonly span: Span;
+  readonly reason: Why;
+  /** Empty if they are not known. */
+  readonly hosts: readonly string[];
 }
 
 export interface UncomparedTasks {
@@ -88,7 +100,7 @@ export type Doubt =
   | {
       readonly kind: 'left-out-source';
       readonly file: string;
-      readonly reason: string;
+      readonly reason: SourceReason;
       readonly help?: string | undefined;
     }
   /** The hosts are not known, so stand-ins were compared. `isAccepted` is true for `--without-hosts`. */
@@ -128,7 +140,7 @@ export type Doubt =
 
 export interface RoleOffPath {
   readonly name: string;
-  readonly needs: Omit<NeededSetting, 'folder'>;
+  readonly needs: Needs;
 }
 
 /** A source of hosts for which there are stand-ins. */
@@ -144,8 +156,10 @@ export interface Edit {
   readonly span: Span;
   /** The variable, keyword or argument. Empty for a whole file. */
   readonly key: string;
-  readonly reason: string;
-  /** The condition of a template on which the effect depends, as it is written. It may hold a secret, so a review lacks it. */
+  readonly reason: EditReason;
+  /** True if the reason is only known to hold with the variables in Git. */
+  readonly isOfGitVariables?: boolean | undefined;
+  /** The condition of a template on which the effect depends, as it is written. It may hold a secret. */
   readonly guard?: string | undefined;
   /** True if the reason only says that no effect was found. */
   readonly isBare?: boolean | undefined;

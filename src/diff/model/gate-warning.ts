@@ -2,6 +2,7 @@
 import type { Code } from '../../base/diagnostics/codes.js';
 import type { Span } from '../../base/source/source.js';
 import type { FileWrite } from '../../analysis/questions/host-files/model.js';
+import type { FailureReason, NameReason } from './reasons.js';
 
 export interface GateWarning {
   /** The comments and levels of `lint` accept it by this code. */
@@ -16,13 +17,14 @@ export interface GateWarning {
   readonly write?: FileWrite;
   /** The name that was probably meant. */
   readonly suggestion?: string | undefined;
-  /** A sentence on what is wrong. It takes the place of the code's first sentence in the catalogue. */
+  /** A sentence of `lint` on what is wrong. It takes the place of the code's first sentence in the catalogue. */
   readonly description?: string | undefined;
-  /** A sentence beside the description of the code, such as what may still set a name. It quotes no value and no host. */
-  readonly remark?: string | undefined;
+  readonly reason?: FailureReason | NameReason;
 }
 
 /** A warning as a review lists it. */
-export interface DescribedWarning extends Omit<GateWarning, 'write'> {
+export interface DescribedWarning extends Omit<GateWarning, 'write' | 'reason'> {
   readonly description: string;
+  /** A sentence beside the description of the code, such as what may still set a name. It quotes no value and no host. */
+  readonly remark?: string | undefined;
 }

@@ -17,6 +17,7 @@ import type { Evaluator } from '../../analysis/templates/evaluator.js';
 import type { TemplateScope } from '../../analysis/templates/scopes.js';
 import type { Obstacle } from '../../analysis/templates/template-inventory.js';
 import type { Data } from '../../inventory/model/component-data.js';
+import type { FileReason, Route } from './reasons.js';
 
 /** One of the two inventories. */
 export interface Side {
@@ -87,8 +88,22 @@ export type ComparedValue =
       readonly counterpart: Node | undefined;
       readonly keys: readonly string[];
     }
-  /** A field of a component, or the text of a file. With `holdsPlainText`, it could be the plain text of a secret. */
-  | { readonly kind: 'data'; readonly data: Data; readonly holdsPlainText: boolean }
+  /** The text of a file. */
+  | { readonly kind: 'text'; readonly text: string }
+  /** The part of a service at `keys`. For the path of each inline template, `sensitiveByPath` says whether a side marks it. */
+  | {
+      readonly kind: 'part';
+      readonly data: Data;
+      readonly keys: readonly string[];
+      readonly sensitiveByPath: ReadonlyMap<string, boolean>;
+    }
+  /** An export that its upstream has yet to apply. */
+  | {
+      readonly kind: 'unapplied';
+      readonly ref: string;
+      readonly type: string;
+      readonly reason: string;
+    }
   /** Names, a type or a number, as JSON and as words. */
   | {
       readonly kind: 'label';
@@ -109,7 +124,7 @@ export interface Aspect<Value = ComparedValue> {
 }
 
 /** The reason why a value changed for some hosts. */
-export interface Cause {
+export interface Cause<Why = Route> {
   /** The kind of layer that sets the value. For `upstream`, `name` lists the changed references. */
   readonly kind: Exclude<Layer['kind'], 'tool'> | 'upstream' | 'include_vars' | 'lookup';
   readonly name: string | undefined;
@@ -121,8 +136,8 @@ export interface Cause {
    */
   readonly reason: 'edited' | 'joined' | 'left' | 'silent' | 'wins';
   readonly over: string | undefined;
-  /** How a file reaches a play, if the hosts do not simply have it: "for an added host". */
-  readonly where?: string;
+  /** How a file reaches a play, if the hosts do not simply have it. */
+  readonly where?: Why | undefined;
   /** The plays and roles that see the change, if the inventory alone does not show it. */
   readonly plays?: readonly string[];
 }
@@ -191,6 +206,8 @@ export interface DerivedValue {
   readonly results: readonly DerivedResult[];
   /** Sentences about what could make a play see other results. */
   readonly notes: readonly Note[];
+  /** True if it was evaluated for plays, but without their own variables. */
+  readonly lacksPlayVariables?: boolean;
 }
 
 export type Note = ResultNote & {
@@ -288,7 +305,7 @@ export function addedOrRemoved(
 }
 
 /** A changed file that a play or the inventory reaches, and whose effect is not known. */
-export interface UncomparedFile {
+export interface UncomparedFile<Why = FileReason> {
   /** The display name. */
   readonly file: string;
   readonly action: 'added' | 'removed' | 'changed';
@@ -308,8 +325,7 @@ export interface UncomparedFile {
   readonly reordered?: readonly string[];
   /** True if no play is known to load it. Its hosts are then all that it may reach. */
   readonly isUncertain?: boolean;
-  /** Why it cannot be read on a side, or why no play finds its role. */
-  readonly reason?: string;
+  readonly reason?: Why | undefined;
 }
 
 /** A changed file that is neither compared, nor likely to matter to Ansible. */

@@ -4,11 +4,18 @@
  */
 import type { UpstreamJson } from '../../query/explain/explain-json.js';
 import type { Both } from './both.js';
-import type { Doubt, Edit, InventoryEntry } from './comparison.js';
+import type { Doubt, Edit, InventoryEntry, LoadFailure } from './comparison.js';
 import type { FileChange } from './file-changes.js';
 import type { DescribedWarning } from './gate-warning.js';
-import type { Cause, Change, Diff, SideKey, SideName } from './model.js';
-import type { CallChange, LoadFailure, TaskNotice } from './task-changes.js';
+import type {
+  Cause as FoundCause,
+  Change,
+  Diff,
+  SideKey,
+  SideName,
+  UncomparedFile as FoundFile,
+} from './model.js';
+import type { CallChange, TaskNotice } from './task-changes.js';
 import type { Verdict, Weight } from './verdict.js';
 
 export type { InventoryEntry, Verdict };
@@ -24,7 +31,11 @@ export {
 export { isFailingDoubt, isNewFailure } from './verdict.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';
-export type { Action, Cause, SideName, Subject, UncomparedFile } from './model.js';
+export type { Action, SideName, Subject } from './model.js';
+
+/** A review has a sentence in the place of each reason. */
+export type Cause = FoundCause<string>;
+export type UncomparedFile = FoundFile<string>;
 
 export interface Place {
   /** The display name, and the absolute path. */
@@ -45,8 +56,21 @@ export type ShownFile = Placed<FileChange>;
 export type ShownTask = Placed<CallChange>;
 export type ShownNotice = Placed<TaskNotice>;
 export type ShownWarning = Placed<DescribedWarning>;
-export type ShownEdit = Placed<Edit>;
-export type ShownDoubt = Placed<Doubt> & { readonly weight: Weight };
+export type ShownDoubt = WordedDoubt & { readonly weight: Weight };
+
+export interface ShownEdit extends Pick<Edit, 'key' | 'role' | 'isBare'> {
+  readonly place: Place;
+  readonly reason: string;
+}
+
+export type WordedDoubt =
+  | Exclude<Doubt, { readonly kind: 'uncompared-file' | 'unexplained-edit' | 'left-out-source' }>
+  | { readonly kind: 'uncompared-file'; readonly uncompared: UncomparedFile }
+  | ({ readonly kind: 'unexplained-edit' } & ShownEdit)
+  /** `sentence` is the `reason` with the name of the file. */
+  | ({ readonly kind: 'left-out-source'; readonly help?: string | undefined } & Readonly<
+      Record<'file' | 'reason' | 'sentence', string>
+    >);
 
 export interface ShownRemainder {
   readonly comparesTasks: boolean;
@@ -62,7 +86,7 @@ export interface Review<Changes = ChangesForPeople>
   readonly changes: Changes;
   readonly files: readonly ShownFile[];
   readonly tasks: readonly ShownTask[];
-  readonly loadFailures: readonly Placed<LoadFailure>[];
+  readonly loadFailures: readonly Placed<LoadFailure<string>>[];
   readonly warnings: readonly ShownWarning[];
   readonly taskNotices: readonly ShownNotice[];
   /** True if arguments of tasks or lines of files are left out, which `--tasks` would show. */
@@ -82,12 +106,12 @@ export interface ChangeHead extends Pick<
   | 'name'
   | 'keys'
   | 'hosts'
-  | 'cause'
   | 'reorders'
   | 'tags'
   | 'effects'
   | 'isUncertain'
 > {
+  readonly cause: Cause | undefined;
   readonly old: ShownAspect | undefined;
   readonly new: ShownAspect | undefined;
   readonly consumers: readonly { readonly reference: string; readonly place: Place }[] | undefined;

@@ -156,27 +156,14 @@ export interface RoleSettings {
 }
 
 /** A variable that a task or template needs, and that nothing defines for it. */
-export interface MissingName {
+export interface MissingName<Why = string> {
   readonly name: string;
   /** Where the old side defined it, such as `group_vars/all.yml:1`. */
   readonly wasAt?: string | undefined;
-  /** Why that definition no longer counts, if it still exists, such as "the playbook has moved away from group_vars/". */
-  readonly loss?: string | undefined;
+  /** Why that definition no longer counts, if it still exists. */
+  readonly loss?: Why | undefined;
   /** True if neither side defines it and the play asks for it, so that it is no failure. */
   readonly isExpected: boolean;
-}
-
-/** A file that can no longer be parsed, or a file or role that a play needs and no longer finds. */
-export interface LoadFailure {
-  /** The file or role. Other entries that say that it was not read have the same name. */
-  readonly name: string;
-  readonly isRole?: boolean;
-  /** The error, or what names the missing part. */
-  readonly span: Span;
-  /** Such as "`site.yml` has an error in line 3 (syntax/invalid)". */
-  readonly reason: string;
-  /** Empty if they are not known. */
-  readonly hosts: readonly string[];
 }
 
 /** An edit that changes no call. */

@@ -1,4 +1,4 @@
-/** What a change does to the required versions of roles and collections. All text in it may be published. */
+/** What a change does to the required versions of roles and collections. A version may be a piece of a URL, which `publish/` hides. */
 import type { Both } from './both.js';
 
 export interface VersionChange {

@@ -33,8 +33,8 @@ const places: Readonly<
   'uncompared-file': listUncomparedFiles,
   'unexplained-edit': listUnexplainedEdits,
   'left-out-source': (pool) =>
-    selectDoubts(pool, 'left-out-source').map(({ file, reason, help }) => [
-      row('?', [reason.includes(file) ? reason : `${file} is not compared: ${reason}`]),
+    selectDoubts(pool, 'left-out-source').map(({ sentence, help }) => [
+      row('?', [sentence]),
       ...toFindOut(help),
     ]),
   'unread-values': listUnreadValues,

@@ -4,7 +4,7 @@
  */
 import type { Play } from '../../analysis/playbooks/model.js';
 import type { ParsedTemplates } from '../../analysis/templates/parse-template.js';
-import { viewAsPlay, type PlayRequest } from '../../ansible/layers/play-view.js';
+import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -39,10 +39,6 @@ interface ViewChanges {
   readonly differences: readonly Difference[];
 }
 
-const notes = [
-  { kind: 'run-time', text: "evaluated with the inventory's values, which a play may override" },
-] as const;
-
 export function compareFolders(comparison: Comparison, runs: readonly RunPair[]): ViewChanges {
   const byFolders = groupedBy(runs, ({ folders }) => `${folders.old}\n${folders.new}`);
   const parsed: ParsedTemplates = { trees: new Map(), paths: new Map() };
@@ -61,20 +57,18 @@ function compareFolder(
   runs: readonly [RunPair, ...RunPair[]],
   parsed: ParsedTemplates,
 ): ViewChanges {
-  const requestOf = (key: SideKey): PlayRequest => ({ playbookDir: runs[0].folders[key] });
-  const views = viewHosts(sides, [...new Set(runs.flatMap(({ hosts }) => hosts))], requestOf);
+  const view = (selected: ResolvedInventory, key: SideKey): ResolvedInventory =>
+    viewAsPlay(sides[key].inventory, selected, { playbookDir: runs[0].folders[key] }).value;
+  const views = viewHosts(sides, [...new Set(runs.flatMap(({ hosts }) => hosts))], view);
   const { changes, differences } = compareVariables(views.old, views.new, views.pairs, renames);
   const wholeViews = new Map<SideKey, ResolvedInventory>();
   const viewAll = (key: SideKey): ResolvedInventory =>
-    memo(wholeViews, key, () => {
-      const { inventory, side } = sides[key];
-      return viewAsPlay(inventory, side.resolved, requestOf(key)).value;
-    });
+    memo(wholeViews, key, () => view(sides[key].side.resolved, key));
   const all = [
     ...compareUnreadFiles(views.old, views.new),
     ...(changes.length === 0
       ? []
-      : addDerivedValues(changes, { ...views, viewAll, allowance, notes, parsed })),
+      : addDerivedValues(changes, { ...views, viewAll, allowance, parsed }).map(markDerived)),
   ];
   const byHost = new Map<string, Play[]>();
   for (const { play, hosts } of runs)
@@ -88,19 +82,24 @@ function compareFolder(
   };
 }
 
+function markDerived(change: Change): Change {
+  const derived = change.derived?.map((value) => ({ ...value, lacksPlayVariables: true }));
+  return derived ? { ...change, derived } : change;
+}
+
 interface HostViews extends Both<Side> {
   readonly pairs: readonly HostPair[];
 }
 
-/** The sides with only these hosts, each as its request shows them. */
+/** The sides with only these hosts, as `view` shows them. */
 export function viewHosts(
   sides: Both<PlaySide>,
   listed: readonly HostPair[],
-  requestOf: (key: SideKey) => PlayRequest,
+  view: (selected: ResolvedInventory, key: SideKey) => ResolvedInventory,
 ): HostViews {
-  const views = mapBoth(sides, ({ side, inventory }, key) => {
+  const views = mapBoth(sides, ({ side }, key) => {
     const selected = { ...side.resolved, hosts: listed.map((pair) => pair[key]) };
-    return { ...side, resolved: viewAsPlay(inventory, selected, requestOf(key)).value };
+    return { ...side, resolved: view(selected, key) };
   });
   const pairs = listed.map((pair, index) =>
     mapBoth(views, ({ resolved }, key) => resolved.hosts[index] ?? pair[key]),

@@ -15,6 +15,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import type { ReachedFiles } from './compare-files.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
+import type { Route } from '../model/reasons.js';
 
 /** Undefined if the layers of the hosts on both sides show all that the files can do. */
 export function findReach(
@@ -31,7 +32,7 @@ export function findReach(
     isBeside(side.inventory.files.system.realPath(folder)),
   );
   const readers = project.plays.filter(({ folder }) => isOwn || isBeside(folder.path));
-  const reach = (hosts: readonly string[], where: string): ReachedFiles =>
+  const reach = (hosts: readonly string[], where: Route): ReachedFiles =>
     describeReach(files, hosts, where);
   const read = readInventory(side);
   const members =
@@ -40,7 +41,7 @@ export function findReach(
     isOwn || readers.some((play) => plays.appliesTo(play, host) !== 'no');
   const addedHosts = members.filter((host) => added.has(host) && isInAPlay(host));
   if (addedHosts.length > 0)
-    return reach(addedHosts, `for ${addedHosts.length === 1 ? 'an added host' : 'added hosts'}`);
+    return reach(addedHosts, { kind: 'added-hosts', isSingle: addedHosts.length === 1 });
   const created =
     readers.length === 0 ? undefined : findCreator(side, files, readers, new Set(members));
   const joined = kind === 'group_vars' ? owner : undefined;
@@ -49,20 +50,20 @@ export function findReach(
     !read.hosts.has('localhost') && owner === (kind === 'group_vars' ? 'all' : 'localhost');
   const local = isLocal ? readers.find(targetsLocalhost) : undefined;
   if (local !== undefined)
-    return { ...reach([], `for localhost in ${describePlay(local)}`), joined };
+    return { ...reach([], { kind: 'localhost', play: describePlay(local) }), joined };
   const unread = project.gaps.find(
     (gap) =>
       gap.kind === 'invalid' && !hasWrongShape(gap) && isBeside(dirname(gap.span.source.path)),
   );
   return unread && !isOwn
-    ? reach(members, `beside ${unread.name}, which cannot be read`)
+    ? reach(members, { kind: 'beside-unread', file: unread.name })
     : undefined;
 }
 
 function describeReach(
   { kind, owner, paths }: OwnerFiles,
   hosts: readonly string[],
-  where: string,
+  where: Route,
 ): ReachedFiles {
   const name = kind === 'group_vars' ? owner : undefined;
   const cause: Cause = { kind, name, order: undefined, reason: 'edited', over: undefined, where };
@@ -75,12 +76,17 @@ export function findCreator(
   { kind, owner }: Pick<OwnerFiles, 'kind' | 'owner'>,
   readers: readonly Play[],
   members: ReadonlySet<string>,
-): { readonly hosts: readonly string[]; readonly where: string } | undefined {
+): { readonly hosts: readonly string[]; readonly where: Route } | undefined {
   const plays = side.plays();
   const read = readInventory(side);
   const created = listCreated(plays.project);
-  const describe = ({ how, span }: Created): string =>
-    `if ${how} at ${lineOf(span)} adds ${kind === 'host_vars' ? owner : 'hosts to it'}`;
+  const ownHost = kind === 'host_vars' ? owner : undefined;
+  const describe = ({ how, span }: Created): Route => ({
+    kind: 'created',
+    how,
+    at: lineOf(span),
+    host: ownHost,
+  });
   if (kind === 'host_vars') {
     const task = created.find(
       (each) =>
@@ -129,7 +135,7 @@ function listLoaded({ plays, inventory }: PlaySide): readonly Loaded[] {
     const cause = {
       kind: how,
       name: undefined,
-      ...(how !== 'vars_files' && { where: `at ${lineOf(span)}` }),
+      ...(how !== 'vars_files' && { where: { kind: 'loaded', at: lineOf(span) } as const }),
     };
     return paths
       .filter((path) => findVarsParent(inventory, path) !== undefined)

@@ -5,6 +5,7 @@ import { viewHosts, type Comparison } from './compare-views.js';
 import { findCreator } from './find-reach.js';
 import { listEditedTags } from './inline-variables.js';
 import { readInventory } from './play-side.js';
+import { viewAsPlay } from '../../ansible/layers/play-view.js';
 
 /** Lists the changed values of the hosts that a task may put into the group of an edited tag. */
 export function compareJoinedHosts({ sides, pairs, renames }: Comparison): FileChanges {
@@ -17,7 +18,12 @@ export function compareJoinedHosts({ sides, pairs, renames }: Comparison): FileC
     if (created === undefined || created.hosts.length === 0) return [];
     const names = new Set(created.hosts);
     const joining = pairs.filter((pair) => names.has(pair.new.host.name));
-    const views = viewHosts(sides, joining, () => ({ addedGroups: () => [group] }));
+    const views = viewHosts(
+      sides,
+      joining,
+      (selected, key) =>
+        viewAsPlay(sides[key].inventory, selected, { addedGroups: () => [group] }).value,
+    );
     const { changes, differences } = compareVariables(views.old, views.new, views.pairs, renames);
     const ofGroup = changes.flatMap(({ cause, ...change }) =>
       cause?.kind === 'group' && cause.name === group

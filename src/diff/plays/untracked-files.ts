@@ -16,9 +16,6 @@ import { onBothSides } from './changed-files.js';
 import type { PlaySide } from './play-side.js';
 import { findReaches, listReachedHosts, sortHosts } from './side-users.js';
 
-const reason =
-  'it has left Git for `.gitignore`; this review assumes that Ansible still finds it where it runs';
-
 /**
  * Gives these files to the new side. Undefined if a play used none of them, or if that is done already.
  * `system` is this machine, and `inGit` has the paths that Git shows as changed.
@@ -81,7 +78,7 @@ function describe(sides: Both<PlaySide>, path: string): UncomparedFile | undefin
     kind: reach.kind,
     role: reach.role && displayName(system, reach.role),
     hosts: sortHosts(sides.new, new Set(hosts)),
-    reason,
+    reason: { kind: 'left-git' },
   };
 }
 

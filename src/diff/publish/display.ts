@@ -12,6 +12,8 @@ import { mayBeSecret, mirrorSecrets } from './mirror-secrets.js';
 import { holdsPlainText, jsonOfNode } from '../inventory/compared-values.js';
 import type { Aspect, Change, ComparedValue } from '../model/model.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
+import { pathText } from '../../base/text/path-text.js';
+import { fieldsOf } from '../inventory/data-differences.js';
 
 export interface DisplayValue {
   /** JSON on one line; secrets are `"<redacted>"`. */
@@ -66,8 +68,16 @@ function displayValue(value: ComparedValue): DisplayValue {
         isSecret: false,
         holdsPlainText: value.holdsPlainText,
       };
-    case 'data':
-      return { ...displayData(value.data), holdsPlainText: value.holdsPlainText };
+    case 'text':
+      return { ...displayData(value.text), holdsPlainText: true };
+    case 'part':
+      return displayPart(value);
+    case 'unapplied': {
+      const { ref, type, reason } = value;
+      const text = `(known after upstream apply: ${ref})`;
+      const marker = JSON.stringify({ $unknown: { ref, type, reason, text } });
+      return { json: marker, words: text, isSecret: false, holdsPlainText: false };
+    }
     case 'node':
       return mayBeSecret(value.node, value.counterpart) ||
         [value.node, value.counterpart].some((node) => node && holdsUnlogged(node))
@@ -100,6 +110,27 @@ export function wordsOf(node: Node): string {
   if (secrecyOf(node) === 'vault-text') return `!vault ${redacted}`;
   if (isRedacted(node)) return redacted;
   return nodeToJson(node, words, '');
+}
+
+/** The text of a file that is sensitive on either side is not shown. */
+function displayPart({
+  data,
+  keys,
+  sensitiveByPath,
+}: Extract<ComparedValue, { kind: 'part' }>): DisplayValue {
+  if (sensitiveByPath.get(pathText(keys)) === true) return redactedDisplay;
+  let hasPlainText = false;
+  const redact = (part: Data, path: readonly string[]): Data => {
+    const isSensitive = sensitiveByPath.get(pathText(path));
+    if (isSensitive === true) return redacted;
+    hasPlainText ||= isSensitive === false;
+    const fields = fieldsOf(part);
+    return fields === undefined
+      ? part
+      : new Map([...fields].map(([key, field]) => [key, redact(field, [...path, key])]));
+  };
+  const shown = displayData(redact(data, keys));
+  return { ...shown, holdsPlainText: hasPlainText };
 }
 
 /** Formats a field of a component. */

@@ -13,6 +13,7 @@ import type {
 } from '../model/review.js';
 import type { DisplayedChange } from './display.js';
 import { headOf } from './places.js';
+import { listNotes } from './word-reasons.js';
 
 export function listChanges(
   changes: readonly DisplayedChange[],
@@ -27,15 +28,13 @@ export function listChanges(
   return { changes: changes.map(list), notices: notices.map(list) };
 }
 
-function listDerived(
-  { name, keys, isConnection, notes, results }: DerivedValue,
-  allowance: Allowance,
-): ListedDerived {
+function listDerived(value: DerivedValue, allowance: Allowance): ListedDerived {
+  const { name, keys, isConnection, results } = value;
   return {
     name,
     keys,
     isConnection,
-    notes: notes.map(({ text }) => text),
+    notes: listNotes(value).map(({ text }) => text),
     results: (joinResults(results) ?? []).map((result) => {
       const [old, current] = allowance(result.old, result.new);
       return { old: listResult(old), new: listResult(current), hosts: result.hosts };

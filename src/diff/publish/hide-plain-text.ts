@@ -126,7 +126,7 @@ function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
   const derived = change.derived.map((value) => ({
     ...value,
     results: value.results.map((result) => ({ ...result, [key]: { kind: 'secret' } })),
-    notes: key === 'new' ? [] : value.notes,
+    ...(key === 'new' && { notes: [], lacksPlayVariables: false }),
   }));
   return { ...change, derived };
 }

@@ -4,6 +4,7 @@ import type { Span } from '../../base/source/source.js';
 import type { Aspect } from '../model/model.js';
 import type { ChangeHead, Place, Placed, ShownAspect } from '../model/review.js';
 import type { DisplayedChange, DisplayValue } from './display.js';
+import { wordCause } from './word-reasons.js';
 
 export function placeOf(span: Span): Place {
   const { line, column } = positionAt(span.source, span.start);
@@ -42,7 +43,7 @@ export function headOf(change: DisplayedChange, form: 'words' | 'json'): ChangeH
     name,
     keys,
     hosts,
-    cause,
+    cause: wordCause(cause),
     reorders,
     tags,
     effects,

@@ -3,11 +3,10 @@
  * plain data. `word-comparisons.ts` has done that for the tasks and files before.
  */
 import { isStandInName } from '../../base/text/stand-in-names.js';
-import { showCondition } from '../../query/render/show-content.js';
 import { createAllowance, type Allowance } from '../derived/allowance.js';
 import {
   type Audience,
-  type Edit,
+  type Doubt,
   type WordedComparison,
   type InventoryEntry,
   type Remainder,
@@ -20,10 +19,10 @@ import { createCopyHiders } from './replaced-text.js';
 import type {
   ChangesForPeople,
   ChangesForPrograms,
-  Placed,
   Review,
   SeveralReviews,
   ShownRemainder,
+  WordedDoubt,
 } from '../model/review.js';
 import type { SecretPath } from '../model/secret-paths.js';
 import { judge, judgeRemainder, judgeSeveral, weigh, type Verdict } from '../model/verdict.js';
@@ -32,7 +31,9 @@ import { listChanges } from './for-programs.js';
 import { showChanges } from './for-people.js';
 import { hidePlainText } from './hide-plain-text.js';
 import { withPlace } from './places.js';
-import type { Both } from '../model/both.js';
+import { mapBoth, type Both } from '../model/both.js';
+import { wordEdit } from './word-edits.js';
+import { wordReason } from './word-reasons.js';
 
 export type ChangesFor<Reader extends Audience> = {
   people: ChangesForPeople;
@@ -89,7 +90,9 @@ export function publish<Reader extends Audience>(
       }))
       .map(withPlace),
     tasks: tasks.map(withoutCopies).map(withPlace),
-    loadFailures: comparison.loadFailures.map(withPlace),
+    loadFailures: comparison.loadFailures.map((failure) =>
+      withPlace({ ...failure, reason: wordReason(failure.reason) }),
+    ),
     warnings: comparison.warnings?.map(withPlace) ?? [],
     taskNotices: taskNotices.map(withPlace),
     omitsLines: false,
@@ -155,15 +158,39 @@ function publishRemainder(remainder: Remainder, verdict: Verdict): ShownRemainde
     comparesTasks,
     verdict,
     doubts: doubts.map((doubt) => ({
-      ...('span' in doubt ? publishEdit(doubt) : doubt),
+      ...publishDoubt(doubt),
       weight: weigh(doubt, remainder),
     })),
-    idleEdits: idleEdits.map(publishEdit),
+    idleEdits: idleEdits.map(wordEdit),
   };
 }
 
-function publishEdit<Shown extends Edit>(edit: Shown): Placed<Shown> {
-  const { guard, reason } = edit;
-  const condition = guard === undefined ? '' : `, depending on \`${showCondition(guard)}\``;
-  return withPlace<Shown>({ ...edit, guard: undefined, reason: reason + condition });
+function publishDoubt(doubt: Doubt): WordedDoubt {
+  switch (doubt.kind) {
+    case 'unexplained-edit':
+      return { kind: doubt.kind, ...wordEdit(doubt) };
+    case 'uncompared-file': {
+      const { reason, ...file } = doubt.uncompared;
+      return { ...doubt, uncompared: { ...file, reason: reason && wordReason(reason) } };
+    }
+    case 'left-out-source': {
+      const reason = wordReason(doubt.reason);
+      const lead = reason.includes(doubt.file) ? '' : `${doubt.file} is not compared: `;
+      return { ...doubt, reason, sentence: lead + reason };
+    }
+    case 'version-change': {
+      const { versions, copy } = doubt;
+      const shown = 'version' in copy ? { ...copy, version: showVersion(copy.version) } : copy;
+      return { ...doubt, versions: mapBoth(versions, showVersion), copy: shown };
+    }
+    default:
+      return doubt;
+  }
+}
+
+/** Text that is no version, range or name of a revision may be a piece of a URL. */
+function showVersion(version: string | undefined): string | undefined {
+  return version === undefined || /^[\w.+*/<>=!~^, -]{1,80}$/.test(version)
+    ? version
+    : '(not shown)';
 }

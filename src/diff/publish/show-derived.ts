@@ -15,6 +15,7 @@ import type { SecretTest } from '../model/secret-paths.js';
 import { displayNode } from './display.js';
 import { hideNode } from './hide-variables.js';
 import { explainUnknown, outlineResult } from './outline-results.js';
+import { listNotes } from './word-reasons.js';
 
 /** With more different results than this, one of them is shown as an example. */
 const maxResults = 3;
@@ -27,7 +28,7 @@ export function showDerived(
   const values = joinDerived(changes.flatMap(({ derived = [] }) => derived));
   if (values.length === 0) return undefined;
   const isInPlays = changes.some(({ cause }) => cause?.plays !== undefined);
-  const notes = values.flatMap((value) => value.notes.filter((note) => !isOldCoreNote(note)));
+  const notes = values.flatMap(listNotes).filter((note) => !isOldCoreNote(note));
   return {
     isInPlays,
     movesConnection: values.some(({ isConnection }) => isConnection),

@@ -10,6 +10,7 @@ import type { ReplacedText } from '../model/model.js';
 import { listSuspectedTexts } from './hide-plain-text.js';
 import { describeUncomparedTasks } from './entries/unread-changes.js';
 import { wordCalls } from './entries/word-calls.js';
+import { withRoleValues } from './role-values.js';
 
 export interface Worded {
   readonly comparison: WordedComparison;
@@ -17,8 +18,10 @@ export interface Worded {
   readonly namedHosts: ReadonlySet<string>;
 }
 
-/** Returns a function that words one of `all`. */
-export function openWording(all: readonly Findings[]): (findings: Findings) => Worded {
+/** Returns a function that words one of `compared`. */
+export function openWording(compared: readonly Findings[]): (findings: Findings) => Worded {
+  const complete = oncePerObject(withRoleValues);
+  const all = compared.map(complete);
   const secretsOf = oncePerObject(({ comparison, calls }: Findings): LineSecrets => {
     const { secrets, replacedTexts } = comparison;
     return calls ? collectSecrets(calls) : { secrets, replacedTexts, exposed: [] };
@@ -27,7 +30,8 @@ export function openWording(all: readonly Findings[]): (findings: Findings) => W
     const { replacedTexts } = secretsOf(findings);
     return [...replacedTexts, ...listSuspectedTexts({ ...findings.comparison, replacedTexts })];
   });
-  return (findings) => {
+  return (given) => {
+    const findings = complete(given);
     const ofOthers = all.flatMap((other) => (other === findings ? [] : listHidden(other)));
     const hidden = new Set(
       ofOthers.length === 0 ? [] : listHidden(findings).map(({ text }) => text),

@@ -97,16 +97,16 @@ export function listLeftOut(
   { missing }: Pick<Origins, 'missing'>,
   sides: readonly SideOutcome[],
 ): readonly Doubt[] {
-  const reasons = new Map<string, Pick<Diagnostic, 'message' | 'help'>>([
-    ...missing.map((path) => [path, { message: 'it exists on neither side' }] as const),
+  const warnings = new Map<string, Diagnostic | undefined>([
+    ...missing.map((path) => [path, undefined] as const),
     ...sides
       .flatMap(({ unreadSources }) => unreadSources)
       .map((warning) => [warning.span.source.path, warning] as const),
   ]);
-  return [...reasons].map(([path, { message, help }]) => ({
+  return [...warnings].map(([path, warning]) => ({
     kind: 'left-out-source',
     file: displayName(system, path),
-    reason: message,
-    help,
+    reason: warning ? { kind: 'message', message: warning.message } : { kind: 'absent-source' },
+    help: warning?.help,
   }));
 }

@@ -8,7 +8,6 @@ import type { Verdict } from '../../analysis/playbooks/value.js';
 import type { Step } from '../../analysis/questions/plays/steps.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Both } from '../model/both.js';
-import type { FileChange } from '../model/file-changes.js';
 import type { Row } from './reach/align-stops.js';
 import { allOf, noCauses, type Causes, type Origins } from './reach/causes.js';
 import type { PlaybookPair } from './reach/pair-playbooks.js';
@@ -17,6 +16,7 @@ import type { FaultyCall } from './pair/faulty-calls.js';
 import type { MissingName } from '../model/task-changes.js';
 import { memo } from '../../base/data/memo.js';
 import type { CallComparer } from './pair/call-comparer.js';
+import type { FailureReason, Loss } from '../model/reasons.js';
 
 /** Two calls of a host that differ or may differ, or one without a counterpart. */
 export interface Difference {
@@ -59,8 +59,8 @@ export interface Difference {
 
 /** What the review makes of the fault of a call. */
 export interface Failure {
-  readonly reason: string;
-  readonly missingName: MissingName | undefined;
+  readonly reason: FailureReason;
+  readonly missingName: MissingName<Loss> | undefined;
   /** True if it stops the gate: it is new and ends every run, or the change has taken away what the call needs. */
   readonly isNewFailure: boolean;
   /** For `--fail-on warning`: true if it is new, and ends the runs that get to it. Only a run decides whether one does. */
@@ -156,7 +156,9 @@ export function listWrites({ calls }: Difference): readonly FileWrite[] {
 
 /** Equal for failures that share an entry. Hosts that have each lost a definition of their own do, and it names that of the first. */
 export function keyOfFailure(
-  failure: Pick<FileChange, 'missingName' | 'isNewFailure'> | undefined,
+  failure:
+    | { readonly missingName?: MissingName<unknown> | undefined; readonly isNewFailure?: boolean }
+    | undefined,
 ): string {
   const { missingName, isNewFailure } = failure ?? {};
   return JSON.stringify([

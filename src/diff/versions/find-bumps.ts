@@ -74,7 +74,7 @@ function describeBump(
       ...identity,
       ...findUsers(side, identity),
       file: displayName(files.system, file),
-      versions: mapBoth(pair, ({ version }) => publishVersion(version)),
+      versions: mapBoth(pair, ({ version }) => version),
       hasOtherSource: pair.old.source !== pair.new.source,
       copy,
       isCompared: copy.kind === 'tracked' && copies.every(isEdited),
@@ -93,17 +93,10 @@ function describeBump(
 }
 
 function describeInstalled({ version }: Copy, pair: Both<Requirement>): ReadCopy {
-  const copy = { kind: 'installed', version: publishVersion(version) } as const;
+  const copy = { kind: 'installed', version } as const;
   if (version === undefined) return { ...copy, fits: 'unknown' };
   const fits = mapBoth(pair, (requirement) => fitsVersion(version, requirement));
   if (fits.old === undefined || fits.new === undefined) return { ...copy, fits: 'unknown' };
   if (fits.old === fits.new) return { ...copy, fits: fits.new ? 'both' : 'neither' };
   return { ...copy, fits: fits.new ? 'new' : 'old' };
-}
-
-/** Text that is no version, range or name of a revision may be a piece of a URL. */
-function publishVersion(version: string | undefined): string | undefined {
-  return version === undefined || /^[\w.+*/<>=!~^, -]{1,80}$/.test(version)
-    ? version
-    : '(not shown)';
 }

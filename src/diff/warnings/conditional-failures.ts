@@ -20,7 +20,7 @@ export function listConditionalFailures(
       span,
       cause,
       subject: failure.missingName?.name,
-      remark: failure.reason,
+      reason: failure.reason,
     }),
   );
 }

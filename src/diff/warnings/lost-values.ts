@@ -20,7 +20,7 @@ import type { GateWarning } from '../model/gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import type { Difference } from '../tasks/differences.js';
-import { describeUnseenSetters, isIntended, listUnseenOnSide } from './name-warning.js';
+import { isIntended, listUnseenOnSide } from './name-warning.js';
 
 export function listLostValues(
   sides: Both<PlaySide>,
@@ -87,6 +87,6 @@ function toWarning(sides: Both<PlaySide>, name: string, { span }: Call): GateWar
     code: 'lint/left-undefined',
     span: read?.span ?? span,
     subject: name,
-    remark: `Some hosts lose its value. ${describeUnseenSetters(unseen)}`,
+    reason: { kind: 'unset-name', setters: unseen.map(({ kind }) => kind), isOfSomeHosts: true },
   };
 }

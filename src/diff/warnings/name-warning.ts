@@ -1,6 +1,6 @@
 /**
  * The parts of `lint/left-undefined` that serve both a name without any definition and a name that only some hosts
- * lose: which signs prevent the warning, and the words on what may still set the name.
+ * lose: which signs prevent the warning, and what may still set the name.
  */
 import { isPlay } from '../../analysis/questions/file-users.js';
 import { listExpectations, type Expectation } from '../../analysis/questions/names/expectations.js';
@@ -57,19 +57,4 @@ export function listUnseenOnSide(
   const { unknownHosts, unreadSources } = side.inventory;
   const isInventoryRead = unknownHosts === undefined && unreadSources.length === 0;
   return listUnseenSetters(toNameScope(side.plays()), { name, read, isInventoryRead });
-}
-
-const setterWords: Readonly<Record<UnseenSetter['kind'], string | undefined>> = {
-  vault: 'a vault',
-  'missing role': 'a missing role',
-  'missing file': 'a file that was not found',
-  'unknown inventory': 'the unknown inventory',
-  'secret store': undefined,
-};
-
-/** The sentence on what may still set a name, such as "A vault or `-e` may still set it." */
-export function describeUnseenSetters(unseen: readonly UnseenSetter[]): string {
-  const setters = unseen.flatMap(({ kind }) => setterWords[kind] ?? []).join(', ');
-  if (setters === '') return 'Only `-e` may still set it.';
-  return `${setters.charAt(0).toUpperCase()}${setters.slice(1)} or \`-e\` may still set it.`;
 }

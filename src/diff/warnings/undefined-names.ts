@@ -30,7 +30,7 @@ import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import { listAffectedNames } from './affected-names.js';
-import { describeUnseenSetters, isIntended, listUnseenOnSide } from './name-warning.js';
+import { isIntended, listUnseenOnSide } from './name-warning.js';
 
 interface UnsetName {
   readonly name: string;
@@ -66,7 +66,7 @@ export function listUndefinedNames(
       span: read,
       subject: name,
       suggestion: isSlip ? meant.name : undefined,
-      remark: describeUnseenSetters(unseen),
+      reason: { kind: 'unset-name', setters: unseen.map(({ kind }) => kind), isOfSomeHosts: false },
     };
   });
 }

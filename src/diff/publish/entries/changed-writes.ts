@@ -31,6 +31,7 @@ import {
 } from '../../tasks/differences.js';
 import { publishGuards } from '../publish-conditions.js';
 import { hostOf } from '../../tasks/context/pair-writes.js';
+import { wordMissingName } from '../word-reasons.js';
 
 /** Returns a function that says whether a difference writes a file that `pairs` has already, on the same host. */
 export function createFileTest(
@@ -127,7 +128,7 @@ export function describeWrites(
     ]);
     memo(changes, key, () => ({
       ...change,
-      ...(failure && { missingName: failure.missingName, isNewFailure: failure.isNewFailure }),
+      ...(failure && { missingName: wordMissingName(failure), isNewFailure: failure.isNewFailure }),
       span,
       source: source && displayName(system, source),
       hosts: [],
@@ -148,14 +149,18 @@ function createDescriber(
     FileWrite | undefined,
     Map<FileWrite | undefined, Description | undefined>
   >();
-  return ({ writes, hasRivals, doubt }) => {
+  return ({ writes, hasRivals, mayStay }) => {
     const byNew = memo(
       described,
       writes.old,
       () => new Map<FileWrite | undefined, Description | undefined>(),
     );
-    const description: Description | undefined = doubt
-      ? { status: 'may change', remarks: [doubt], lines: [] }
+    const description: Description | undefined = mayStay
+      ? {
+          status: 'may change',
+          remarks: ['only a run knows whether its task still writes it'],
+          lines: [],
+        }
       : memo(byNew, writes.new, () => describeChange(writes, tools));
     if (description === undefined) return undefined;
     const status = hasRivals && description.status !== 'fails' ? 'may change' : description.status;

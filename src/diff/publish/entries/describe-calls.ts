@@ -46,13 +46,14 @@ import type { FileEdits } from './delivered-files.js';
 import { withDeliveries } from './name-deliveries.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './describe-refusal.js';
-import { describeRenamedSource } from '../../tasks/pair/renamed-sources.js';
+import { mayRenameFile } from '../../tasks/pair/renamed-sources.js';
 import type { EditedText } from '../replaced-lines.js';
 import { isCommandKey } from '../../../query/tasks/show-arguments.js';
 import { hasUnread } from '../../../analysis/questions/host-files/unread.js';
 import { describeReason } from './changed-inputs.js';
 import { signLines, describeLone } from './describe-lone.js';
 import { inputsOfArguments } from '../../tasks/context/call-inputs.js';
+import { wordMissingName, wordReason } from '../word-reasons.js';
 
 /**
  * Words one difference. `isInFiles` says that the review shows the files of the call elsewhere, so they are left out
@@ -80,7 +81,8 @@ function withFailure(
   finding: Finding | undefined,
 ): Finding | undefined {
   if (failure?.isShown !== true) return finding;
-  const { reason, missingName, isNewFailure } = failure;
+  const { isNewFailure } = failure;
+  const [reason, missingName] = [wordReason(failure.reason), wordMissingName(failure)];
   const isWorded = calls.new?.fault?.kind === 'no boolean' && finding?.status === 'fails';
   if (isWorded) return finding;
   return { status: 'fails', missingName, isNewFailure, lines: finding?.lines ?? [], reason };
@@ -252,7 +254,9 @@ function describeUnequal(
     ...ofFiles.flatMap((file) => file.lines),
     ...remarks.map(remarkLine),
     ...(isInFiles ? [] : compareConditions(digests, calls, publicity).map(conditionLine)),
-    ...(isInFiles ? [] : [describeRenamedSource(calls) ?? []].flat().map(remarkLine)),
+    ...(!isInFiles && mayRenameFile(calls)
+      ? [remarkLine('its `src` has another name, which the file gets if `dest` is a folder')]
+      : []),
   ];
   if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
   if (lines.length === 0) return { ...mayChange, lines, reason: explainHoles(calls) };

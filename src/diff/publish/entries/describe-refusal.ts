@@ -8,6 +8,7 @@ import type { Publicity } from '../publish-lines.js';
 import { mayChange, type Finding } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
 import { areRefusedAlike } from '../../files/call-parts.js';
+import { wordMissingName } from '../word-reasons.js';
 
 /** Adds to a finding that only one side refuses a condition of the task. Undefined if nothing is left to say. */
 export function withRefusal(
@@ -29,7 +30,7 @@ export function withRefusal(
   if (key === 'new' && call.fault?.kind === 'no boolean' && failure?.isShown === true)
     return {
       status: 'fails',
-      missingName: failure.missingName,
+      missingName: wordMissingName(failure),
       isNewFailure: failure.isNewFailure,
       ...(isOfRole ? withRemark : { lines, reason: remark }),
     };

@@ -12,6 +12,7 @@ import { withoutOfferedSlip } from './offered-slips.js';
 import type { FoundWarnings } from '../../lint/list-warnings.js';
 import type { Entries } from '../../model/comparison.js';
 import type { ShowPath } from '../rendered-secrets.js';
+import { wordReason } from '../word-reasons.js';
 
 export function describeWarnings(
   sides: Both<PlaySide>,
@@ -28,8 +29,7 @@ export function describeWarnings(
     gathered,
   );
   return (gathered.hasPrivateSources ? distinct.map(createNameHider(sides.new)) : distinct)
-    .map((warning) => withoutOfferedSlip(sides, warning))
-    .map(describe)
+    .map((warning) => withoutOfferedSlip(sides, describe(warning)))
     .sort(
       ({ span: left }, { span: right }) =>
         byCodeUnit(left.source.path, right.source.path) || left.start - right.start,
@@ -54,6 +54,6 @@ function createNameHider({ inventory }: PlaySide): (warning: GateWarning) => Gat
 
 /** Takes only the fields that may be published. */
 function describe(warning: GateWarning): DescribedWarning {
-  const { code, span, subject, suggestion, remark, description = summarizeCode(code) } = warning;
-  return { code, span, subject, suggestion, remark, description };
+  const { code, span, subject, suggestion, reason, description = summarizeCode(code) } = warning;
+  return { code, span, subject, suggestion, remark: reason && wordReason(reason), description };
 }

@@ -2,7 +2,7 @@
 import { isIntroducedSlip } from '../../../analysis/questions/names/slips.js';
 import type { Code } from '../../../base/diagnostics/codes.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import type { GateWarning } from '../../model/gate-warning.js';
+import type { DescribedWarning } from '../../model/gate-warning.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import { toNameScope } from '../../plays/side-users.js';
 
@@ -17,7 +17,10 @@ const aboutVariables: ReadonlySet<Code> = new Set<Code>([
  * Drops the suggestion of a warning if the change has introduced the suggested name as a slip. The remark then names
  * the slip instead.
  */
-export function withoutOfferedSlip(sides: Both<PlaySide>, warning: GateWarning): GateWarning {
+export function withoutOfferedSlip(
+  sides: Both<PlaySide>,
+  warning: DescribedWarning,
+): DescribedWarning {
   const { code, subject, suggestion, remark = '' } = warning;
   if (!aboutVariables.has(code) || subject === undefined || suggestion === undefined)
     return warning;

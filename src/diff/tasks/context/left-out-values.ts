@@ -7,10 +7,8 @@ import { listLayersAt } from '../../../analysis/questions/catalog/stops.js';
 import { getsTo, type Step } from '../../../analysis/questions/plays/steps.js';
 import type { PlayLayers } from '../../../ansible/layers/play-view.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { once, oncePerObject } from '../../../base/data/memo.js';
-import { asSensitive } from '../../../base/secrecy/secrecy.js';
+import { once } from '../../../base/data/memo.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
-import type { Layer } from '../../../inventory/resolve/layer.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { addDerivedValues } from '../../derived/add-derived.js';
 import { createAllowance } from '../../derived/allowance.js';
@@ -23,6 +21,7 @@ import type { PlaySide } from '../../plays/play-side.js';
 import { indexReaders } from '../reach/causes.js';
 import type { CatalogDiff } from '../differences.js';
 import type { Edits } from '../reach/edits.js';
+import { viewHosts } from '../../plays/compare-views.js';
 
 /** The start of a play or role whose own variables read a changed one. */
 interface Place {
@@ -33,19 +32,25 @@ interface Place {
 /** The work is counted in hosts. Each place has all variables indexed anew, which costs as much as many hosts. */
 const [maxHosts, hostsPerPlace] = [1000, 100];
 
-/** Returns the changes with more `derived` values, or undefined if there are none. */
+/** Turns the layers of a place into those from which results may be computed. */
+export type Conceal = (layers: PlayLayers) => PlayLayers;
+
+/** Returns the changes in their order, with more `derived` values. Undefined if there are none. */
 export function followIntoRoles(
-  sides: Both<PlaySide>,
-  edits: Edits,
-  compared: CatalogDiff,
+  {
+    sides,
+    edits,
+    compared,
+  }: { readonly sides: Both<PlaySide>; readonly edits: Edits; readonly compared: CatalogDiff },
   changes: readonly Change[],
+  conceal: Both<Conceal>,
 ): readonly Change[] | undefined {
   const leftOut = compared.leftOut.get('calls')?.hosts;
   const variables = changes.filter(({ subject }) => subject === 'variable');
   if (leftOut === undefined || variables.length === 0) return undefined;
   const { old, new: current } = mapBoth(sides, ({ side }) => side.resolved);
   const pairs = matchHosts(old, current).pairs.filter((pair) => leftOut.has(pair.new.host.name));
-  const inPlaces = listPlaces(compared, edits, pairs).flatMap(openPlaces(sides, edits, compared));
+  const inPlaces = listPlaces(compared, edits, pairs).flatMap(openPlaces(sides, compared, conceal));
   if (inPlaces.length === 0) return undefined;
   const byName = groupedBy(inPlaces, ({ name }) => name);
   return changes.map((change) => {
@@ -89,24 +94,16 @@ function listPlaces(
 /** Returns a function that gives the changes at a place, each with the values of the place that it changes. */
 function openPlaces(
   sides: Both<PlaySide>,
-  edits: Edits,
   { catalogs }: CatalogDiff,
+  conceal: Both<Conceal>,
 ): (place: Place) => readonly Change[] {
   const renames = findTagRenames(sides.old.side.resolved, sides.new.side.resolved);
   const shared = { allowance: createAllowance(), parsed: { trees: new Map(), paths: new Map() } };
-  const conceal = mapBoth(sides, (side, key) => createConcealer(side, key, edits));
   return ({ steps, hosts }) => {
-    const views = mapBoth(sides, ({ side }, key) => {
+    const views = viewHosts(sides, hosts, (selected, key) => {
       const playLayers = (host: string): PlayLayers => conceal[key](listLayersAt(steps[key], host));
-      const ofSide = hosts.map((pair) => pair[key]);
-      return {
-        ...side,
-        resolved: catalogs[key].plays.view(steps[key], ofSide, { playLayers }).value,
-      };
+      return catalogs[key].plays.view(steps[key], selected.hosts, { playLayers }).value;
     });
-    const pairs = hosts.map((pair, index) =>
-      mapBoth(views, ({ resolved }, key) => resolved.hosts[index] ?? pair[key]),
-    );
     const whole = mapBoth(sides, ({ side }, key) =>
       once(
         () =>
@@ -114,44 +111,16 @@ function openPlaces(
             .value,
       ),
     );
-    const { changes } = compareVariables(views.old, views.new, pairs, renames);
+    const { changes } = compareVariables(views.old, views.new, views.pairs, renames);
     const names = new Set(
       listDefinitions(steps.new).flatMap(({ entries }) => entries.map(({ key }) => key)),
     );
-    const request = { ...views, ...shared, pairs, viewAll: (key: SideKey) => whole[key]() };
+    const request = { ...views, ...shared, viewAll: (key: SideKey) => whole[key]() };
     return addDerivedValues(changes, request).map(({ derived = [], ...change }) => ({
       ...change,
       derived: derived.filter(({ keys: [name = ''] }) => names.has(name)),
     }));
   };
-}
-
-/**
- * Returns a function that turns into secrets the values which this comparison cannot judge: those of edited files,
- * which may have been encrypted on the other side, of installed content, and of tasks, which may have `no_log`.
- */
-function createConcealer(
-  side: PlaySide,
-  key: SideKey,
-  { files: edited }: Edits,
-): (layers: PlayLayers) => PlayLayers {
-  const { files } = side.plays().project;
-  const paths = new Set(edited.map((file) => file.paths[key]));
-  const conceal = oncePerObject((layer: Layer): Layer => {
-    const { path } = layer.vars.source;
-    const isPlain =
-      /^(?:role_\w+|play_vars|vars_files)$/.test(layer.kind) &&
-      !paths.has(files.system.realPath(path)) &&
-      !files.isInstalled(path) &&
-      !side.isInstalled(path);
-    return isPlain
-      ? layer
-      : { ...layer, vars: { ...asSensitive(layer.vars), sensitive: undefined } };
-  });
-  return oncePerObject(({ below, above }: PlayLayers) => ({
-    below: below.map(conceal),
-    above: above.map(conceal),
-  }));
 }
 
 /** The results on these hosts that are known on at least one side. For the others, the entry of the limit speaks. */

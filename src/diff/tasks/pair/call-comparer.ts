@@ -16,7 +16,7 @@ import {
 } from '../../files/call-parts.js';
 import type { SideKey } from '../../model/model.js';
 import type { Alignment } from '../reach/align-stops.js';
-import { describeRenamedSource } from './renamed-sources.js';
+import { mayRenameFile } from './renamed-sources.js';
 
 export interface CallComparer {
   readonly digests: Digests;
@@ -62,7 +62,7 @@ export function createComparer(
         digestOf(old) === digestOf(current) &&
         haveSameModule(calls) &&
         areRefusedAlike(calls) &&
-        describeRenamedSource(calls) === undefined &&
+        !mayRenameFile(calls) &&
         listChangedParts(digests, calls).length === 0
       );
     }),

@@ -7,17 +7,16 @@ import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { textOfArgument } from '../../../analysis/questions/host-files/arguments.js';
 import { mapBoth, type Both } from '../../model/both.js';
 
-/** Says what may happen. Undefined if the name of the source stays, or does not matter. */
-export function describeRenamedSource(calls: Both<Call>): string | undefined {
+/** False if the name of the source stays, or does not matter. */
+export function mayRenameFile(calls: Both<Call>): boolean {
   const [old, current] = [calls.old.files[0], calls.new.files[0]];
-  if (old?.source === undefined || current?.source === undefined) return undefined;
+  if (old?.source === undefined || current?.source === undefined) return false;
   // The path of a file from a folder already ends with its name.
-  if (old.path !== current.path || copiesFolder(calls.old) || copiesFolder(calls.new))
-    return undefined;
+  if (old.path !== current.path || copiesFolder(calls.old) || copiesFolder(calls.new)) return false;
   const names = mapBoth({ old: old.source, new: current.source }, (path) => posix.basename(path));
-  if (names.old === names.new || [names.old, names.new].some((name) => isFile(current.path, name)))
-    return undefined;
-  return 'its `src` has another name, which the file gets if `dest` is a folder';
+  return (
+    names.old !== names.new && ![names.old, names.new].some((name) => isFile(current.path, name))
+  );
 }
 
 function copiesFolder({ args }: Call): boolean {

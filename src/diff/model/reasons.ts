@@ -1,0 +1,99 @@
+/** Why the comparison doubts, fails or warns. A reason names files, keys and names, but no value. `publish/word-reasons.ts` words it. */
+import type { NeededSetting } from '../../analysis/playbooks/model.js';
+import type { Fault } from '../../analysis/questions/catalog/faults/model.js';
+import type { UnseenSetter } from '../../analysis/questions/names/unseen-setters.js';
+import type { Code } from '../../base/diagnostics/codes.js';
+
+export type Reason = FileReason | FailureReason | Loss | Route | NameReason | SourceReason;
+
+/** Fields such as `at` and `tasks` have places, as in `site.yml:3`. */
+type Of<Kind extends string, Fields = unknown> = Readonly<{ kind: Kind } & Fields>;
+
+/** A message that the loader or the analysis has worded. */
+type Message = Of<'message', { message: string }>;
+
+export type Needs = Omit<NeededSetting, 'folder'>;
+
+/** Why a changed file is not compared, or may change a host although nothing is known to use it. */
+export type FileReason =
+  | UnfoundRole
+  | Of<'unnamed-role', { roles: readonly string[]; needs: Needs }>
+  | Of<'filled-group', { group: string }>
+  | Of<'open-name', { variable: string; at: string }>
+  | Of<'retagged', { tasks: readonly string[] }>
+  | Of<'unread-project', { folder: string }>
+  | Of<'unreadable', { side: 'old' | 'new'; detail: string }>
+  | Of<'new-mode', { isExecutable: boolean }>
+  | Of<'named-by-settings'>
+  | Of<'left-git'>;
+
+/** With `isNeighbour`, the file belongs to a role beside the one that is not found. */
+export type UnfoundRole = Of<'unfound-role', { role: string; needs: Needs; isNeighbour?: true }>;
+
+/** Why a call fails, or why Ansible can no longer load something. */
+export type FailureReason =
+  | Message
+  | Of<'fault', { fault: Fault }>
+  | Of<'lost-name', { name: string }>
+  | Of<'lost-role', { role: string }>
+  | Of<'error-in-file', { file: string; line: number; code: Code }>;
+
+/** Why the definition of a name no longer counts, although it still exists. */
+export type Loss =
+  | Of<'dropped-role', { role: string }>
+  | Of<'dropped-file'>
+  | Of<'moved-playbook', { varsFolder: string }>
+  | Of<'left-groups', { groups: readonly string[] }>;
+
+/** How a file of variables reaches a play, if the hosts do not simply have it. */
+export type Route =
+  | Of<'added-hosts', { isSingle: boolean }>
+  | Of<'localhost', { play: string }>
+  | Of<'beside-unread', { file: string }>
+  /** A task with the module `how` creates the `host`, or else puts hosts into the group. */
+  | Of<'created', { how: string; at: string; host: string | undefined }>
+  | Of<'loaded', { at: string }>;
+
+/** What may still set a name that has no visible definition. `isOfSomeHosts` is true if other hosts keep one. */
+export type NameReason = Of<
+  'unset-name',
+  { setters: readonly UnseenSetter['kind'][]; isOfSomeHosts: boolean }
+>;
+
+/** Why a source of the inventory is left out. */
+export type SourceReason = Message | Of<'absent-source'>;
+
+/** Why the ledger takes an edit for idle or unexplained. */
+export type EditReason =
+  | 'outside-folders'
+  | 'unnamed-template'
+  | 'no-host-gets'
+  | 'no-play-uses'
+  | 'no-play-used'
+  | 'no-play-runs'
+  | 'no-play-ran'
+  | 'no-named-playbook'
+  | 'open-roles'
+  | 'no-known-task'
+  | 'no-task-uses'
+  | 'no-task-used'
+  | 'no-task-reads'
+  | 'nothing-names'
+  | 'skipped'
+  | 'skipped-readers'
+  | 'unreached-readers'
+  | 'unrendered-lines'
+  | 'kept-value'
+  | 'overridden'
+  | 'hangs-on-undefined'
+  | 'unknown-effect'
+  | 'untaken-branch'
+  | 'moved-variable'
+  | 'moved-task'
+  | 'equal-calls'
+  | 'only-added'
+  | 'only-removed'
+  | 'only-value'
+  | 'only-order'
+  | 'only-content'
+  | 'only-text';

@@ -1,0 +1,92 @@
+/** Words the reasons that the comparison gives for its doubts, failures and warnings. */
+import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
+import { describeFault } from '../../analysis/questions/catalog/faults/describe-fault.js';
+import { someNames } from '../../base/text/some-names.js';
+import { listSome } from '../model/change-line.js';
+import type { Cause, DerivedValue, Note } from '../model/model.js';
+import type { NameReason, Reason } from '../model/reasons.js';
+import type { MissingName } from '../model/task-changes.js';
+import type { Failure } from '../tasks/differences.js';
+
+type ByKind = { [Each in Reason as Each['kind']]: Each };
+
+const sentences: { readonly [Kind in keyof ByKind]: (reason: ByKind[Kind]) => string } = {
+  message: ({ message }) => message,
+  'absent-source': () => 'it exists on neither side',
+
+  'unfound-role': ({ role, needs, isNeighbour }) =>
+    `${isNeighbour ? 'it may be needed, but ' : ''}the role \`${role}\` is not found; ${adviseOnSettings([needs])}`,
+  'unnamed-role': ({ roles, needs }) =>
+    roles.length === 1
+      ? `the role \`${roles.join()}\` is not found; if it is the role that has this file, ${adviseOnSettings([needs])}`
+      : `the roles ${someNames(roles)} are not found; if one is the role that has this file, ${adviseOnSettings([needs])}`,
+  'filled-group': ({ group }) =>
+    `the variables of the group ${group} change, and add_host may put hosts into it`,
+  'open-name': ({ variable, at }) =>
+    `${at} reads the file that \`${variable}\` names, and only the inventory knows which`,
+  retagged: ({ tasks }) =>
+    `ansible.cfg selects tasks by their tags, so the new tags decide whether these run: ${listSome(tasks, 3)}`,
+  'unread-project': ({ folder }) =>
+    `the playbooks in ${folder} were not compared; run diff there, with -i`,
+  unreadable: ({ side, detail }) => `cannot be read on the ${side} side: ${detail}`,
+  'new-mode': ({ isExecutable }) => `it ${isExecutable ? 'becomes' : 'is no longer'} executable`,
+  'named-by-settings': () => 'ansible.cfg leads to it',
+  'left-git': () =>
+    'it has left Git for `.gitignore`; this review assumes that Ansible still finds it where it runs',
+
+  fault: ({ fault }) =>
+    fault.kind === 'false assertion' ? 'an assertion no longer holds' : describeFault(fault),
+  'lost-name': ({ name }) => `\`${name}\` is no longer defined`,
+  'lost-role': ({ role }) => `the role \`${role}\` is no longer found`,
+  'error-in-file': ({ file, line, code }) => `\`${file}\` has an error in line ${line} (${code})`,
+
+  'dropped-role': ({ role }) => `the play no longer has the role ${role}`,
+  'dropped-file': () => 'the play no longer loads that file',
+  'moved-playbook': ({ varsFolder }) => `the playbook has moved away from ${varsFolder}/`,
+  'left-groups': ({ groups }) =>
+    `the host has left the ${groups.length === 1 ? 'group' : 'groups'} ${listSome(groups)}`,
+
+  'added-hosts': ({ isSingle }) => (isSingle ? 'for an added host' : 'for added hosts'),
+  localhost: ({ play }) => `for localhost in ${play}`,
+  'beside-unread': ({ file }) => `beside ${file}, which cannot be read`,
+  created: ({ how, at, host = 'hosts to it' }) => `if ${how} at ${at} adds ${host}`,
+  loaded: ({ at }) => `at ${at}`,
+
+  'unset-name': ({ setters, isOfSomeHosts }) =>
+    (isOfSomeHosts ? 'Some hosts lose its value. ' : '') + describeSetters(setters),
+};
+
+export function wordReason<Kind extends keyof ByKind>(
+  reason: ByKind[Kind] & { readonly kind: Kind },
+): string {
+  return sentences[reason.kind](reason);
+}
+
+const setterWords: Readonly<Record<NameReason['setters'][number], string | undefined>> = {
+  vault: 'a vault',
+  'missing role': 'a missing role',
+  'missing file': 'a file that was not found',
+  'unknown inventory': 'the unknown inventory',
+  'secret store': undefined,
+};
+
+function describeSetters(kinds: NameReason['setters']): string {
+  const setters = kinds.flatMap((kind) => setterWords[kind] ?? []).join(', ');
+  if (setters === '') return 'Only `-e` may still set it.';
+  return `${setters.charAt(0).toUpperCase()}${setters.slice(1)} or \`-e\` may still set it.`;
+}
+
+export function wordMissingName({ missingName }: Failure): MissingName | undefined {
+  return missingName && { ...missingName, loss: missingName.loss && wordReason(missingName.loss) };
+}
+
+export function wordCause(cause: Cause | undefined): Cause<string> | undefined {
+  return cause && { ...cause, where: cause.where && wordReason(cause.where) };
+}
+
+export function listNotes({ notes, lacksPlayVariables }: DerivedValue): readonly Note[] {
+  const text = "evaluated with the inventory's values, which a play may override";
+  return lacksPlayVariables
+    ? [{ kind: 'run-time', text, computedName: undefined }, ...notes]
+    : notes;
+}
