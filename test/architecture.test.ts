@@ -145,9 +145,9 @@ describe('in the sources,', () => {
         ...readLiterals(readFileSync(join(root, file), 'utf8')),
       }));
       const kinds = new Set(literals.flatMap((each) => each.kinds));
-      // The kinds that the analysis declares have two words at most.
+      // The kinds that the analysis declares have two words at most. A key may add a name to one.
       const isKind = (phrase: string): boolean =>
-        (kinds.has(phrase) ? /^[a-z]+(?: [a-z]+){1,2}$/ : /^[a-z]+ [a-z]+$/).test(phrase);
+        (kinds.has(phrase) ? /^[a-z]+(?: [a-z]+){1,2}$/ : /^[a-z]+ [a-z]+(?:\n…)?$/).test(phrase);
       const counts = literals
         .map(
           ({ file, phrases }) =>
@@ -192,7 +192,7 @@ describe('in the sources,', () => {
 
   it('the ledger of diff shares no reading of tasks with the comparison', () => {
     const allowed =
-      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:model\/(?:boolean-options|both|comparison|evidence|model|settings-text)|plays\/changed-files)\.js$/;
+      /^(?:base|formats|ansible\/files)\/|^analysis\/(?:playbooks\/(?:model|nodes|project-files|scopes)|questions\/(?:project-gaps|uses)|templates\/fact-keys)\.js$|^diff\/(?:model\/(?:boolean-options|both|comparison|evidence|model|reasons|settings-text)|plays\/changed-files)\.js$/;
     const targets = listTargets('diff/ledger/');
     expect(targets).to.include('diff/model/evidence.js');
     expect(targets.filter((to) => !allowed.test(to))).to.deep.equal([]);

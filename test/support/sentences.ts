@@ -8,7 +8,7 @@ interface Literals {
   readonly kinds: readonly string[];
 }
 
-/** Leaves out the message of a `new Error`, which reports a bug, and a list of words that is split at once. */
+/** Leaves out the message of a `new Error`, which reports a bug, and lists of words: one that is split at once, or has lines of its own. */
 export function readLiterals(code: string): Literals {
   const [phrases, kinds] = [new Array<string>(), new Array<string>()];
   const visit = (node: ts.Node): void => {
@@ -36,9 +36,10 @@ function isError(node: ts.Node): boolean {
 }
 
 function isWordList(node: ts.Node): boolean {
+  if (ts.isNoSubstitutionTemplateLiteral(node)) return node.text.startsWith('\n');
   return (
     ts.isPropertyAccessExpression(node) &&
-    /^(?:split|trim)$/.test(node.name.text) &&
-    ts.isStringLiteralLike(node.expression)
+    node.name.text === 'split' &&
+    ts.isStringLiteral(node.expression)
   );
 }
