@@ -40,6 +40,6 @@ function isWordList(node: ts.Node): boolean {
   return (
     ts.isPropertyAccessExpression(node) &&
     node.name.text === 'split' &&
-    ts.isStringLiteral(node.expression)
+    ts.isStringLiteralLike(node.expression)
   );
 }
