@@ -8,10 +8,17 @@ import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import { groupedBy } from '../src/base/data/grouped-by.js';
 import { allowedImporters, free } from './support/allowed-importers.js';
-import { importCycles, importsOf, sourcesIn, spreadCalls } from './support/source-text.js';
+import {
+  code,
+  importCycles,
+  importsOf,
+  namedImportsOf,
+  root,
+  sourcesIn,
+  spreadCalls,
+} from './support/source-text.js';
 import { readLiterals } from './support/sentences.js';
 
-const root = fileURLToPath(new URL('../src/', import.meta.url));
 const map = readFileSync(join(root, 'README.md'), 'utf8');
 const packages = fileURLToPath(new URL('../packages/', import.meta.url));
 
@@ -365,20 +372,6 @@ describe('in the sources,', () => {
   });
 });
 
-/** Each name that a file imports or re-exports, with the file that it comes from and its name here. */
-function namedImportsOf(file: string): readonly { name: string; local: string; to: string }[] {
-  const statements = code(file).matchAll(
-    /^(?:import|export) (?:type )?\{([^}]*)\} from '(\.[^']+)'/gm,
-  );
-  return [...statements].flatMap(([, names = '', path = '']) => {
-    const to = join(dirname(file), path).replace(/\.js$/, '.ts');
-    return Array.from(
-      names.matchAll(/(?:type )?(\w+)(?: as (\w+))?/g),
-      ([, name = '', local = name]) => ({ name, local, to }),
-    );
-  });
-}
-
 /** `FILE NAME` for each export that is one of these types of the interpreter: itself, a re-export, or a type made of it. */
 function listAliases(names: readonly string[]): ReadonlySet<string> {
   const aliases = new Set(
@@ -404,8 +397,4 @@ function isInternalOfPlays(path: string, name: string): boolean {
   const openers =
     /^(?:PlaybookOptions|Plays|viewAsNamed|open(?:Plays|NamedPlays|ProjectOf|ExplainedProject))$/;
   return path.startsWith('analysis/questions/plays/') && !openers.test(name);
-}
-
-function code(file: string): string {
-  return readFileSync(join(root, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
 }

@@ -1,6 +1,9 @@
 /** Reads imports and calls from the text of source files, for the test of the architecture. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+export const root = fileURLToPath(new URL('../../src/', import.meta.url));
 
 /** Returns the names of the variadic built-in functions that a source calls with a spread argument. */
 export function spreadCalls(source: string): readonly string[] {
@@ -58,4 +61,25 @@ export function importCycles(folder: string): readonly string[] {
   };
   for (const file of sources) visit(file);
   return cycles;
+}
+
+/** Each name that a file imports or re-exports, with the file that it comes from and its name here. */
+export function namedImportsOf(
+  file: string,
+): readonly { name: string; local: string; to: string }[] {
+  const statements = code(file).matchAll(
+    /^(?:import|export) (?:type )?\{([^}]*)\} from '(\.[^']+)'/gm,
+  );
+  return [...statements].flatMap(([, names = '', path = '']) => {
+    const to = join(dirname(file), path).replace(/\.js$/, '.ts');
+    return Array.from(
+      names.matchAll(/(?:type )?(\w+)(?: as (\w+))?/g),
+      ([, name = '', local = name]) => ({ name, local, to }),
+    );
+  });
+}
+
+/** The text of a file in `src/`, without its comments. */
+export function code(file: string): string {
+  return readFileSync(join(root, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
 }
