@@ -62,6 +62,21 @@ export const netboxCases: readonly NetboxCase[] = [
     error: 'no filter `cf_taem`',
   },
   {
+    title: 'a custom text that others contain',
+    options: 'filter: {cf_team: ops}',
+    hosts: ['web1'],
+  },
+  {
+    title: 'a list of custom texts',
+    options: 'filter: {cf_team: [ops, devops]}',
+    hosts: ['web1', 'db1'],
+  },
+  {
+    title: 'a negated custom text',
+    options: 'filter: {site: oslo, cf_team__n: Ops}',
+    error: 'no filter `cf_team__n`',
+  },
+  {
     title: 'a switch that is neither on nor off',
     options: 'filter: {has_primary_ip: maybe}',
     error: 'unless it is `true` or `false`',

@@ -48,11 +48,16 @@ def create_machines():
     for name, kind_of_value in ("backup", "boolean"), ("team", "text"):
         field = create("extras.CustomField", name=name, type=kind_of_value)
         field.object_types.add(find_type("dcim.Device"))
-    for number, (name, site, role) in enumerate(
-        [("web1", oslo, web), ("db1", oslo, db), ("web1", riga, web), (None, riga, db)], start=11
-    ):
+    machines = [
+        ("web1", oslo, web, "Ops"),
+        ("db1", oslo, db, "devops"),
+        ("web1", riga, web, "ops-old"),
+        (None, riga, db, None),
+    ]
+    for number, (name, site, role, team) in enumerate(machines, start=11):
         device = create("dcim.Device", name=name, site=site, role=role, device_type=kind)
         device.description = "{{ 6 * 7 }}"
+        device.custom_field_data["team"] = team
         port = create("dcim.Interface", device=device, name="eth0", type="virtual")
         assign_address(device, port, f"192.0.2.{number}/24")
     devices = apps.get_model("dcim.Device")
