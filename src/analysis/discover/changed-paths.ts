@@ -1,5 +1,6 @@
 /** Relates changed paths to the paths that something depends on, through links, folders and removals. */
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { maxLinks } from '../../base/platform/max-links.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -25,9 +26,6 @@ export function changeFinder(
     ];
   };
 }
-
-/** Ends a cycle of links. */
-const maxLinks = 40;
 
 /** The paths to which a missing path would lead through its dangling links. A change may have removed their target. */
 export function followBrokenLinks(system: System, start: string): readonly string[] {

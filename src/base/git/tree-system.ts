@@ -3,6 +3,7 @@
  * submodules that are checked out. Paths outside the repository are passed to the base system.
  */
 import { basename, dirname, isAbsolute, join, posix, resolve } from 'node:path';
+import { maxLinks } from '../platform/max-links.js';
 import { decodeLeniently } from '../source/decode.js';
 import { relativePath } from '../source/relative-path.js';
 import { overlay, type FileRead, type System, type Unreadable } from '../platform/system.js';
@@ -25,8 +26,6 @@ type Location =
   | { readonly kind: 'module'; readonly path: string; readonly isTop: boolean }
   | { readonly kind: 'cycle' }
   | { readonly kind: 'missing' };
-
-const maxLinks = 40;
 
 /** Most paths are normal already, and thousands are asked for. */
 function fromRoot({ root, base }: Tree, path: string): string {

@@ -63,6 +63,11 @@ import { fail, ok, type Result } from '../../base/data/result.js';
 /** The parsed result, or the error. */
 export type ParseResult<T> = Result<T, ExpressionError>;
 
+/** The value of a node that is a string constant. */
+export function stringOf(node: Expression['node'] | undefined): string | undefined {
+  return node?.type === 'constant' && typeof node.value === 'string' ? node.value : undefined;
+}
+
 /**
  * Parses an expression of `compose` or a `key`. Both `'\1'` (as in ansible-core up to 2.18 and all
  * public examples) and `'\\1'` (as in 2.19 and later) are back references.

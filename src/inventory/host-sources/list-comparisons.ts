@@ -1,5 +1,5 @@
 /** Finds what an expression over records compares, searches, tests for truth or converts to a number. */
-import { partsOf, type Expression } from '../../formats/jinja/expressions.js';
+import { partsOf, type Expression, stringOf } from '../../formats/jinja/expressions.js';
 
 type JinjaNode = Expression['node'];
 export type Constant = boolean | bigint | number | string;
@@ -28,11 +28,7 @@ export function unwrap(node: JinjaNode): { readonly path: JinjaNode; readonly is
 
 /** In `country or 'unknown'`, the text `NO` is meant to count. */
 function isFallback({ operator, right }: Extract<JinjaNode, { type: 'logic' }>): boolean {
-  return operator === 'or' && textOf(right) !== undefined;
-}
-
-function textOf(node: JinjaNode | undefined): string | undefined {
-  return node?.type === 'constant' && typeof node.value === 'string' ? node.value : undefined;
+  return operator === 'or' && stringOf(right) !== undefined;
 }
 
 /** What is tested with `is none`, or compared with `none` or a list that has it. */
@@ -93,13 +89,13 @@ function listAffixes({ callee, args }: Extract<JinjaNode, { type: 'call' }>): Ma
   if (callee.type !== 'attribute' || !/^(?:starts|ends)with$/.test(callee.name)) return [];
   const at = callee.name === 'startswith' ? 'start' : 'end';
   return (argument?.type === 'tuple' ? argument.items : [argument])
-    .flatMap((item) => textOf(item) ?? [])
+    .flatMap((item) => stringOf(item) ?? [])
     .map((constant) => ({ how: 'contains', subject: callee.object, constant, at }));
 }
 
 /** `status is match('retired|spare')`, if the pattern is only words, and there is no `ignorecase`. */
 function listPatterns(node: Extract<JinjaNode, { type: 'filter' | 'test' }>): Match[] {
-  const pattern = textOf(node.args.positional[0]) ?? '';
+  const pattern = stringOf(node.args.positional[0]) ?? '';
   if (partsOf(node).length > 2 || !/^[\w |-]+$/.test(pattern)) return [];
   const at = node.name === 'match' ? 'start' : undefined;
   return pattern

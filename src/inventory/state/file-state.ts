@@ -4,6 +4,7 @@
  * (`base/platform/write-files.ts`). Only the holder of the lock writes. A symbolic link is followed, not replaced.
  */
 import { basename, dirname, join, resolve } from 'node:path';
+import { maxLinks } from '../../base/platform/max-links.js';
 import { fail, ok } from '../../base/data/result.js';
 import { isReadOnly } from '../../base/platform/replace-file.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
@@ -34,7 +35,7 @@ export function lockPath(system: System, path: string): string {
 /** Follows all links in a path, even if the final target does not exist yet. */
 function finalPath(system: System, path: string): string {
   let final = path;
-  for (let links = 0; links < 40; links++) {
+  for (let links = 0; links < maxLinks; links++) {
     const target = system.machine().linkTarget(final);
     if (target === undefined) break;
     final = resolve(dirname(final), target);

@@ -1,5 +1,6 @@
 /** The files that the lookups `file` and `template` need, where their paths are written out. */
-import { findLookup, ignoresErrors, stringOf } from '../../analysis/questions/names/read-access.js';
+import { stringOf } from '../../formats/jinja/expressions.js';
+import { findLookup, ignoresErrors } from '../../analysis/questions/names/read-access.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import {
   walkExpressions,

@@ -1,4 +1,5 @@
 /** `show --format text`: a summary of the resolved inventory, with one block for each host. */
+import { sortedHosts } from './show.js';
 import { describePriority } from '../../inventory/model/describe-priority.js';
 import { nodeToJson } from '../../inventory/model/json.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
@@ -7,7 +8,6 @@ import { transportFields } from '../../inventory/resolve/transport.js';
 import { isSensitive, redacted } from '../../base/secrecy/secrecy.js';
 import type { StateRead } from '../../inventory/state/state.js';
 import { unknownText, type Node } from '../../formats/yaml/node.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { pathText } from '../../base/text/path-text.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { UpstreamStates } from '../../inventory/upstream/resolve-reference.js';
@@ -24,8 +24,7 @@ export function* emitText(
   if (upstreams.length > 0) yield 'upstreams:\n';
   for (const { name } of upstreams)
     yield `${escapeControls(`  ${name}: ${freshnessText(states?.get(name))}`)}\n`;
-  const sorted = hosts.toSorted((a, b) => byCodePoint(a.host.name, b.host.name));
-  for (const [index, host] of sorted.entries())
+  for (const [index, host] of sortedHosts({ hosts }).entries())
     yield (index + upstreams.length > 0 ? '\n' : '') + hostBlock(host);
 }
 

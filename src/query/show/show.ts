@@ -40,7 +40,8 @@ export function* emitYaml(resolved: ResolvedInventory): Generator<string> {
   yield dataToYaml({ secret_sources: sourcesData(resolved) });
 }
 
-function sortedHosts({ hosts }: ResolvedInventory): readonly ResolvedHost[] {
+/** The order of the hosts in every format. */
+export function sortedHosts({ hosts }: Pick<ResolvedInventory, 'hosts'>): readonly ResolvedHost[] {
   return hosts.toSorted((a, b) => byCodePoint(a.host.name, b.host.name));
 }
 

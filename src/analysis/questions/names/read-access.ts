@@ -6,7 +6,7 @@
  *     'port' in db
  */
 import { shortPluginName } from '../../../base/text/ansible-names.js';
-import { partsOf } from '../../../formats/jinja/expressions.js';
+import { partsOf, stringOf } from '../../../formats/jinja/expressions.js';
 import type { JinjaNode } from '../../../formats/jinja/template-files.js';
 import type { NameRead } from './read-model.js';
 
@@ -58,10 +58,6 @@ export function listPaths({ steps }: Access): readonly string[] {
     paths.push(paths.length === 0 ? word : `${paths.at(-1)}.${word}`);
   }
   return paths;
-}
-
-export function stringOf(node: JinjaNode | undefined): string | undefined {
-  return node?.type === 'constant' && typeof node.value === 'string' ? node.value : undefined;
 }
 
 /** The short name of the plugin, if the node calls `lookup`, `query` or `q`. */

@@ -3,16 +3,9 @@
  * long as Ansible hands an undefined value up: through keys, filters, tests and calls, but not through operators.
  */
 import { shortPluginName } from '../../../base/text/ansible-names.js';
-import { partsOf } from '../../../formats/jinja/expressions.js';
+import { partsOf, stringOf } from '../../../formats/jinja/expressions.js';
 import type { JinjaNode } from '../../../formats/jinja/template-files.js';
-import {
-  findLookup,
-  listLookedUp,
-  listPaths,
-  readAccess,
-  stringOf,
-  type Access,
-} from './read-access.js';
+import { findLookup, listLookedUp, listPaths, readAccess, type Access } from './read-access.js';
 import {
   findTested,
   holds,

@@ -9,14 +9,14 @@
  * too few, as long as no other file sees the names of the template.
  */
 import { shortPluginName } from '../../../base/text/ansible-names.js';
-import { partsOf } from '../../../formats/jinja/expressions.js';
+import { partsOf, stringOf } from '../../../formats/jinja/expressions.js';
 import {
   walkExpressions,
   walkStatements,
   type JinjaNode,
   type JinjaStatement,
 } from '../../../formats/jinja/template-files.js';
-import { findExtraction, readAccess, stringOf, type Access } from './read-access.js';
+import { findExtraction, readAccess, type Access } from './read-access.js';
 import { isDefaultFilter, isDefinedTest } from './read-conditions.js';
 import { listBoundNames } from './read-statements.js';
 

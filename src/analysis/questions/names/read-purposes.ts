@@ -1,13 +1,12 @@
 /** Says what a text does with the value of each expression in it. `read-model.ts` explains the purposes. */
 import { shortPluginName } from '../../../base/text/ansible-names.js';
-import { partsOf } from '../../../formats/jinja/expressions.js';
+import { partsOf, stringOf } from '../../../formats/jinja/expressions.js';
 import {
   walkExpressions,
   walkStatements,
   type JinjaNode,
   type JinjaStatement,
 } from '../../../formats/jinja/template-files.js';
-import { stringOf } from './read-access.js';
 import { isDefaultFilter, isDefinedTest } from './read-conditions.js';
 import type { Purpose } from './read-model.js';
 

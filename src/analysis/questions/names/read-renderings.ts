@@ -2,6 +2,7 @@
  * Finds how Ansible renders a file that is neither a playbook nor has tasks or variables: which tasks, lookups and
  * templates name it, and with which delimiters. A file that tasks only copy is not rendered at all.
  */
+import { stringOf } from '../../../formats/jinja/expressions.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
@@ -23,7 +24,7 @@ import { isTemplated } from '../../playbooks/name-pattern.js';
 import { keyOfFiles, listTasks, type PlacedTask } from '../../playbooks/scope-files.js';
 import { contentsOf } from '../../playbooks/scopes.js';
 import { containsTemplate } from '../../templates/convert-value.js';
-import { findLookup, stringOf } from './read-access.js';
+import { findLookup } from './read-access.js';
 import { listBoundNames } from './read-statements.js';
 import { codeOfFile, parseCode, type JinjaCode } from './read-text.js';
 
