@@ -3,6 +3,7 @@
  * its text has the name, or computes one. A read through `hostvars` is kept apart, since it ignores the play.
  */
 import { basename } from 'node:path';
+import { findWord, scanForWord } from './word-search.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -31,19 +32,18 @@ export const hasComputedName = oncePerObject(({ text }: Source) => computesOwnNa
 
 /** Whether `readsByName` may find anything in a text. */
 export function mayReadByName(name: string): TextTest {
-  const hasName = mayRead(name);
-  return (text) => hasName(text) || computesOwnName.test(text);
+  return (text) =>
+    scanForWord(text, name).some((start) => !isTopKey(text, start, name)) ||
+    computesOwnName.test(text);
 }
 
-/** Whether a text has the name as a whole word, other than as a key. */
-export function mayRead(name: string): TextTest {
-  return (text) => {
-    for (let index = text.indexOf(name); index >= 0; index = text.indexOf(name, index + 1)) {
-      const [before, after] = [text[index - 1] ?? '\n', text[index + name.length] ?? ''];
-      if (!/\w/.test(before + after) && !(before === '\n' && after === ':')) return true;
-    }
-    return false;
-  };
+/** Whether a file has the name as a whole word, other than as a key. */
+export function mayRead(source: Source, name: string): boolean {
+  return findWord(source, name).some((start) => !isTopKey(source.text, start, name));
+}
+
+function isTopKey(text: string, start: number, name: string): boolean {
+  return (text[start - 1] ?? '\n') === '\n' && text[start + name.length] === ':';
 }
 
 /** Whether a path is that of a template or a file of tasks that is encrypted, or cannot be opened. */

@@ -4,6 +4,7 @@
  * A YAML file that no play loads, such as one for `-e`, is listed only if something reads the variable.
  */
 import { basename, dirname, join, sep } from 'node:path';
+import { mayHaveName } from '../playbooks/word-search.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -105,7 +106,8 @@ function searchFile(project: Project, path: string, name: string | undefined): P
   const purpose = memo(purposes(project), path, () => findPurpose(project, path));
   if (purpose === undefined) return nothing;
   const source = files.readIf(path, (text) => !isVaultText(text));
-  if (source && !mayComputeNames(source) && !source.text.includes(name ?? '')) return nothing;
+  if (source && name !== undefined && !mayComputeNames(source) && !mayHaveName(source, name))
+    return nothing;
   const inInventory = source && purpose.kind === 'file' && searchInventory(project, source, name);
   if (inInventory) return { definitions: inInventory, gaps: [] };
   if (purpose.kind === 'file' && !/\.ya?ml(?:\.sample)?$/.test(path)) return nothing;

@@ -5,7 +5,7 @@ import type { Source, Span } from '../../base/source/source.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
 import type { Project } from '../playbooks/model.js';
 import { isTemplated } from '../playbooks/name-pattern.js';
-import { wordSearcher } from '../playbooks/word-search.js';
+import { wordSearcher, findWord } from '../playbooks/word-search.js';
 import { indexNames } from './name-index.js';
 
 function readAll({ files }: Project, paths: readonly string[]): readonly Source[] {
@@ -27,7 +27,7 @@ const openOthers = oncePerObject((project: Project) => {
 
 const isNever = (): boolean => false;
 
-const assigns = String.raw`=|\\?["']?:`;
+const assigns = /^(?:=|\\?["']?:)/;
 
 const isShellScript = oncePerObject(
   ({ text }: Source) => /^#!.*sh\b/.test(text) && !isTemplated(text),
@@ -36,17 +36,13 @@ const isShellScript = oncePerObject(
 /** Every place that has the name as a whole word. A shell script counts only where it gives the name a value. */
 export function listMentions(project: Project, name: string): readonly Span[] {
   const { sources, search } = openOthers(project);
-  const word = String.raw`(?<!\w)${name.replaceAll(/\W/g, '\\$&')}(?!\w)`;
-  const [anywhere, assigned] = [new RegExp(word, 'g'), new RegExp(`${word}(?=${assigns})`, 'g')];
   return [
     ...readAll(project, indexNames(project).list(name, isNever)),
     ...search(name).flatMap((index) => sources[index] ?? []),
   ].flatMap((source) =>
-    Array.from(source.text.matchAll(isShellScript(source) ? assigned : anywhere), ({ index }) => ({
-      source,
-      start: index,
-      end: index + name.length,
-    })),
+    findWord(source, name)
+      .map((start) => ({ source, start, end: start + name.length }))
+      .filter((span) => !isShellScript(source) || assigns.test(textAfter(span))),
   );
 }
 

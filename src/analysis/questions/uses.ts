@@ -3,6 +3,7 @@
  * too many possible uses, but none is missing unless the answer has a gap.
  * Keys and strings with the name count as possible reads only if nothing reads it by name.
  */
+import { mayHaveName } from '../playbooks/word-search.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { positionAt } from '../../base/source/position.js';
@@ -89,22 +90,20 @@ function* searchFiles(
   const own = new Set(inventory.map(({ path }) => files.system.realPath(path)));
   const find = (reads: Reads): readonly Use[] =>
     mayCompute === mayReadOpenly ? findWithOpenReads(reads, name) : reads.find(name);
+  const computes = (source: Source): boolean =>
+    memo(computing(mayCompute), source, () => mayCompute(source.text));
   for (const source of inventory)
-    if (source.text.includes(name) || mayCompute(source.text))
+    if (mayHaveName(source, name) || computes(source))
       yield { uses: find(readInventory(files, source)), gaps: [] };
-  const hasName = mayRead(name);
   for (const path of indexNames(project).list(name, mayCompute)) {
     if (own.has(files.system.realPath(path))) continue;
     const source = files.readIf(path, (text) => !isVaultText(text));
     if (source === undefined) {
       const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
-    } else if (
-      memo(computing(mayCompute), source, () => mayCompute(source.text)) ||
-      hasName(source.text)
-    ) {
+    } else if (computes(source) || mayRead(source, name)) {
       const { reads, gap } = readFile(project, source);
-      yield { uses: find(reads), gaps: gap && hasName(source.text) ? [gap] : [] };
+      yield { uses: find(reads), gaps: gap && mayRead(source, name) ? [gap] : [] };
     }
   }
 }

@@ -36,7 +36,12 @@ describe('the first read of a variable in the play and in its role', () => {
 
   it('may be any whole word but a key at the start of a line', () => {
     const texts = ['port', 'a[port:]', 'ports\nport', 'port: 1', 'a: 1\nport: 1', 'ports a_port'];
-    expect(texts.filter(mayRead('port'))).to.deep.equal(texts.slice(0, 3));
+    const sources = texts.map((text) => ({ path: '/a', name: 'a', text }));
+    // Later rounds are answered from an index.
+    for (let round = 0; round < 40; round++)
+      expect(sources.filter((source) => mayRead(source, 'port'))).to.deep.equal(
+        sources.slice(0, 3),
+      );
   });
 });
 

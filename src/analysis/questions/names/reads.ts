@@ -9,6 +9,7 @@
  * Jinja's own words, the names that a template binds, copied files and text that cannot be parsed have no reads.
  * Whether a play reaches a read is not decided here.
  */
+import { mayHaveName } from '../../playbooks/word-search.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
@@ -40,14 +41,17 @@ export function findReads(
   inventory: readonly Source[] = [],
 ): readonly NameRead[] {
   const { files } = project;
-  const hasName = mayRead(name);
+  const hasName = (path: string): boolean => {
+    const source = files.readIf(path, () => true);
+    return source !== undefined && mayRead(source, name);
+  };
   const ofInventory = new Set(inventory.map(({ path }) => files.system.realPath(path)));
   const inFiles = indexNames(project)
     .list(name, passesNothing)
-    .filter((path) => !ofInventory.has(files.system.realPath(path)) && files.readIf(path, hasName))
+    .filter((path) => !ofInventory.has(files.system.realPath(path)) && hasName(path))
     .map((path) => listReadsOfFile(project, path));
   const inInventory = inventory
-    .filter(({ text }) => text.includes(name))
+    .filter((source) => mayHaveName(source, name))
     .map((source) => readInventory(project, source));
   const reads = [...inInventory, ...inFiles].flatMap((all) => groupByName(all).get(name) ?? []);
   // A `when` that tests the name is an optional read itself, so without such a read there is no outer guard. The

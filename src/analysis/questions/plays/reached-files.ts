@@ -1,7 +1,7 @@
 /** The plays that reach a file. A role may have templates that no task names, and files of tasks that nothing includes. */
 import { basename } from 'node:path';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { oncePerObject } from '../../../base/data/memo.js';
+import { oncePerObject, memo } from '../../../base/data/memo.js';
 import type { Play, Project } from '../../playbooks/model.js';
 import { listFilesOfScope } from '../../playbooks/reads.js';
 import { listDistinctScopes } from '../../playbooks/scope-files.js';
@@ -11,6 +11,12 @@ import { liesIn, isTemplateFile } from '../../../ansible/files/path-kind.js';
 
 /** Of plays that share the role, it may list only one. */
 export function listReaching(project: Project, path: string): readonly Play[] {
+  return memo(reachingByPath(project), path, () => findReaching(project, path));
+}
+
+const reachingByPath = oncePerObject((_project: Project) => new Map<string, readonly Play[]>());
+
+function findReaching(project: Project, path: string): readonly Play[] {
   const plays = (indexPlays(project).get(path) ?? []).map(({ play }) => play);
   if (isTemplateFile(project, path))
     return listMentions(project, basename(path)).some(({ source }) => source.path !== path)
