@@ -19,7 +19,7 @@ import {
 import { join } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { isPrivate } from '../../base/platform/cache-folder.js';
-import { isRunning, makeFolders, nodeMachine } from '../../base/platform/machine.js';
+import { makeFolders, nodeMachine } from '../../base/platform/machine.js';
 import { writeWhole } from '../../base/platform/write-whole.js';
 
 export interface PrivateFile {
@@ -112,7 +112,7 @@ export const nodeDisk: Disk = {
         : [];
     });
   },
-  isRunning,
+  isRunning: (processId) => nodeMachine().isRunning(processId),
 };
 
 /** Whether a folder exists, and only the user can access it. */

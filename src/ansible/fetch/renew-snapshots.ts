@@ -12,7 +12,7 @@ import { readSource } from '../../inventory/load/read-source.js';
 import type { LoadedSource } from '../../inventory/model/host-source.js';
 import type { System } from '../../base/platform/system.js';
 import { nowhere } from '../../base/source/source.js';
-import { fileLock, lockFileTime } from '../../inventory/state/file-lock.js';
+import { fileLock, lockFileTime, tidyLock } from '../../inventory/state/file-lock.js';
 import { releaseLock, takeLock } from '../../inventory/state/lock.js';
 import { updateSnapshots } from './update-snapshots.js';
 import {
@@ -65,6 +65,7 @@ export async function renewSnapshots<T>(
     ]);
   }
   try {
+    tidyLock(system, path);
     return await use(await fetchUnlessShared(system, renewal));
   } finally {
     await releaseLock(system, lock.value);

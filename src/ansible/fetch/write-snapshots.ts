@@ -22,10 +22,8 @@ export function makeLiveFolder(system: System, inventory: string): Result<string
     : fail(`cannot create the private folder \`${folder.value}\``);
 }
 
-/** An attempt fails if another run creates one of the parents at the same moment. */
 function makePrivateFolder(path: string): boolean {
-  for (let attempt = 0; attempt < 5 && !isUsableFolder(nodeDisk, path); attempt++)
-    nodeDisk.makeFolder(path);
+  nodeDisk.makeFolder(path);
   return isUsableFolder(nodeDisk, path);
 }
 

@@ -35,7 +35,8 @@ export function createParsedTexts(parseText: ParseText = parseDocument): ParsedT
   const parseOnce = oncePerObject(parseText);
   return {
     share,
-    parseTyped: (source) => parseOnce(share(source)),
+    // Comparing two equal texts reads both to their end.
+    parseTyped: oncePerObject((source: Source) => parseOnce(share(source))),
     parse: oncePerObject((source: Source) => parseAsAnsible(source, parseText)),
   };
 }

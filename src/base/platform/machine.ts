@@ -25,6 +25,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
+import { isRunning, processSpace, readStatus } from './processes.js';
 import {
   requestOverHttp,
   type HttpFailure,
@@ -107,6 +108,8 @@ export interface Machine {
   readonly processSpace: string;
   /** Whether a process with this ID is running. */
   isRunning(processId: number): boolean;
+  /** Tells apart the processes that have had this ID; undefined if the system does not. */
+  startOf?(processId: number): string | undefined;
   /** A new UUID. */
   randomId(): string;
   /** A random number in the range [0, 1). */
@@ -114,8 +117,8 @@ export interface Machine {
   /** The hexadecimal SHA-256 digest of a string's UTF-8 encoding. */
   sha256(text: string): string;
   sleep(milliseconds: number): Promise<void>;
-  /** Delays the signals that end the process until the hold is released. */
-  holdSignals?(): SignalHold;
+  /** Delays the signals that end the process until the hold is released, or by at most `maxDelay` milliseconds. */
+  holdSignals?(maxDelay?: number): SignalHold;
   /** Runs a program to its end, and returns its standard output, whatever its exit code. */
   runNow?(program: string, args: readonly string[], options: RunNowOptions): Uint8Array;
   /** The process that has started this one; undefined if the system does not tell. */
@@ -169,6 +172,7 @@ export function nodeMachine(): Machine {
     processId: process.pid,
     processSpace: processSpace() ?? host,
     isRunning,
+    startOf: (processId) => readStatus(processId)?.start,
     randomId: () => crypto().randomUUID(),
     random: Math.random,
     sha256: (text) => crypto().createHash('sha256').update(text).digest('hex'),
@@ -293,32 +297,11 @@ function readInput(form?: 'bytes'): Uint8Array | string | WriteFailure {
   return failure ?? (form === 'bytes' ? bytes : bytes.toString());
 }
 
-/** Whether a process with this ID is running on this machine. */
-export function isRunning(processId: number): boolean {
-  try {
-    return process.kill(processId, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code !== 'ESRCH';
-  }
-}
-
 function userName(): string {
   try {
     return process.getBuiltinModule('node:os').userInfo().username;
   } catch {
     return String(process.getuid?.() ?? 'unknown');
-  }
-}
-
-/**
- * Returns the boot ID and PID namespace on Linux. Unlike the host name, these tell containers
- * apart.
- */
-function processSpace(): string | undefined {
-  try {
-    return `${readFileSync('/proc/sys/kernel/random/boot_id', 'latin1').trim()} ${readlinkSync('/proc/self/ns/pid')}`;
-  } catch {
-    return undefined;
   }
 }
 
@@ -329,15 +312,10 @@ function processSpace(): string | undefined {
  */
 export function makeFolders(path: string, mode = 0o777): void {
   refuseUndecodable(path);
+  if (dirname(path) !== path && !existsSync(dirname(path))) makeFolders(dirname(path), mode);
   try {
     mkdirSync(path, { mode });
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' && dirname(path) !== path && !existsSync(dirname(path))) {
-      makeFolders(dirname(path), mode);
-      mkdirSync(path, { mode });
-    } else if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) {
-      throw error;
-    }
+    if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) throw error;
   }
 }

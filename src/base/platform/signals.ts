@@ -9,12 +9,13 @@ export interface SignalHold {
   release(): Promise<void>;
 }
 
-/** Runs `work` to its end, even if a signal arrives. */
+/** Runs `work` to its end, even if a signal arrives. With `maxDelay`, a signal waits only that many milliseconds. */
 export async function withSignalsHeld<T>(
-  machine: { holdSignals?(): SignalHold },
+  machine: { holdSignals?(maxDelay?: number): SignalHold },
   work: (hasSignal: () => boolean) => T | Promise<T>,
+  maxDelay?: number,
 ): Promise<T> {
-  const hold = machine.holdSignals?.();
+  const hold = machine.holdSignals?.(maxDelay);
   try {
     return await work(() => hold?.hasSignal() === true);
   } finally {
@@ -22,10 +23,19 @@ export async function withSignalsHeld<T>(
   }
 }
 
-export function holdSignals(): SignalHold {
+export function holdSignals(maxDelay?: number): SignalHold {
   let waiting: NodeJS.Signals | undefined;
+  let timer: NodeJS.Timeout | undefined;
   const note = (signal: NodeJS.Signals): void => {
     waiting ??= signal;
+    if (maxDelay !== undefined) timer ??= setTimeout(end, maxDelay);
+  };
+  const end = (): void => {
+    clearTimeout(timer);
+    for (const signal of terminationSignals) process.off(signal, note);
+    // Another listener has received the signal too, and decides what it means.
+    if (waiting !== undefined && process.listenerCount(waiting) === 0)
+      process.kill(process.pid, waiting);
   };
   for (const signal of terminationSignals) process.on(signal, note);
   return {
@@ -35,10 +45,7 @@ export function holdSignals(): SignalHold {
       await new Promise((resolve) => {
         setImmediate(() => setImmediate(resolve));
       });
-      for (const signal of terminationSignals) process.off(signal, note);
-      // Another listener has received the signal too, and decides what it means.
-      if (waiting !== undefined && process.listenerCount(waiting) === 0)
-        process.kill(process.pid, waiting);
+      end();
     },
   };
 }

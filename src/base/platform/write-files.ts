@@ -68,12 +68,15 @@ export async function writeFiles<File extends FileWrite>(
     if (isConfirmed) failed = await commitAll(system, staged);
     for (const copy of staged) if (copy.file !== failed?.file || !failed.isTorn) copy.discard();
     const machine = system.machine();
-    if (failed !== undefined || !isConfirmed) {
+    const paths = staged.map(({ path }) => path);
+    const isWritten = failed === undefined && isConfirmed;
+    // A killed run may have created the one file, and left its copy. The copies of a set are needed to undo it.
+    if (isWritten || (failed?.failure === 'exists' && files.length === 1))
+      for (const copy of listAbandoned(system, paths)) machine.remove(copy.path);
+    if (!isWritten) {
       for (const folder of newFolders.toReversed()) machine.removeEmptyFolder(folder);
       return failed;
     }
-    const paths = staged.map(({ path }) => path);
-    for (const copy of listAbandoned(system, paths)) machine.remove(copy.path);
     for (const folder of new Set(paths.map((path) => dirname(path)))) machine.syncFolder(folder);
     return undefined;
   });

@@ -16,7 +16,7 @@ import { interpret } from './read-state.js';
 import type { Backend, SlotRead, StateFault } from './slot.js';
 import { hasSourceChanged, sourceDigest } from './source-digest.js';
 import type { State } from './state.js';
-import { failed, underLock, type LockedWork } from './under-lock.js';
+import { failed, underLock, type LockedWork, interrupted } from './under-lock.js';
 
 /** The intended content of the state. */
 export interface StatePlan {
@@ -71,11 +71,11 @@ export async function changeState<T>(
   const backend = opened.value;
   const first = await draft(system, backend, request);
   if (first.value?.content === undefined || hasErrors(first.diagnostics)) return first;
-  return await underLock(system, request, backend, async (lock) => {
+  return await underLock(system, request, backend, async (lock, hasSignal) => {
     const second = await draft(system, backend, request);
     if (second.value?.content === undefined || hasErrors(second.diagnostics)) return second;
     const { declaration, command } = request;
-    const fault = await write(system, { declaration, command, backend, lock }, second.value);
+    const fault = await write(system, { declaration, command, backend, lock, hasSignal }, second.value);
     return fault === undefined ? second : failed(request, fault);
   });
 }
@@ -200,11 +200,12 @@ function nextContent(
 interface Target extends Pick<LockedWork, 'declaration' | 'command'> {
   readonly backend: Backend;
   readonly lock: Lock;
+  readonly hasSignal: () => boolean;
 }
 
 async function write(
   system: System,
-  { declaration, command, backend, lock }: Target,
+  { declaration, command, backend, lock, hasSignal }: Target,
   { content, replaced }: StateDraft<unknown>,
 ): Promise<StateFault | undefined> {
   if (content === undefined) return undefined;
@@ -226,6 +227,7 @@ async function write(
       help: 'run the same command again',
     };
   }
+  if (hasSignal()) return interrupted;
   const text = envelopeText(content);
   const result =
     replaced === undefined ? await slot.create(text) : await slot.replace(replaced.version, text);

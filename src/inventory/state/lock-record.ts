@@ -12,6 +12,8 @@ export interface LockRecord {
   readonly expires: string;
   readonly processId: number;
   readonly processSpace: string;
+  /** Shows that another process has got the ID, as the first process of every container does. */
+  readonly processStart?: string | undefined;
 }
 
 /** The allowed clock skew between machines. A lock can be taken over this long after it expires. */
@@ -31,6 +33,7 @@ export function newRecord(system: System, operation: string, milliseconds: numbe
     expires: timeText(currentTime + milliseconds),
     processId: machine.processId,
     processSpace: machine.processSpace,
+    processStart: machine.startOf?.(machine.processId),
   };
 }
 
@@ -71,10 +74,16 @@ export function staleness(
     return changedAt === undefined || system.now() > changedAt + writingTime
       ? 'garbled'
       : undefined;
-  const machine = system.machine();
-  if (record.processSpace === machine.processSpace && !machine.isRunning(record.processId))
-    return 'dead';
+  if (hasDied(system, record)) return 'dead';
   return system.now() > Date.parse(record.expires) + clockTolerance ? 'expired' : undefined;
+}
+
+function hasDied(system: System, { processId, processSpace, processStart }: LockRecord): boolean {
+  const machine = system.machine();
+  if (processSpace !== machine.processSpace) return false;
+  const start = machine.startOf?.(processId);
+  const isReused = start !== undefined && processStart !== undefined && start !== processStart;
+  return isReused || !machine.isRunning(processId);
 }
 
 /** Whether the owner may still rely on the lock. */

@@ -34,6 +34,8 @@ export interface LockRequest {
   readonly lease?: number;
   /** The command line that removes the lock by force. */
   readonly unlock: string;
+  /** Whether the user has asked to stop, which ends the wait. */
+  readonly hasSignal?: () => boolean;
   /** When the text of the lock was written, if the backend knows. */
   readonly changedAt?: (() => number | undefined) | undefined;
 }
@@ -56,7 +58,7 @@ export async function takeLock(
     const holder = await tryOnce(system, lock, request);
     if (!holder.ok) return fail({ ...holder.error, record });
     if (holder.value === undefined) return ok(lock);
-    if (system.now() - started >= request.patience)
+    if (system.now() - started >= request.patience || request.hasSignal?.() === true)
       return fail({ ...lockedFault(request, holder.value), record });
     await system.machine().sleep(pause * (0.5 + system.machine().random()));
     pause = Math.min(pause * 2, maxPause);

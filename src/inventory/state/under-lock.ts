@@ -1,4 +1,5 @@
 /** Runs operations on a state while holding its lock, and converts faults to diagnostics. */
+import { withSignalsHeld } from '../../base/platform/signals.js';
 import { diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import type { CommandFor } from '../../base/text/own-command.js';
@@ -18,21 +19,42 @@ export interface LockedWork {
   readonly command: CommandFor;
 }
 
+/** How long a signal waits for the lock to be removed, in milliseconds. A service may not answer. */
+export const maxSignalDelay = 5000;
+
+/** `hasSignal` says that the user has asked to stop. */
+type Act<T> = (lock: Lock, hasSignal: () => boolean) => Promise<Outcome<T | undefined>>;
+
 /**
  * Runs `act` under the lock and returns its result, or undefined if the lock could not be taken.
- * Adds a warning if the lock could not be removed.
+ * Adds a warning if the lock could not be removed. A signal ends the process after the removal, since
+ * a run on another machine would have to wait until the lock expires.
  */
 export async function underLock<T>(
   system: System,
   work: LockedWork,
   backend: Backend,
-  act: (lock: Lock) => Promise<Outcome<T | undefined>>,
+  act: Act<T>,
 ): Promise<Outcome<T | undefined>> {
-  const { declaration, operation, patience, command } = work;
+  return await withSignalsHeld(
+    system.machine(),
+    (hasSignal) => lockAndAct(system, { ...work, hasSignal }, backend, act),
+    maxSignalDelay,
+  );
+}
+
+async function lockAndAct<T>(
+  system: System,
+  work: LockedWork & { readonly hasSignal: () => boolean },
+  backend: Backend,
+  act: Act<T>,
+): Promise<Outcome<T | undefined>> {
+  const { declaration, operation, patience, command, hasSignal } = work;
   const attempt = await takeLock(system, backend.lock, {
     operation,
     location: backend.location,
     patience,
+    hasSignal,
     unlock: command('state unlock --force'),
     changedAt: lockTime(system, declaration),
   });
@@ -42,7 +64,7 @@ export async function underLock<T>(
   }
   let outcome: Outcome<T | undefined>;
   try {
-    outcome = await act(attempt.value);
+    outcome = await act(attempt.value, hasSignal);
   } catch (error) {
     await releaseLock(system, attempt.value);
     throw error;
@@ -69,6 +91,11 @@ function warnIfStillLocked<T>(
   );
   return { ...outcome, diagnostics: [...outcome.diagnostics, warning] };
 }
+
+export const interrupted: StateFault = {
+  code: 'state/unwritable',
+  message: 'the command was interrupted',
+};
 
 /** An outcome with only this fault, reported at the declaration of the state. */
 export function failed(

@@ -1,4 +1,6 @@
 /** `state unlock`: removes a stale lock. */
+import { maxSignalDelay } from '../../inventory/state/under-lock.js';
+import { withSignalsHeld } from '../../base/platform/signals.js';
 import { fail, ok, type Failure, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { lockTime } from '../../inventory/state/backend.js';
@@ -30,7 +32,7 @@ export async function unlockState(context: StateContext): Promise<Result<Unlocke
       message: `state \`${location}\` is locked: ${holder}`,
       help: `wait until the lock is released; if no other run is active, run \`${command('state unlock --force')}\``,
     });
-  const removed = isDryRun ? ok('done') : await lock.remove(lockRead.version);
+  const removed = isDryRun ? ok('done') : await withSignalsHeld(system.machine(), () => lock.remove(lockRead.version), maxSignalDelay);
   if (!removed.ok) return refuse(removed.error);
   if (removed.value === 'done') return ok({ location, holder });
   return refuse({

@@ -11,7 +11,7 @@ import { readEnvelope } from '../../inventory/state/envelope.js';
 import { readState } from '../../inventory/state/read-state.js';
 import { reportFault, type Backend, type History } from '../../inventory/state/slot.js';
 import type { State } from '../../inventory/state/state.js';
-import { failed, underLock } from '../../inventory/state/under-lock.js';
+import { failed, underLock, interrupted } from '../../inventory/state/under-lock.js';
 import { openBackend, type StateContext } from './state-context.js';
 import { actionOf } from '../../diff/model/model.js';
 
@@ -114,20 +114,21 @@ export async function purgeHistory(context: StateContext): Promise<Outcome<Purge
     system,
     { declaration, operation: 'state purge', patience: options.lockTimeout * 1000, command },
     backend,
-    () => removeVersions(context, backend),
+    (_, hasSignal) => removeVersions(context, backend, hasSignal),
   );
 }
 
 async function removeVersions(
   { declaration, options: { isDryRun } }: StateContext,
   { history, location }: Backend,
+  hasSignal = (): boolean => false,
 ): Promise<Outcome<Purged | undefined>> {
   const listed = await history.list();
   if (!listed.ok) return failed({ declaration }, listed.error);
   const serials = listed.value;
   if (!isDryRun) history.tidy();
   for (const serial of isDryRun ? [] : serials) {
-    const fault = await history.remove(serial);
+    const fault = hasSignal() ? interrupted : await history.remove(serial);
     if (fault !== undefined) return failed({ declaration }, fault);
   }
   const warning = diagnostic(
