@@ -75,7 +75,11 @@ export async function changeState<T>(
     const second = await draft(system, backend, request);
     if (second.value?.content === undefined || hasErrors(second.diagnostics)) return second;
     const { declaration, command } = request;
-    const fault = await write(system, { declaration, command, backend, lock, hasSignal }, second.value);
+    const fault = await write(
+      system,
+      { declaration, command, backend, lock, hasSignal },
+      second.value,
+    );
     return fault === undefined ? second : failed(request, fault);
   });
 }

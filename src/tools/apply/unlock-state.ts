@@ -32,7 +32,9 @@ export async function unlockState(context: StateContext): Promise<Result<Unlocke
       message: `state \`${location}\` is locked: ${holder}`,
       help: `wait until the lock is released; if no other run is active, run \`${command('state unlock --force')}\``,
     });
-  const removed = isDryRun ? ok('done') : await withSignalsHeld(system.machine(), () => lock.remove(lockRead.version), maxSignalDelay);
+  const removed = isDryRun
+    ? ok('done')
+    : await withSignalsHeld(system.machine(), () => lock.remove(lockRead.version), maxSignalDelay);
   if (!removed.ok) return refuse(removed.error);
   if (removed.value === 'done') return ok({ location, holder });
   return refuse({

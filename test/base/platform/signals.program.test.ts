@@ -2,8 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
+import { holdSignals } from '../../../src/base/platform/signals.js';
 import { temporaryFolder } from '../../support/ansible.js';
 
 const program = fileURLToPath(new URL('../../../bin/inventory-script', import.meta.url));
@@ -45,5 +47,25 @@ describe('`validate --fix` that receives a signal', () => {
   it('removes the copies of a killed run the next time', () => {
     expect(fix('fsyncSync', 'SIGKILL')).to.include({ files: 3 });
     expect(fix('linkSync', 'SIGKILL')).to.deep.equal({ signal: null, files: 2, unfixed: 0 });
+  });
+});
+
+describe('a hold with a limit', () => {
+  it('lets the signal through although the work goes on', async () => {
+    // This listener keeps the signal from ending the tests.
+    const survive = (): void => undefined;
+    process.on('SIGHUP', survive);
+    const before = process.listenerCount('SIGHUP');
+    const hold = holdSignals(1);
+    try {
+      await setTimeout(5);
+      expect(process.listenerCount('SIGHUP')).to.equal(before + 1);
+      process.listeners('SIGHUP').at(-1)?.('SIGHUP');
+      await setTimeout(5);
+      expect([hold.hasSignal(), process.listenerCount('SIGHUP')]).to.deep.equal([true, before]);
+    } finally {
+      await hold.release();
+      process.off('SIGHUP', survive);
+    }
   });
 });

@@ -101,6 +101,19 @@ describe('writing a set of files', () => {
     }
   });
 
+  it('removes the copy of a single file that a killed run has created', async () => {
+    const folder = temporaryFolder('write');
+    const files = [{ path: join(folder, 'a'), text: 'a' }];
+    const killed = atStep(2, (act) => {
+      act();
+      throw new Error('killed');
+    });
+    expect(await writeFiles(killed, files).catch(String)).to.equal('Error: killed');
+    expect(readdirSync(folder)).to.have.length(2);
+    expect(await writeFiles(nodeSystem, files)).to.include({ failure: 'exists' });
+    expect(contentOf(folder)).to.deep.equal({ a: 'a' });
+  });
+
   it('keeps a file of a killed run that the user has edited', async () => {
     const folder = temporaryFolder('write');
     await killAfter(7, folder);

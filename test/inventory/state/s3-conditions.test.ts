@@ -109,6 +109,23 @@ describe('a bucket that', () => {
       expect(isWritten).to.equal(false);
     });
 
+  it('runs out of space at any write keeps the old state, and no lock', async () => {
+    for (const writesLeft of [0, 1, 2, 3]) {
+      const { objects, run } = openBucket();
+      await run('apply --set a=old');
+      const before = objects.get('k');
+      let writes = 0;
+      const { exitCode, stderr } = await run('apply --set a=new', (request, _, pass) =>
+        request.method === 'PUT' && writes++ >= writesLeft
+          ? refuse(403, 'QuotaExceeded')
+          : pass(request),
+      );
+      expect(stderr).to.include('QuotaExceeded');
+      expect([exitCode, objects.get('k'), objects.has('k.lock')]).to.deep.equal([1, before, false]);
+      expect(await run('apply --set a=new')).to.include({ exitCode: 0, stderr: '' });
+    }
+  });
+
   it('has a rival who writes without the lock keeps the rival’s state', async () => {
     const [stderr, isWritten] = await applyAgain((request, key, pass) => {
       if (request.method === 'PUT' && key === 'k') pass({ ...request, body: 'theirs' });

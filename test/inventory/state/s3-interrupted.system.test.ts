@@ -39,7 +39,10 @@ state: {type: s3, bucket: ${service.bucket}, key: k, region: eu-central-1, endpo
 `,
     );
     await succeed('apply --set a=first --set b=first');
-    steps = pickSteps(await runWithFault(place, 'apply --set a=old'), Number(process.env.FAULT_STEPS ?? 4));
+    steps = pickSteps(
+      await runWithFault(place, 'apply --set a=old'),
+      Number(process.env.FAULT_STEPS ?? 4),
+    );
   });
   after(() => service.stop());
 
@@ -62,6 +65,9 @@ state: {type: s3, bucket: ${service.bucket}, key: k, region: eu-central-1, endpo
 
   it('a second run at the same time', async () => {
     await Promise.all(['a', 'b'].map((name) => succeed(`apply --lock-timeout 99 --set ${name}=x`)));
-    expect([await succeed('exports a --raw'), await succeed('exports b --raw')]).to.deep.equal(['x', 'x']);
+    expect([await succeed('exports a --raw'), await succeed('exports b --raw')]).to.deep.equal([
+      'x',
+      'x',
+    ]);
   });
 });
