@@ -2,7 +2,7 @@
  * After a full disk, Ctrl-C, SIGKILL or a second run at the same time, the next run leaves the same files as a run that
  * nothing has disturbed. FAULT_STEPS sets how many steps of each command are tried.
  */
-import { cpSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem } from '../../src/base/platform/system.js';
@@ -54,12 +54,6 @@ function listFiles({ cwd }: Place): readonly string[] {
     .sort();
 }
 
-/** A lock that was killed before it had a text counts as held for ten seconds. */
-function ageEmptyFiles({ cwd }: Place): void {
-  for (const name of readdirSync(cwd, { recursive: true, encoding: 'utf8' }))
-    if (statSync(join(cwd, name)).size === 0) utimesSync(join(cwd, name), 1, 1);
-}
-
 for (const { line, writesOnlyCache, writesOnce, findsLock } of writers)
   describe(`\`${line}\` survives`, function () {
     this.timeout(600_000);
@@ -89,7 +83,6 @@ for (const { line, writesOnlyCache, writesOnce, findsLock } of writers)
     });
 
     async function expectRecovery(place: Place, title: string): Promise<void> {
-      ageEmptyFiles(place);
       const { status, stdout, stderr } = await runWithFault(place, line);
       if (!writesOnce || !stderr.includes('already exists'))
         expect(status, `${title}: ${stderr}`).to.equal(0);

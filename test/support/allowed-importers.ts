@@ -49,6 +49,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'base/platform/machine-files.ts',
     'base/platform/machine-secrets.ts',
     'base/platform/parent-process.ts',
+    'base/platform/processes.ts',
     'base/platform/scan-files.ts',
     'cli/terminal/output.ts',
     'cli/terminal/progress.ts',

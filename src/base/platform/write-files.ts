@@ -70,8 +70,7 @@ export async function writeFiles<File extends FileWrite>(
     const machine = system.machine();
     const paths = staged.map(({ path }) => path);
     const isWritten = failed === undefined && isConfirmed;
-    // A killed run may have created the one file, and left its copy. The copies of a set are needed to undo it.
-    if (isWritten || (failed?.failure === 'exists' && files.length === 1))
+    if (isWritten || mayBeOfKilledRun(failed, files))
       for (const copy of listAbandoned(system, paths)) machine.remove(copy.path);
     if (!isWritten) {
       for (const folder of newFolders.toReversed()) machine.removeEmptyFolder(folder);
@@ -80,6 +79,11 @@ export async function writeFiles<File extends FileWrite>(
     for (const folder of new Set(paths.map((path) => dirname(path)))) machine.syncFolder(folder);
     return undefined;
   });
+}
+
+/** A killed run may have created a single file, and left its copy. The copies of a set are kept, to undo it. */
+function mayBeOfKilledRun(failed: WriteFailure | undefined, files: readonly FileWrite[]): boolean {
+  return failed?.failure === 'exists' && files.length === 1;
 }
 
 const interrupted: WriteFailure = { failure: 'io-error', detail: 'the command was interrupted' };

@@ -5,7 +5,12 @@ import { fail, ok, type Failure, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { lockTime } from '../../inventory/state/backend.js';
 import { describeHolder, staleness } from '../../inventory/state/lock-record.js';
-import { reportFault, type StateFault } from '../../inventory/state/slot.js';
+import {
+  reportFault,
+  type Slot,
+  type SlotWrite,
+  type StateFault,
+} from '../../inventory/state/slot.js';
 import { openBackend, type StateContext } from './state-context.js';
 
 export interface Unlocked {
@@ -32,9 +37,7 @@ export async function unlockState(context: StateContext): Promise<Result<Unlocke
       message: `state \`${location}\` is locked: ${holder}`,
       help: `wait until the lock is released; if no other run is active, run \`${command('state unlock --force')}\``,
     });
-  const removed = isDryRun
-    ? ok('done')
-    : await withSignalsHeld(system.machine(), () => lock.remove(lockRead.version), maxSignalDelay);
+  const removed = isDryRun ? ok('done') : await removeLock(context, lock, lockRead.version);
   if (!removed.ok) return refuse(removed.error);
   if (removed.value === 'done') return ok({ location, holder });
   return refuse({
@@ -42,4 +45,24 @@ export async function unlockState(context: StateContext): Promise<Result<Unlocke
     message: `the lock on \`${location}\` has changed in the meantime and was not removed`,
     help: `check it with \`${command('state show')}\``,
   });
+}
+
+const pauseMilliseconds = 250;
+
+/** Waits while the lock is unchanged but claimed, as it is for some seconds after a run was killed while claiming it. */
+async function removeLock(
+  { system, options }: StateContext,
+  lock: Slot,
+  version: string,
+): Promise<SlotWrite> {
+  const machine = system.machine();
+  const deadline = system.now() + options.lockTimeout * 1000;
+  for (;;) {
+    const isLast = system.now() >= deadline;
+    const removed = await withSignalsHeld(machine, () => lock.remove(version), maxSignalDelay);
+    if (!removed.ok || removed.value === 'done' || isLast) return removed;
+    const current = await lock.read();
+    if (current.kind !== 'present' || current.version !== version) return removed;
+    await machine.sleep(pauseMilliseconds);
+  }
 }
