@@ -68,15 +68,22 @@ export async function writeFiles<File extends FileWrite>(
     if (isConfirmed) failed = await commitAll(system, staged);
     for (const copy of staged) if (copy.file !== failed?.file || !failed.isTorn) copy.discard();
     const machine = system.machine();
-    if (failed !== undefined || !isConfirmed) {
+    const paths = staged.map(({ path }) => path);
+    const isWritten = failed === undefined && isConfirmed;
+    if (isWritten || mayBeOfKilledRun(failed, files))
+      for (const copy of listAbandoned(system, paths)) machine.remove(copy.path);
+    if (!isWritten) {
       for (const folder of newFolders.toReversed()) machine.removeEmptyFolder(folder);
       return failed;
     }
-    const paths = staged.map(({ path }) => path);
-    for (const copy of listAbandoned(system, paths)) machine.remove(copy.path);
     for (const folder of new Set(paths.map((path) => dirname(path)))) machine.syncFolder(folder);
     return undefined;
   });
+}
+
+/** A killed run may have created a single file, and left its copy. The copies of a set are kept, to undo it. */
+function mayBeOfKilledRun(failed: WriteFailure | undefined, files: readonly FileWrite[]): boolean {
+  return failed?.failure === 'exists' && files.length === 1;
 }
 
 const interrupted: WriteFailure = { failure: 'io-error', detail: 'the command was interrupted' };
