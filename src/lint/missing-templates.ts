@@ -1,4 +1,5 @@
 /** Finds the templates, files to copy and task files of services that cannot be read. */
+import { explainKeptOut } from '../analysis/playbooks/ignore-files.js';
 import { once } from '../base/data/memo.js';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Service } from '../inventory/model/inventory.js';
@@ -7,7 +8,6 @@ import { pathFrom } from '../base/source/path-from.js';
 import type { RuleFinding } from './finding.js';
 import type { ProjectInputs } from './inputs.js';
 import { inventoryOf, type Linted } from './linted.js';
-import { checkoutTester } from './plays/absent-files.js';
 import type { Spanned } from '../base/source/source.js';
 
 export function findMissingTemplates(
@@ -29,7 +29,7 @@ export function findMissingTemplates(
     const isAbsent =
       project !== undefined &&
       project.files.system.kindOf(path) === undefined &&
-      !checkoutTester(project, project.root)(path);
+      explainKeptOut(project, path) === undefined;
     return {
       diagnostic: diagnostic('lint/missing-template', span, message, { help }),
       isCertainFailure: isAbsent && ofHosts().has(file),

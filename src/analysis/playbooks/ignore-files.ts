@@ -1,27 +1,46 @@
 /**
- * Whether the `.gitignore` files of a project cover a path. Git is not asked, so a copy without `.git` gives the same answer.
+ * Whether a file that the checkout lacks may exist where Ansible runs, as when a `.gitignore` covers it. Git is not asked, so
+ * a copy without `.git` gives the same answer.
  * Loads late: only a missing or untracked file raises the question.
  */
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
+import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
 import type { Files } from '../../ansible/files/files.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
+import type { System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Project } from './model.js';
 
 /** The library throws if a line is too long for a regular expression. */
 const maxLineLength = 1000;
 
-/** Whether Git would ignore the file `name` in one of the folders `bases`. It may then exist where Ansible runs. */
-export function mayBeIgnored(
+/** Why a checkout cannot tell whether a file exists. */
+type KeptOut = 'outside' | 'ignored' | 'broken link' | 'absent submodule';
+
+/** Undefined if the checkout around `folder` would have the file at `path`, were there one. */
+export function explainKeptOut(
   { files, root }: Project,
-  bases: readonly string[],
-  name: string,
-): boolean {
-  const top = workTreeOf(files.system, root) ?? root;
-  return bases
-    .map((base) => resolve(base, name))
-    .some((path) => isWithin(top, path) && isIgnoredByGit(files.all, top, path));
+  path: string,
+  folder = root,
+): KeptOut | undefined {
+  const top = workTreeOf(files.system, folder) ?? root;
+  if (!isWithin(top, path)) return 'outside';
+  if (isIgnoredByGit(files.all, top, path)) return 'ignored';
+  if (passesBrokenLink(files.system, path)) return 'broken link';
+  return findAbsentSubmodule(files.all, path) === undefined ? undefined : 'absent submodule';
+}
+
+/** Whether Git would ignore the file `name` in one of the folders `bases`. */
+export function mayBeIgnored(project: Project, bases: readonly string[], name: string): boolean {
+  return bases.some((base) => explainKeptOut(project, resolve(base, name)) === 'ignored');
+}
+
+function passesBrokenLink(system: System, path: string): boolean {
+  const missing =
+    pathAndParents(path).findLast((part) => system.kindOf(part) === undefined) ?? path;
+  return system.listFolder(dirname(missing))?.includes(basename(missing)) === true;
 }
 
 /** `file` is in `root`, and need not exist. */

@@ -1,4 +1,5 @@
 /** Leaves the arguments of tasks and the lines of files out of a review, so that it only names what changes. */
+import { isDeepStrictEqual } from 'node:util';
 import { mapResult } from '../model/comparison.js';
 import { distinctLines, type ChangeLine } from '../model/change-line.js';
 import type { Review, SeveralReviews, Setting, ShownTask } from '../model/review.js';
@@ -9,6 +10,7 @@ export type ShownLines = 'all' | 'files' | 'none';
 export function selectLines<Changes>(review: Review<Changes>, shown: ShownLines): Review<Changes> {
   if (shown === 'all') return review;
   const selected = {
+    ...review,
     tasks: review.tasks.map(nameTask),
     taskNotices: review.taskNotices.map((notice) => ({
       ...notice,
@@ -20,9 +22,7 @@ export function selectLines<Changes>(review: Review<Changes>, shown: ShownLines)
       ...(file.settings && { settings: file.settings.map(nameSetting) }),
     })),
   };
-  const { tasks, taskNotices, files } = review;
-  const omitsLines = JSON.stringify(selected) !== JSON.stringify({ tasks, taskNotices, files });
-  return { ...review, ...selected, omitsLines };
+  return { ...selected, omitsLines: !isDeepStrictEqual(selected, review) };
 }
 
 export function selectLinesOfSeveral<Changes>(

@@ -1,7 +1,6 @@
 /** Whether a file that a play names is missing. One that does not exist here may exist when the play runs. */
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import type { FileUse } from '../../analysis/file-use/file-use.js';
-import { findAbsentSubmodule } from '../../ansible/files/absent-submodules.js';
 import { listProjectFiles, listRoles } from '../../analysis/playbooks/all-files.js';
 import { flagOf, itemsOf, stringsIn } from '../../analysis/playbooks/fields.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -14,13 +13,9 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, memo } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Explainable } from '../../base/diagnostics/folding.js';
-import { workTreeOf } from '../../base/git/work-tree.js';
-import type { System } from '../../base/platform/system.js';
-import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { isWithin } from '../../base/source/relative-path.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { reachableFrom } from '../../base/data/reachable.js';
-import { isIgnoredByGit } from '../../analysis/playbooks/ignore-files.js';
+import { explainKeptOut } from '../../analysis/playbooks/ignore-files.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { isThirdParty } from './third-party.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
@@ -114,7 +109,7 @@ export function isMissing(use: FileUse, named: NamedFile): boolean {
       (path) => !misplaced.includes(path) && !isOfUnrelatedRole(project, path, source.path),
     ) ||
     listRoles(project).missing.some((role) => tail.includes(`/${role}/`)) ||
-    candidates.some(checkoutTester(project, project.root)) ||
+    candidates.some((path) => explainKeptOut(project, path) !== undefined) ||
     listWriters(use, name).some(isOfOtherTask)
   );
 }
@@ -182,23 +177,6 @@ const indexPaths = oncePerObject((project: Project) => {
   for (const path of paths) paths.add(dirname(path));
   return groupedBy(paths, (path) => basename(path));
 });
-
-/** Returns a function that says whether a path may only be missing from the checkout around `folder`. */
-export function checkoutTester(project: Project, folder: string): (path: string) => boolean {
-  const { system, all } = project.files;
-  const root = workTreeOf(system, folder) ?? project.root;
-  return (path) =>
-    !isWithin(root, path) ||
-    isIgnoredByGit(all, root, path) ||
-    passesBrokenLink(system, path) ||
-    findAbsentSubmodule(all, path) !== undefined;
-}
-
-function passesBrokenLink(system: System, path: string): boolean {
-  const missing =
-    pathAndParents(path).findLast((part) => system.kindOf(part) === undefined) ?? path;
-  return system.listFolder(dirname(missing))?.includes(basename(missing)) === true;
-}
 
 /** The lines with a `dest` or a command that have the name of the file. An earlier task may create it. */
 export function listWriters(use: FileUse, path: string): readonly Span[] {

@@ -16,7 +16,8 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { LintedFiles } from '../inputs.js';
 import { asHint } from '../seriousness.js';
-import { checkoutTester, listWriters } from './absent-files.js';
+import { explainKeptOut } from '../../analysis/playbooks/ignore-files.js';
+import { listWriters } from './absent-files.js';
 
 export function findMissingVarsFiles({ use }: LintedFiles): readonly Foldable[] {
   const { project } = use;
@@ -39,7 +40,7 @@ function isCertainlyMissing(project: Project, { folder, node }: Play, name: stri
   const { system } = project.files;
   if (locate({ project, folder, file: node.source.path }, 'vars', name).paths.length > 0)
     return false;
-  const mayBeElsewhere = checkoutTester(project, folder.path);
+  const mayBeElsewhere = (path: string): boolean => explainKeptOut(project, path, folder.path) !== undefined;
   const inVars = join(folder.path, 'vars');
   return (
     !mayBeElsewhere(resolve(folder.path, name)) &&

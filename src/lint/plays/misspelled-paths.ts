@@ -22,7 +22,8 @@ import { asWord, suggestName } from '../../formats/yaml/advice.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts, ProjectInputs } from '../inputs.js';
 import { listLookedUpFiles } from '../syntax/looked-up-files.js';
-import { checkoutTester, isMissing, listSearchedFolders, spanOfName } from './absent-files.js';
+import { explainKeptOut } from '../../analysis/playbooks/ignore-files.js';
+import { isMissing, listSearchedFolders, spanOfName } from './absent-files.js';
 import { listNamedByTasks } from './missing-files.js';
 import { listGaps } from './play-gaps.js';
 import { isThirdParty } from './third-party.js';
@@ -88,7 +89,7 @@ function findMisspelledFiles(
 
 /** Whether the missing path may only be absent from this checkout, as one that Git ignores is. */
 function mayBeElsewhere(project: Project, { missingPath }: NearPath): boolean {
-  return checkoutTester(project, project.root)(missingPath);
+  return explainKeptOut(project, missingPath) !== undefined;
 }
 
 /**

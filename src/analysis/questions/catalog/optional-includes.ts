@@ -7,10 +7,9 @@
  *       when: hook.stat.exists
  */
 import { basename, resolve } from 'node:path';
-import { isWithin } from '../../../base/source/relative-path.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { itemsOf, textOf } from '../../playbooks/fields.js';
-import { isIgnoredByGit } from '../../playbooks/ignore-files.js';
+import { explainKeptOut } from '../../playbooks/ignore-files.js';
 import { listBases } from '../../playbooks/locate-files.js';
 import type { Gap } from '../../playbooks/project-files.js';
 import { resolveOne } from '../../playbooks/resolve-name.js';
@@ -20,7 +19,6 @@ import { variablesAt } from '../../plays/read.js';
 import { countWrites } from '../../plays/state.js';
 import type { Step } from '../../plays/trace.js';
 import { callOf } from './keywords.js';
-import { workTreeOf } from '../../../base/git/work-tree.js';
 
 /**
  * Whether the file that a step cannot read is an optional one, which the project lacks for this host. The include then
@@ -74,17 +72,11 @@ function findTestedPath(step: Step, host: string, result: string): string | unde
   return reach === 'known' ? text : undefined;
 }
 
-/**
- * Whether a file is certainly absent: each path at which Ansible looks for it lies in the project, does not exist, and
- * is not ignored by Git.
- */
+/** Whether a file is certainly absent from each path at which Ansible looks for it. */
 function isAbsent(step: Step, subfolder: string, name: string): boolean {
-  const { files, root } = step.run.interpreter.project;
-  const top = workTreeOf(files.system, root) ?? root;
+  const { project } = step.run.interpreter;
   const isAbsentAt = (path: string): boolean =>
-    isWithin(top, path) &&
-    files.system.kindOf(path) === undefined &&
-    !isIgnoredByGit(files.all, top, path);
+    project.files.system.kindOf(path) === undefined && explainKeptOut(project, path) === undefined;
   return (
     !name.startsWith('~') &&
     listBases(placeOf(step), subfolder, name).every((base) => isAbsentAt(resolve(base, name)))
