@@ -1,6 +1,7 @@
 /** The data that `diff --tasks` hands to its printers for people. */
 import { openAnalysis } from '../../src/analysis/questions/analysis.js';
-import type { DiffOptions } from '../../src/cli/diff/choice.js';
+import type { System } from '../../src/base/platform/system.js';
+import type { DiffOptions, DiffRequest } from '../../src/cli/diff/choice.js';
 import { chooseSides } from '../../src/cli/diff/choose-sides.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
 import { askGitForChanges } from '../../src/diff/plays/changed-files.js';
@@ -10,7 +11,9 @@ import type { Review } from '../../src/diff/model/review.js';
 import { memorySystem } from './memory-system.js';
 
 /** `«old→new»` in the text of a file is the edit. */
-export async function reviewEdit(files: Readonly<Record<string, string>>): Promise<Review> {
+export function requestReview(
+  files: Readonly<Record<string, string>>,
+): DiffRequest & { readonly system: System } {
   const copy = (folder: string, part: string): (readonly [string, string])[] =>
     Object.entries(files).map(([path, text]) => [
       `${folder}/${path}`,
@@ -35,8 +38,13 @@ export async function reviewEdit(files: Readonly<Record<string, string>>): Promi
     play: { ...play, asksForTasks: true, audience: 'people' },
     consumers: undefined,
   };
-  const machine = { system, analysis: openAnalysis(system) };
   const command = { file: undefined, scriptPath: '', colour: false, commandNames: [] };
+  return { system, command, options };
+}
+
+export async function reviewEdit(files: Readonly<Record<string, string>>): Promise<Review> {
+  const { system, command, options } = requestReview(files);
+  const machine = { system, analysis: openAnalysis(system) };
   const choice = await chooseSides(machine, { command, options });
   if (choice.kind !== 'one') throw new Error('the project must have one inventory');
   const result = await compare(

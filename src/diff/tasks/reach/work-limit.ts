@@ -19,8 +19,6 @@ export type WorkLimit = 'calls' | 'guests' | 'shown' | 'gate';
  */
 const maxCalls = { asked: 200_000, unasked: 15_000 };
 
-const maxOfGate = 2_000_000;
-
 /** Each guest joins every play that reads its variables, so that their work grows with guests times plays. */
 const maxOfGuests = 10_000;
 
@@ -36,12 +34,14 @@ const shareOfDoubts = 1 / 6;
 /** The work that all inventories of a review share. */
 export interface ReviewWork {
   readonly limit: keyof typeof maxCalls;
+  /** The work for one inventory past which a gate gives up. */
+  readonly maxOfGate: number;
   /** That of each inventory which has been compared so far. */
   readonly spent: (() => number)[];
 }
 
 export function startReviewWork(isAsked: boolean): ReviewWork {
-  return { limit: isAsked ? 'asked' : 'unasked', spent: [] };
+  return { limit: isAsked ? 'asked' : 'unasked', maxOfGate: 2_000_000, spent: [] };
 }
 
 /** How many of each take about as much time and memory as a simple call. */
@@ -111,7 +111,7 @@ export function createWorkCounter(catalogs: readonly Catalog[], ofReview: Review
       if (work.guests > maxOfGuests && isGuest(step, host)) return 'guests';
       return total() > limit ? 'calls' : undefined;
     },
-    isPastGate: () => total() > maxOfGate,
+    isPastGate: () => total() > ofReview.maxOfGate,
     searchDoubts(search) {
       if (work.doubts > limit * shareOfDoubts) return undefined;
       const before = total();
