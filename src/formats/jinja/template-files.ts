@@ -5,6 +5,7 @@ export {
   balance,
   bareRange,
   decisive,
+  findSecretStore,
   formula,
   checkSyntax,
   createFileInterpreter,

@@ -27,6 +27,7 @@ import { isMutation, type Mutations } from './mutations.js';
 import {
   isName,
   isOfHostvars,
+  listSettings,
   mayReadMore,
   namesFacts,
   operationOf,
@@ -194,8 +195,9 @@ function reduce(context: Context, node: Node): Input {
     context.host
       .inputs()
       .push(readsOnlyFiles(node, codeOf(context, node)) ? anyPlainFile : anything);
+  const settings = listSettings(node).map((name) => reduce(context, name));
   // A macro or a lookup reads more than its arguments.
-  return formula(operationOf(node), [...parts, read]);
+  return formula(operationOf(node), [...parts, ...settings, read]);
 }
 
 /** Whether a lookup names the one variable that it reads, as `lookup('vars', 'port')` does. */

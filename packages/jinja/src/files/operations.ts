@@ -1,6 +1,7 @@
 /** What a node does with its parts, without the spelling. */
 import type { Node } from '../nodes.js';
 import { shortName } from '../registry.js';
+import { findSecretStore } from '../secret-stores.js';
 import { holdsTemplate } from '../template-markers.js';
 import type { Inputs } from './segments.js';
 
@@ -29,23 +30,21 @@ export function operationOf(node: Node): string {
 const closedLookup =
   /(?:^|\.)(?:env|url|dig|password|random_\w+|sequence|items|dict|nested|flattened|subelements)$/;
 
-/** These ask a service for a secret, and have no setting that a variable gives. */
-const storeLookup =
-  /^(?:(?:amazon\.aws\.)?(?:aws_ssm|aws_secret|ssm_parameter|secretsmanager_secret)|community\.general\.(?:onepassword(?:_raw|_doc)?|bitwarden|lastpass))$/;
-
 /** Whether a call that is not known may read a variable or file which is not among its inputs. So may a template in its `code`. */
 export function mayReadMore(
   { callee, args }: Extract<Node, { type: 'call' }>,
   read: Inputs,
   code: string,
 ): boolean {
-  if (callee.type !== 'name' || !/^(?:lookup|query|q)$/.test(callee.name)) return false;
+  if (!isLookup(callee)) return false;
   const [plugin] = args.positional;
   const hasReadFile = read.some(
     (one) => !('kind' in one) && one.some((part) => 'kind' in part && part.kind === 'file'),
   );
   const name = plugin?.type === 'constant' ? String(plugin.value) : '';
-  const isClosed = closedLookup.test(name) || (storeLookup.test(name) && !holdsTemplate(code));
+  const isClosed =
+    closedLookup.test(name) ||
+    (findSecretStore(name)?.readsFiles === false && !holdsTemplate(code));
   return !hasReadFile && !isClosed;
 }
 
@@ -53,7 +52,23 @@ export function mayReadMore(
 export function readsOnlyFiles({ args }: Extract<Node, { type: 'call' }>, code: string): boolean {
   const [plugin] = args.positional;
   const name = plugin?.type === 'constant' ? shortName(String(plugin.value)) : '';
-  return ['file', 'fileglob', 'first_found'].includes(name) && !holdsTemplate(code);
+  const readsFiles =
+    ['file', 'fileglob', 'first_found'].includes(name) ||
+    findSecretStore(name)?.readsFiles === true;
+  return readsFiles && !holdsTemplate(code);
+}
+
+/** The variables that a lookup reads as its settings, as if the call named them. */
+export function listSettings({ callee, args }: Extract<Node, { type: 'call' }>): readonly Node[] {
+  const [plugin] = args.positional;
+  if (!isLookup(callee) || plugin?.type !== 'constant') return [];
+  return (
+    findSecretStore(String(plugin.value))?.variables.map((name) => ({ ...callee, name })) ?? []
+  );
+}
+
+function isLookup(callee: Node): callee is Extract<Node, { type: 'name' }> {
+  return callee.type === 'name' && /^(?:lookup|query|q)$/.test(callee.name);
 }
 
 export interface Selection {

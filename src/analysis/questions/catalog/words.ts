@@ -7,7 +7,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject, once, memo } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Node } from '../../../formats/yaml/node.js';
-import type { TemplateForm } from '../../../formats/jinja/template-files.js';
+import { findSecretStore, type TemplateForm } from '../../../formats/jinja/template-files.js';
 import { stringsIn } from '../../playbooks/fields.js';
 import type { Project } from '../../playbooks/model.js';
 import { isTemplated } from '../../playbooks/name-pattern.js';
@@ -275,6 +275,8 @@ const ofNothing =
 
 /** `isFixed` says that it names one file of the project. A lookup that we do not know may read any variable. */
 export function wordsOfLookup(plugin: string, isFixed: boolean): Words {
+  const store = findSecretStore(plugin);
+  if (store) return [...store.variables, ...(store.readsFiles ? [nearFile] : [])];
   // `ansible.builtin.file` becomes `file`.
   const name = plugin.replace(/^.*\./, '');
   if (name === 'inventory_hostnames') return [anyGroup];
