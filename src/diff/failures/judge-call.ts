@@ -58,6 +58,7 @@ export function judgeCall(
       fault.kind === 'false assertion' ? 'an assertion no longer holds' : describeFault(fault),
     missingName,
     isNewFailure,
+    isOld,
     isNewIfReached: isNew && fault.isConditional && isOnRealHost,
     isShown: (isEvident(faulty) && !isOld()) || (isNewFailure && isOnRealHost),
   };

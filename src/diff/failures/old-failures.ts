@@ -63,8 +63,9 @@ function lackedNames(
 }
 
 /** Whether a host or an item joins a task that has failed in the same way wherever it ran. A renamed host is such a host. */
-function failedOnAllHosts({ fault, old, oldStop, oldCalls }: FaultyCall): boolean {
-  if (old !== undefined || oldStop === undefined) return false;
+function failedOnAllHosts({ fault, old, findOldStop, oldCalls }: FaultyCall): boolean {
+  const oldStop = old === undefined ? findOldStop() : undefined;
+  if (oldStop === undefined) return false;
   const common = listCommonFaults(oldCalls.listByWitness(oldStop)).get(keyOfFault(fault));
   return common !== undefined && findEnding(common, fault) !== undefined;
 }

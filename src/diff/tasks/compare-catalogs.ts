@@ -141,17 +141,18 @@ function comparePlaybook(job: Job): void {
   for (const host of job.hosts) {
     if (skips && commonOf(ofAnyRow, edits.origins.ofHost(host)) === noCauses) continue;
     const rowsOfHost = indexes.filter((index) => isWanted(job, index, host));
-    if (rowsOfHost.length > 0) pushAll(result.differences, compareWithinLimit(job, host, rowsOfHost));
+    if (rowsOfHost.length > 0) pushAll(result.differences, compareInLimit(job, host, rowsOfHost));
   }
   const ofPlaybook = result.differences.slice(start).filter(({ switches }) => !switches);
   pushAll(result.differences, listMovesBetweenHosts(job, ofPlaybook));
 }
 
 /** Past the limit on calls, a gate keeps what may stop it, and any other review compares only the rows next to an edit. */
-function compareWithinLimit(job: Job, host: string, rows: readonly number[]): readonly Difference[] {
+function compareInLimit(job: Job, host: string, rows: readonly number[]): readonly Difference[] {
   const { result, stops } = job;
   const { step } = stops.new[0] ?? itemAt(stops.old, 0);
-  const compareAll = (): readonly Difference[] => compareHost(job, host, chooseRows(job, host, rows));
+  const compareAll = (): readonly Difference[] =>
+    compareHost(job, host, chooseRows(job, host, rows));
   const limit = result.work.findExceeded(step, host);
   if (limit === undefined) return compareAll();
   if (limit === 'calls' && result.mayStopGate) {
@@ -161,7 +162,8 @@ function compareWithinLimit(job: Job, host: string, rows: readonly number[]): re
   }
   leaveOut(result, limit, step, host);
   const near = rows.filter((row) => limit === 'calls' && job.nearRows?.has(row));
-  return near.length === 0 ? [] : compareHost({ ...job, mayEvaluate: startNear(result) }, host, near);
+  if (near.length === 0) return [];
+  return compareHost({ ...job, mayEvaluate: startNear(result) }, host, near);
 }
 
 /** False for a row that no cause of the host reaches, and for one that the entry of an unreadable file stands for. */

@@ -65,6 +65,8 @@ export interface Failure {
   readonly isNewFailure: boolean;
   /** For `--fail-on warning`: true if it is new, and ends the runs that get to it. Only a run decides whether one does. */
   readonly isNewIfReached: boolean;
+  /** Whether the old side failed in the same way, perhaps on other hosts. Finding out may take work. */
+  readonly isOld?: () => boolean;
   /** Whether the entry of the task has the status `fails`. */
   readonly isShown: boolean;
 }

@@ -109,9 +109,13 @@ export function describeWrites(
     const { span, source, notifies } = write;
     const failures = description.status === 'fails' ? findFailure(host, write) : [];
     for (const failure of failures) shownFailures.add(failure);
-    const failure = failures.find(({ isNewFailure }) => isNewFailure) ?? failures[0];
+    const isOld =
+      !writes.old && failures.length > 0 && failures.every((failure) => failure.isOld?.());
+    const failure = isOld
+      ? undefined
+      : (failures.find(({ isNewFailure }) => isNewFailure) ?? failures[0]);
     const change = {
-      ...description,
+      ...(isOld ? asOldFault(description) : description),
       path: tools.showPath(write),
       notifies,
       conditions: write.conditions.map(({ written }) => showCondition(written)),
@@ -138,6 +142,14 @@ export function describeWrites(
     hosts: inHostOrder(sides.new, change.hosts),
   })).sort((left, right) => byCodePoint(left.path, right.path));
   return { files, shownFailures };
+}
+
+/** For a host or item that joins a task which has failed before. That is no news for the section "Fails". */
+function asOldFault(description: Description): Description {
+  const remarks = description.remarks.map(
+    (text) => `its task failed before the change too: ${text}`,
+  );
+  return { ...description, status: 'may change', remarks };
 }
 
 /** Returns a function that words a pair of writes. Many hosts have the same pair. */

@@ -3,10 +3,14 @@ import type { Fault } from '../../../analysis/questions/catalog/faults/model.js'
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import type { Stop } from '../../../analysis/questions/catalog/stops.js';
 import { getsTo, otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { Both } from '../../model/both.js';
 import type { Row } from '../reach/align-stops.js';
 import type { OldCalls } from './old-calls.js';
 import type { PlaybookPair } from '../reach/pair-playbooks.js';
-import type { CallComparer, CallPair } from './call-comparer.js';
+import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
 
 export interface FaultyCall {
   readonly host: string;
@@ -16,12 +20,14 @@ export interface FaultyCall {
   readonly old: Call | undefined;
   /** The same task on the old side, or else the nearest earlier step that the host got to there. */
   readonly findOldStep: () => Step | undefined;
-  /** Its task on the old side, unless that is edited. */
-  readonly oldStop: Stop | undefined;
+  /** Its task on the old side, also if that is edited. It may be called only after all hosts are compared. */
+  readonly findOldStop: () => Stop | undefined;
   readonly oldCalls: OldCalls;
 }
 
 interface ComparedPlaybook extends PlaybookPair {
+  /** The paired calls whose rows differ. */
+  readonly displaced: readonly Both<PlacedCall>[];
   readonly rows: readonly Row[];
   readonly comparer: CallComparer;
   readonly oldCalls: OldCalls;
@@ -51,10 +57,31 @@ export function findFaultyCall(
     fault,
     old,
     findOldStep: () => findOldStep(playbook, host, pair),
-    oldStop: playbook.rows[row]?.old,
+    findOldStop: () => playbook.rows[row]?.old ?? indexEditedStops(playbook).get(row),
     oldCalls: playbook.oldCalls,
   };
 }
+
+/**
+ * Maps the row of each edited task to its old stop. That is where the calls of any host have found their counterparts.
+ * If no host runs both versions, it is the only edited task with that role and name.
+ */
+const indexEditedStops = oncePerObject(
+  ({ rows, displaced }: ComparedPlaybook): ReadonlyMap<number, Stop | undefined> => {
+    const edited = [...rows.entries()].flatMap(([index, { old, new: current }]) => {
+      const step = old && current ? undefined : (old ?? current)?.step;
+      const name = step?.task && writtenName(step);
+      return name ? { index, old, title: `${step.use?.role.name ?? ''} : ${name}` } : [];
+    });
+    const byName = [...groupedBy(edited, ({ title }) => title).values()].flatMap((namesakes) => {
+      const old = namesakes.find((row) => row.old !== undefined)?.old;
+      const current = namesakes.find((row) => row.old === undefined);
+      return namesakes.length === 2 && current ? [[current.index, old] as const] : [];
+    });
+    const byCalls = displaced.map((pair) => [pair.new.row, rows[pair.old.row]?.old] as const);
+    return new Map([...byName, ...byCalls]);
+  },
+);
 
 /** The same task on the old side, or else the nearest earlier step that the host got to there. */
 export function findOldStep(
