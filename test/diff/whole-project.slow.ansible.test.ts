@@ -1,4 +1,5 @@
 /** The exit code 0 of the gate and of `lint` covers the whole project, and one old fault does not blank the answer. */
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { overlay } from '../../src/base/platform/system.js';
@@ -7,6 +8,7 @@ import { runCommandLine } from '../support/command-line.js';
 import { importServers } from '../support/import.js';
 import { testRepository, type Files } from '../support/repository.js';
 import { below, setting } from '../support/review-project.js';
+import { temporaryFolder } from '../support/ansible.js';
 
 const [server] = await importServers(1);
 
@@ -41,6 +43,48 @@ const play = (task: string): string => `- hosts: web\n  tasks:\n    - ${task}\n`
 const site = (task: string): Files => ({ 'site.yml': play(task) });
 const single = { ...setting('hosts'), hosts: '[web]\nweb1\n', ...site('command: uptime') };
 const typed = { 'inventory.yaml': 'tags: {web: {}}\nhosts: [{name: web1, tags: [web]}]\n' };
+
+describe('--run-sources without -i', () => {
+  /** The script of `name` notes in the folder `$MARKS` that it has run. */
+  const script = (name: string): string =>
+    `#!/bin/sh\n# It answers --list.\ntouch "$MARKS/${name}.ran"\necho '{"web": ["${name}1"], "_meta": {"hostvars": {}}}'\n`;
+  const variables = { 'group_vars/web.yml': 'app_port: 80\n' };
+  const files = {
+    ...setting('inventories/staging'),
+    ...below('inventories/staging', { ...variables, 'fleet.sh': script('staging') }),
+    ...below('inventories/cloud', { ...variables, 'fleet.sh': script('cloud') }),
+    ...below('inventories/live', { ...variables, hosts: '[web]\nlive1\n' }),
+    ...below('lab', {
+      ...setting('../inventories/staging,fleet.sh'),
+      'fleet.sh': script('lab'),
+      ...site('command: date'),
+    }),
+    ...site('command: serve {{ app_port }}'),
+  };
+  const rows: readonly (readonly [line: string, edit: Files, exitCode: number, says: string])[] = [
+    [gate, site('command: start {{ app_port }}'), 0, 'staging1'],
+    [gate, { 'inventories/live/group_vars/web.yml': 'port: 80\n' }, 1, 'live1'],
+    ['lint', {}, 0, 'inventories/live/hosts'],
+    ['lint', { 'inventories/live/group_vars/web.yml': 'app_port: [80\n' }, 1, 'web.yml'],
+  ];
+  for (const [line, edit, exitCode, says] of rows)
+    it(`covers all environments, and runs only the default: ${line} exits with ${exitCode}`, async () => {
+      const { root, write } = testRepository(files);
+      write(edit);
+      const marks = temporaryFolder('marks');
+      const system = server.systemIn(root);
+      const env = { ...system.env, ANSIBLE_CONFIG: undefined, MARKS: marks };
+      const run = await runCommandLine(overlay(system, { env }), [
+        ...line.split(' '),
+        '--run-sources',
+      ]);
+      const output = run.stdout + run.stderr;
+      expect(output).to.include(says);
+      expect(run.exitCode, output).to.equal(exitCode);
+      expect(readdirSync(marks).filter((name) => name !== 'staging.ran')).to.deep.equal([]);
+      if (exitCode === 0) expect(readdirSync(marks)).to.deep.equal(['staging.ran']);
+    });
+});
 
 describe('a project with several environments', () => {
   const environment = (name: string, hosts = `[web]\n${name}1\n`): Files =>

@@ -19,11 +19,34 @@ export interface Member {
   readonly isOptional?: boolean;
   /** True if the command line or the settings in use name it. It is never skipped. */
   readonly isRequired?: boolean;
+  /** True if the command has added it to the default environment. None of its sources may run. */
+  readonly isUnasked?: boolean;
 }
 
 /** Whether the command line or any `ansible.cfg` names it. */
 export function isNamed({ isRequired, environment }: Member): boolean {
   return isRequired === true || environment.origin === 'configured';
+}
+
+/**
+ * For a command that has added the other environments of the project to the default one, which has the sources
+ * `ofDefault`. `--run-sources` is meant only for that one.
+ */
+export function markUnasked(member: Member, ofDefault: readonly string[]): Member {
+  const { sources, origin, borrower } = member.environment;
+  const isWithinDefault =
+    origin !== 'configured' &&
+    sources.every((source) => ofDefault.some((outer) => isWithin(outer, source)));
+  const isDefault = borrower === undefined && (member.isRequired === true || isWithinDefault);
+  return isDefault ? member : { ...member, isUnasked: true };
+}
+
+/** The options with which a member is read. */
+export function limitRunning<Options extends { readonly runsSources: boolean }>(
+  { isUnasked }: Member,
+  options: Options,
+): Options {
+  return isUnasked === true && options.runsSources ? { ...options, runsSources: false } : options;
 }
 
 export function typedMember(from: Viewpoint, path: string, environment: Environment): Member {

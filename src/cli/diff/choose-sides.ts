@@ -35,6 +35,7 @@ import { isMain, isPublished, type Choice, type DiffRequest } from './choice.js'
 import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
 import { findLostInventory } from './lost-inventory.js';
 import { findProjectSides, nameSide, startInProject } from './project-sides.js';
+import { markUnasked } from '../../analysis/discover/member.js';
 import { isProjectFolder } from '../../analysis/discover/project-folder.js';
 import { findUsualSides, refuseAbsent, type UsualSides } from './usual-sides.js';
 import { chooseRepository, purposeOf } from './choose-repository.js';
@@ -77,8 +78,7 @@ async function chooseForGate(
   const namesInventory =
     listNamed(system, [...options.files, ...sorted.paths]).length > 0 ||
     sorted.revisions.some((revision) => revision.includes(':'));
-  if (options.play.failOn === undefined || namesInventory || forbidsSearch(request))
-    return undefined;
+  if (options.play.failOn === undefined || namesInventory) return undefined;
   const usual = findEnvironment(system, { ...command, ...options });
   if (!usual.ok) return undefined;
   const recursive = { ...request, options: { ...options, recursive: true } };
@@ -87,7 +87,8 @@ async function chooseForGate(
   const mainSources = [...usual.value.sources, ...usual.value.typed]
     .filter(isAbsolute)
     .map((path) => followFolders(system, path));
-  const choice = { kind: 'several', pairs, mainSources, isImplied: false } as const;
+  const marked = pairs.map((pair) => ({ ...pair, member: markUnasked(pair.member, mainSources) }));
+  const choice = { kind: 'several', pairs: marked, mainSources, isImplied: false } as const;
   return pairs.some((pair) => isMain(pair, choice)) ? choice : undefined;
 }
 
@@ -276,7 +277,7 @@ function startWithMeant(
   return { kind: 'again', system: guessed.system, request: named };
 }
 
-/** `--run-sources` is meant for the sources that the user knows of, so a search must not add any. */
+/** `--run-sources` is meant for the sources that the user knows of, so a search must not choose any to run. */
 function forbidsSearch({ options }: DiffRequest): boolean {
   return options.open.runsSources;
 }

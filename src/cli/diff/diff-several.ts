@@ -16,6 +16,7 @@ import { failureText } from '../../diff/sides/revision-range.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
 import { hasUnreadSources, listRefusals, loadSide } from '../../diff/sides/side.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
+import { limitRunning } from '../../analysis/discover/member.js';
 import { canReadAny, canReadNamed } from '../../analysis/discover/skip-unread.js';
 import type { Claimant } from '../../diff/compare/account-for-change.js';
 import {
@@ -97,8 +98,12 @@ async function compareEntries(
 ): Promise<Result<ReadonlyMap<InventoryPair, ComparedEntry>, GitFailure>> {
   const { system } = machine;
   const main = pairs.find((pair) => settings.format === 'json' && isMain(pair, settings));
+  const settingsFor = ({ member }: InventoryPair): SeveralSettings => ({
+    ...settings,
+    open: limitRunning(member, settings.open),
+  });
   const open = async (pair: InventoryPair): Promise<OpenInventory | undefined> =>
-    (await loadSide(system, pair.new, withoutRunning(pair, settings))).inventory;
+    (await loadSide(system, pair.new, withoutRunning(pair, settingsFor(pair)))).inventory;
   const others = {
     canReadNamed: once(() => canReadNamed(pairs, open)),
     canReadAny: once(() => canReadAny(pairs, open)),
@@ -120,7 +125,7 @@ async function compareEntries(
       entries.set(pair, { ...silent, inventory: enterUnrun(system, pair) });
       continue;
     }
-    const ofPair = unrun.has(pair) ? settings : acceptStandIns(pair, settings);
+    const ofPair = unrun.has(pair) ? settingsFor(pair) : acceptStandIns(pair, settingsFor(pair));
     const chosen = chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, ofPair);
     const entry = await compareEntry(machine, chosen, ofPair, { isMain: pair === main, others });
     if (!entry.ok) return entry;

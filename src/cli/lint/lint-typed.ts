@@ -13,6 +13,7 @@ import { createFileStore, type FileStore } from '../../inventory/load/file-store
 import { everything } from '../../inventory/resolve/select.js';
 import { validatePath, type Resolution } from '../../inventory/pipeline.js';
 import type { Inventories } from '../../analysis/discover/choose-inventories.js';
+import { limitRunning } from '../../analysis/discover/member.js';
 import { editedFiles, type EditedFiles } from '../../inventory/fix/edited-files.js';
 import { adaptRules } from '../../lint/adapt-rules.js';
 import { fixInventory, type Fixed } from '../../lint/fix.js';
@@ -127,11 +128,13 @@ function listTypedMembers(
   { files: general, members }: Inventories,
   settings: TypedSettings,
 ): readonly TypedMember[] {
-  const typed = members.flatMap(({ path, environment }) => {
+  const typed = members.flatMap((member) => {
+    const { path, environment } = member;
+    const reading = limitRunning(member, settings.reading);
     const { config } = environment;
     const isGeneral = config === undefined || config === general.config().file?.path;
     return path
-      ? { path, environment, files: isGeneral ? general : general.withConfig(config) }
+      ? { path, environment, reading, files: isGeneral ? general : general.withConfig(config) }
       : [];
   });
   const alike = groupedBy(typed, ({ files }) => files);
@@ -139,11 +142,12 @@ function listTypedMembers(
     openProjectsOf(files, alike.get(files)?.map(({ path }) => path) ?? [], settings),
   );
   const levels = once(() => readConfiguredLevels(general.system));
-  return typed.map(({ path, environment, files }) => ({
+  return typed.map(({ path, environment, reading, files }) => ({
     path,
     open: () => ({
       ...settings,
       environment,
+      reading,
       files,
       project: { ...projects(files)(path), levels: levels() },
     }),

@@ -82,10 +82,7 @@ export function sortOperands(given: Context, options: Options): Linted {
 function findInventories(named: Context, parts: readonly ProjectPart[], options: Options): Linted {
   const context = detectOrdinary(named, { ...options, searches: !options.fix });
   const { project } = context;
-  const coversProject =
-    !options.fix &&
-    !options['run-sources'] &&
-    listNamed(context.system, context.files).length === 0;
+  const coversProject = !options.fix && listNamed(context.system, context.files).length === 0;
   if (project === undefined || findMissingSource(context.system))
     return { context, targets: undefined, parts, coversProject };
   const { system, environments } = project;

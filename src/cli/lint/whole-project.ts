@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import type { Inventories } from '../../analysis/discover/choose-inventories.js';
-import type { Member } from '../../analysis/discover/member.js';
+import { limitRunning, markUnasked, type Member } from '../../analysis/discover/member.js';
 import { listNestedProjects, type NestedProject } from '../../analysis/discover/nested-projects.js';
 import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import type { Environment } from '../../ansible/environments/environment.js';
@@ -17,22 +17,26 @@ import type { CheckReport } from '../terminal/check-result.js';
 import { applyStrict, distinctFindings, summarize } from './lint-report.js';
 import { lintTyped, type TypedSettings } from './lint-typed.js';
 
-/** Makes the default inventory as binding as it is alone. Undefined if the search has not found it. */
+/** Makes the default inventory as binding as it is alone, and the only one that may run. Undefined if the search has not found it. */
 export function requireDefault(
   inventories: Inventories,
   { sources, typed }: Environment,
 ): Inventories | undefined {
   const { system } = inventories.files;
-  const isDefault = ({ environment }: Member): boolean =>
+  const ofDefault = [...sources, ...typed];
+  const sharesSource = ({ environment }: Member): boolean =>
     environment.sources.some((source) =>
-      [...sources, ...typed].some((ofDefault) =>
-        isWithin(system.realPath(ofDefault), system.realPath(source)),
-      ),
+      ofDefault.some((outer) => isWithin(system.realPath(outer), system.realPath(source))),
     );
-  const members = inventories.members.map((member) =>
-    isDefault(member) ? { ...member, isRequired: true, isBesideTyped: false } : member,
+  const marked = inventories.members.map((member) => markUnasked(member, ofDefault));
+  const sharing = marked.filter(sharesSource);
+  // Another `ansible.cfg` may name a source of the default inventory beside its own.
+  const asked = sharing.filter(({ isUnasked }) => isUnasked !== true);
+  const defaults = asked.length > 0 ? asked : sharing;
+  const members = marked.map((member) =>
+    defaults.includes(member) ? { ...member, isRequired: true, isBesideTyped: false } : member,
   );
-  return members.some(isDefault) ? { ...inventories, members, allMembers: members } : undefined;
+  return defaults.length > 0 ? { ...inventories, members, allMembers: members } : undefined;
 }
 
 /** `folders` are those that were searched. With `--affected`, a change that reaches no inventory reaches none of these either. */
@@ -75,7 +79,8 @@ async function lintNestedProject(
   const folder = dirname(config);
   const ofMembers: (readonly Diagnostic[])[] = [];
   for (const member of members) {
-    const findings = await lintBorrowed(inventories, member, settings);
+    const reading = limitRunning(member, settings.reading);
+    const findings = await lintBorrowed(inventories, member, { ...settings, reading });
     if (findings !== undefined) ofMembers.push(findings);
   }
   const all = ofMembers.length > 0 ? ofMembers.flat() : lintWithoutHosts(files, folder, settings);

@@ -7,7 +7,7 @@ import { findPlaybookFolder } from '../../ansible/environments/configured-source
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Inventories } from '../../analysis/discover/choose-inventories.js';
-import type { Member } from '../../analysis/discover/member.js';
+import { limitRunning, type Member } from '../../analysis/discover/member.js';
 import {
   canReadNamed,
   findSkipReason,
@@ -31,9 +31,10 @@ export async function openOrdinary(
 ): Promise<ReadonlyMap<Member, Opened>> {
   const waiting = members.filter(({ path }) => path === undefined).values();
   const opened = new Map<Member, Opened>();
-  const open = ({ environment }: Member): Promise<Opened> => {
+  const open = (member: Member): Promise<Opened> => {
+    const { environment } = member;
     const playbookDir = options.playbookDir ?? findPlaybookFolder(analysis.files, environment);
-    return analysis.open(environment, { ...options, playbookDir });
+    return analysis.open(environment, { ...limitRunning(member, options), playbookDir });
   };
   const work = async (): Promise<void> => {
     for (const member of waiting) opened.set(member, await open(member));
