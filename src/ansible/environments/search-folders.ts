@@ -13,6 +13,7 @@ import {
 } from '../../inventory/load/recognize.js';
 import type { Files, WalkOptions } from '../files/files.js';
 import { isReplacedData } from './inventory-setting.js';
+import { listLooseParts } from './loose-parts.js';
 
 export interface SearchResult {
   /** Absolute paths, sorted by code point. */
@@ -64,7 +65,7 @@ export function pickInventories(store: FileStore, files: readonly string[]): rea
   return [...marked, ...withoutIncluded(store, possible, marked)].sort(byCodePoint);
 }
 
-/** The `possible` inventories that have hosts and are not included by another inventory. */
+/** The `possible` inventories that have hosts and are no part of another inventory, whether it includes them or has forgotten to. */
 function withoutIncluded(
   store: FileStore,
   possible: readonly string[],
@@ -84,11 +85,15 @@ function withoutIncluded(
       parts.filter((part) => partsByPath.get(part)?.includes(entry) !== true),
     ),
   );
+  const loose = new Set(
+    [...partsByPath.values()].flatMap((parts) => listLooseParts(system, parts)),
+  );
   // An inventory that cannot be parsed probably includes the files in its subfolders.
   const unparsed = marked.filter((path) => partsByPath.get(path)?.length === 0).map(dirname);
   return possible.filter(
     (path) =>
       !included.has(system.realPath(path)) &&
+      !loose.has(system.realPath(path)) &&
       !unparsed.some((folder) => isWithin(folder, path)) &&
       [path, ...(partsByPath.get(path) ?? [])].some((part) =>
         listsHosts(readForSearch(system, part)),

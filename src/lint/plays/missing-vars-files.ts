@@ -40,7 +40,8 @@ function isCertainlyMissing(project: Project, { folder, node }: Play, name: stri
   const { system } = project.files;
   if (locate({ project, folder, file: node.source.path }, 'vars', name).paths.length > 0)
     return false;
-  const mayBeElsewhere = (path: string): boolean => explainKeptOut(project, path, folder.path) !== undefined;
+  const mayBeElsewhere = (path: string): boolean =>
+    explainKeptOut(project, path, folder.path) !== undefined;
   const inVars = join(folder.path, 'vars');
   return (
     !mayBeElsewhere(resolve(folder.path, name)) &&

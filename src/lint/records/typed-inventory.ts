@@ -19,6 +19,7 @@ import { findSameAddresses } from '../same-address.js';
 import { findUnusedSecretSources } from '../secret-sources.js';
 import { findSharedValues } from '../shared-values.js';
 import { findSimilarKeys } from '../similar-keys.js';
+import { findUnincludedHosts } from '../unincluded-hosts.js';
 import { findUnknownNames } from '../unknown-names.js';
 import { findUnreadReferences } from '../unread-references.js';
 import { findUnsetVariables } from '../unset-variables.js';
@@ -62,6 +63,12 @@ export const ofTypedInventory = {
     needs: [],
     about: 'mistake',
     subject: 'place',
+  },
+  'lint/unincluded-hosts': {
+    rules: [rule(['typed', 'files'], findUnincludedHosts)],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
   },
   'lint/unused-secret-source': {
     rules: [rule(['typed'], findUnusedSecretSources)],

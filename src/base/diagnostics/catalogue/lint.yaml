@@ -34,6 +34,23 @@ lint/unused-service:
     hosts:
       - {name: web1}
 
+lint/unincluded-hosts:
+  severity: warning
+  cause: >-
+    A file lists hosts and lies where an inventory keeps such files, but no inventory includes it. Ansible does not get its hosts.
+  example:
+    inventory.yaml: |
+      include: [hosts/web.yml]
+    hosts/web.yml: |
+      hosts: [{name: web1}]
+    hosts/db.yml: |
+      hosts: [{name: db1}]
+  fix: >-
+    Add the file to `include`, or remove it. If it is an inventory of its own, start it with `plugin: inventory-script`.
+  corrected:
+    inventory.yaml: |
+      include: [hosts/web.yml, hosts/db.yml]
+
 lint/missing-template:
   severity: warning
   cause: >-
