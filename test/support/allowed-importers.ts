@@ -5,7 +5,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   yaml: ['formats/yaml'],
   'js-yaml': ['formats/yaml'],
   'jsonc-parser': ['formats/yaml/read/json.ts'],
-  diff: ['diff/publish/file-lines.ts'],
+  diff: ['diff/publish/file-lines.ts', 'diff/publish/shifted-items.ts'],
   '@inventory-script/report-page/shape': ['query/report'],
   '@inventory-script/jinja': ['formats/jinja'],
   '@inventory-script/jinja/open-templates': [
@@ -77,6 +77,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:sea': ['base/platform/version.ts'],
   'node:module': ['base/platform/lazy-package.ts', 'cli/parts.ts'],
   'node:util': [
+    'diff/publish/select-lines.ts',
     'cli/ansible/hot-arguments.ts',
     'cli/inventory/suggest-command.ts',
     'base/diagnostics',

@@ -3,14 +3,15 @@ import type { Call } from '../../analysis/questions/catalog/model.js';
 import type { Argument } from '../../analysis/questions/host-files/model.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { findLoop, listLoopVariables } from '../../analysis/playbooks/tasks.js';
+import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import { shorten } from '../../base/text/shorten.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
-import type { Segment } from '../../formats/jinja/template-files.js';
+import { listInputs, type Segment } from '../../formats/jinja/template-files.js';
 import { listLeaves } from '../../analysis/questions/host-files/arguments.js';
 import { callOf } from '../../analysis/questions/catalog/keywords.js';
-import { showCode } from '../../query/render/show-content.js';
+import { readsSecret, showCode } from '../../query/render/show-content.js';
 import { findSecretLeaves, isCommandKey, typedValue } from '../../query/tasks/show-arguments.js';
 import { mapBoth, type Both } from '../model/both.js';
 import {
@@ -29,6 +30,7 @@ import { actionOf, type SideKey } from '../model/model.js';
 import { listChain } from '../../analysis/questions/plays/steps.js';
 import { openTemplates } from './looked-up-templates.js';
 import { publishChecks, publishCondition } from './publish-conditions.js';
+import { publishInputs } from './publish-inputs.js';
 import { findEditedTemplate, withEditedTemplates } from './written-items.js';
 import {
   listLabelledSecrets,
@@ -282,5 +284,34 @@ export function publishCall(
     listLeaves(call.item).flat().some(isTouched)
   )
     texts.push(`(item=${shorten(publishWhole(call, call.item, key, publicity), 160)})`);
+  if (texts.length === 0 && isInLoop && !isEdited) pushAll(texts, nameItems(call, key, publicity));
   return texts.length === 0 ? [] : [line(' ', [shorten(texts.join(' '), 400)])];
+}
+
+/**
+ * The edited items of lists that the arguments have verbatim. They tell the calls of a loop apart if its item reaches the
+ * task through other variables, as through `vars: {folder: "{{ base }}/{{ item }}"}` of an include.
+ */
+function nameItems(call: Call, key: SideKey, publicity: Publicity): readonly string[] {
+  if (hasSecretArgument(call)) return [];
+  const loopVariables = listChain(call.step).flatMap(({ task }) =>
+    task && findLoop(task) ? listLoopVariables(task) : [],
+  );
+  const isItem = (name: string): boolean =>
+    /\[\d+\]/.test(name) || loopVariables.includes(name.replace(/\..*/, ''));
+  const items = [...call.args.values()]
+    .flatMap(listLeaves)
+    .flat()
+    .flatMap((segment) =>
+      segment.kind === 'value' && !readsSecret(segment)
+        ? listInputs(segment.inputs).filter(
+            ({ kind, name, text }) =>
+              (kind === 'string' || kind === 'scalar') &&
+              isItem(name) &&
+              segment.text.includes(text) &&
+              publicity.isEdited(text, key),
+          )
+        : [],
+    );
+  return publishInputs(items, key, publicity).map(({ text }) => `(${text})`);
 }

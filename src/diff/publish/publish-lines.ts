@@ -23,6 +23,7 @@ import {
   type Piece,
 } from './file-lines.js';
 import { createBranchFinder } from './find-branch.js';
+import { isWritten, openHiddenChanges } from './hidden-changes.js';
 import { isCutFrom, losesNoSecret, splitWords, type Successor } from './lost-words.js';
 import { withoutMovedLines } from './moved-lines.js';
 import { isBarePath } from './written-code.js';
@@ -75,9 +76,9 @@ type Context = Readonly<Record<'heading' | 'branch', string>>;
 
 interface FileSide {
   readonly lines: readonly FileLine[];
-  /** The names and texts of all that it has read. */
-  readonly read: () => Readonly<Record<'texts' | 'pairs', ReadonlySet<string>>> & {
-    /** Maps each name to its text. */
+  /** The texts of all that it has read, and the text of each name. */
+  readonly read: () => {
+    readonly texts: ReadonlySet<string>;
     readonly names: ReadonlyMap<string, string>;
   };
   readonly outlines: () => ReadonlySet<string>;
@@ -97,6 +98,7 @@ export function publishLines(
   const { all, hasMoved } = withoutMovedLines(aligned, both, publicity.hiddenSides.size > 0);
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
   const [hiddenChanges, joined] = [new Set<string>(), new Set<string>()];
+  const listChangedInputs = openHiddenChanges(contents);
   const values = new Set<Segment>();
   // One line stands for all that a hidden value fills.
   const changed = all.filter(({ key, index }) => {
@@ -121,8 +123,7 @@ export function publishLines(
     );
     [before, shownCount] = [context, shownCount + first.length];
     const shown = joinAlike(first.map(show), joined, maxWhole, ({ key, hidden }) => {
-      for (const name of listChangedInputs(hidden, sides[otherOf(key)]))
-        hiddenChanges.add(name.replace(/\[\d+\]$/, ''));
+      for (const name of listChangedInputs(hidden, key)) hiddenChanges.add(name);
     });
     for (const sign of '-+~')
       pushAll(
@@ -182,7 +183,6 @@ function openSide(segments: readonly Segment[], isCommand: boolean | undefined):
     return {
       names: new Map(inputs.map(({ name, text }) => [name, text])),
       texts: new Set(inputs.map(({ text }) => text)),
-      pairs: new Set(inputs.map(({ name, text }) => `${name}\n${text}`)),
     };
   });
   return {
@@ -215,10 +215,6 @@ function toSuccessor(
     changedWords: new Set(changed.flatMap(listWords)),
     labels: new Set(lines.length === 0 ? [''] : labels),
   };
-}
-
-function isWritten({ kind }: Input): boolean {
-  return kind === 'string' || kind === 'scalar' || kind === 'file';
 }
 
 /** A line as the template has it. The name of a variable that has no value is left out, since it is no secret. */
@@ -334,16 +330,6 @@ function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): V
 function isDump(value: Value): boolean {
   // `{{ settings | to_nice_yaml }}` shows its changed lines, unless it reads a secret.
   return /\bto_(?:nice_)?(?:yaml|json)\b/.test(value.written) && !readsSecret(value);
-}
-
-function listChangedInputs(values: readonly Value[], other: FileSide): readonly string[] {
-  const { texts, pairs } = other.read();
-  const inputs = listInputs(values.map((value) => value.inputs)).filter(
-    (input) => isWritten(input) && input.name !== '',
-  );
-  const fresh = inputs.filter(({ text }) => !texts.has(text));
-  const moved = inputs.filter(({ name, text }) => !pairs.has(`${name}\n${text}`));
-  return (fresh.length > 0 ? fresh : moved).map(({ name }) => name);
 }
 
 /** Returns a function that gives what is printed above a changed line. Call it with rising indexes. */

@@ -123,7 +123,7 @@ function isVariable({ kind, name }: Input): boolean {
 }
 
 /** Splits a name such as `peers[0].key`. */
-function pathOf({ name }: Input): Path {
+export function pathOf({ name }: Input): Path {
   return Array.from(name.matchAll(/\[(\d+)\]|"(?:[^"\\]|\\.)*"|[^.[\]"]+/g), ([key, index]) =>
     index === undefined ? unquoted(key) : Number(index),
   );

@@ -8,6 +8,7 @@ import { withoutStandIn } from '../../../base/text/stand-in-names.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { listSome } from '../../model/change-line.js';
+import { alignItems } from '../shifted-items.js';
 
 export function describeReason(inputs: Both<Inputs>): string {
   return `${listSome(listChangedInputs(inputs)) || 'what gives its value'} changed`;
@@ -45,11 +46,19 @@ export function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
       kind === 'unread' || kind === 'file' ? name : [],
     ),
   );
-  const changed = [...all.new, ...all.old].filter(({ name, text }) => {
+  const hasChanged = ({ name, text }: Input): boolean => {
     const old = texts.old.get(name);
     const current = texts.new.get(name);
     return old && current ? !old.has(text) || !current.has(text) : !fileNames.has(name);
-  });
+  };
+  const { nameChange } = alignItems(all);
+  const changed = (['new', 'old'] as const).flatMap((key) =>
+    all[key].flatMap((input) => {
+      const name = nameChange(input, key);
+      const counts = name !== undefined && (name !== input.name || hasChanged(input));
+      return counts ? { ...input, name } : [];
+    }),
+  );
   const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
   return [
     ...new Set(

@@ -25,6 +25,7 @@ import { splitLines } from '../file-lines.js';
 import type { FileChange } from '../../model/file-changes.js';
 import { openTemplates, type OpenedTemplates } from '../looked-up-templates.js';
 import { publishName } from '../rendered-secrets.js';
+import { publishDumpedItems } from '../publish-inputs.js';
 import { publishLines, type Publicity } from '../publish-lines.js';
 import { describeReason, explainOnce } from './changed-inputs.js';
 import {
@@ -168,7 +169,10 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
 }
 
 function describeLines(opened: OpenedTemplates, isCertain: boolean, tools: Tools): Finding {
-  const { lines, hiddenChanges, hasMoved } = publishLines(opened.shown, tools);
+  const { hasMoved, ...ofText } = publishLines(opened.shown, tools);
+  const ofItems = publishDumpedItems(opened.shown, ofText.lines, tools);
+  const lines = [...ofText.lines, ...ofItems.lines];
+  const hiddenChanges = ofText.hiddenChanges.filter((name) => !ofItems.names.has(name));
   const remarks = [
     ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),
     ...(hasMoved ? ['lines change their order'] : []),
