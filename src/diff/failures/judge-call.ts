@@ -56,6 +56,7 @@ export function judgeCall(
     reason: { kind: 'fault', fault },
     missingName,
     isNewFailure,
+    isOld,
     isNewIfReached: isNew && fault.isConditional && isOnRealHost,
     isShown: (isEvident(faulty) && !isOld()) || (isNewFailure && isOnRealHost),
   };
