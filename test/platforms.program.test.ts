@@ -48,6 +48,8 @@ describe('other platforms', () => {
     [posix, '/fleet', '/fleet/..a', '..a', true],
     [posix, '/fleet', '/fleet', '', true],
     [posix, '/fleet', '/', '..', false],
+    [posix, '/fleet', '/fleet/a/../../b', '../b', false],
+    [posix, '/fleet', '/fleet//a/./b/', 'a/b', true],
   ] as const;
   for (const [style, folder, path, relative, isInside] of paths) {
     it(`have ${path} ${isInside ? 'inside' : 'outside'} ${folder}`, () => {

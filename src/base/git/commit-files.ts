@@ -57,8 +57,8 @@ export function listingArguments(commit: string): readonly string[] {
   return ['ls-tree', '-r', '-z', '--full-tree', commit];
 }
 
-/** The number grows fourfold with each fetch, so even the largest batch takes few of them. */
-const firstAhead = 32;
+/** Starting Git costs about as much as fetching this many files. The number grows fourfold with each fetch. */
+const firstAhead = 256;
 
 /** Links, submodules, and files that no play reads as text. */
 const keptApart = /^\d|^\.(?:png|jpe?g|gif|ico|pdf|zip|t?gz|xz|bz2|jar|rpm|deb|bin)$/;

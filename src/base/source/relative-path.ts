@@ -4,11 +4,18 @@
  */
 import nativeStyle from 'node:path';
 
+const emptyOrDotStep = /\/\.{0,2}(?:\/|$)/;
+
 /**
  * The path from `folder` to `path` with `/`, as Git and inventories write it. Absolute if they are
  * on different drives.
  */
 export function relativePath(folder: string, path: string, style = nativeStyle): string {
+  // Nearly all paths are plainly below the folder, and `relative` is slow because it resolves both.
+  if (folder !== '' && style.sep === '/' && path.startsWith(folder)) {
+    const rest = path.slice(folder.length);
+    if (rest.startsWith('/') && !emptyOrDotStep.test(rest)) return rest.slice(1);
+  }
   return style.relative(folder, path).replaceAll(style.sep, '/');
 }
 
