@@ -65,6 +65,16 @@ describe('the parts of the program', () => {
     });
   }
 
+  it('that a command loads contain yargs, but not the slow patterns of string-width', () => {
+    const code = run('hosts')
+      .parts.split(' ')
+      .filter((name) => name.endsWith('.cjs'))
+      .map((name) => readFileSync(join(projectRoot, 'dist', name), 'utf8'))
+      .join('');
+    const marks = ['Not enough non-option', 'RGI_Emoji'];
+    expect(marks.filter((mark) => code.includes(mark))).to.deep.equal(['Not enough non-option']);
+  });
+
   it('that a plain --list loads contain js-yaml, but not the Jinja engine, yaml or yargs', () => {
     const names = run('inventory.yaml --list').parts.split(' ');
     // `yaml` is not bundled, so its files would be listed by their own names.
