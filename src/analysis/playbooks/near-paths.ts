@@ -48,7 +48,7 @@ export function findNearPath(
  * Whether a written name is a slip for an existing one. Names that differ in a number, or in a letter of an
  * abbreviation, are alike on purpose, as `id_rsa` and `id_dsa` are.
  */
-function isSlip(written: string, existing: string): boolean {
+export function isSlip(written: string, existing: string): boolean {
   if (!areTwins(written, existing) || !differInLetters(written, existing)) return false;
   if (written.length !== existing.length) return true;
   const isSwapOrRespelling = likelyNames(written, [existing])?.isCertain === true;

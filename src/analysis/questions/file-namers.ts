@@ -110,11 +110,13 @@ export function listNames(place: ProjectPlace, source: Source): readonly FileNam
 export function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
   const [literal, templated] = [new Map<string, Written[]>(), new Map<string, Written[]>()];
   const specific = new Map<string, boolean>();
+  const climbing = new Set<string>();
   for (const file of readers) {
     const source = all.read(file, maxLength);
     if (!source.ok) continue;
     // Most words recur in many files, and a large project has hundreds of thousands.
     for (const { path, folders, range } of listNames({ files: all, root }, source.value)) {
+      if (path.startsWith('../') && !path.includes(wildcard)) climbing.add(path);
       if (folders === undefined && !memo(specific, path, isSpecific)) continue;
       const last = lastPartOf(path, folders);
       const index = last.includes(wildcard) ? templated : literal;
@@ -147,6 +149,11 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
   );
   return (path, originsOf) => {
     const testsOf = compiled(originsOf);
+    const ways = [...climbing].filter((word) => path.includes(word.replace(/^(?:\.\.\/)+/, '/')));
+    const leadsOut = (name: Written): boolean =>
+      fillIn(name, ways).some((filled) =>
+        compile(filled, root, originsOf(name.file)).some((fits) => fits(path)),
+      );
     return pathAndParents(path)
       .filter((place) => place.startsWith(root + sep))
       .flatMap((place) =>
@@ -155,7 +162,7 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
             name.file !== path &&
             (place === path || mayNameFolder(name)) &&
             (testsOf(name).some((fits) => fits(place)) ||
-              (place === path && isPutTogether(name, place))),
+              (place === path && (isPutTogether(name, place) || leadsOut(name)))),
         ),
       )
       .map(({ file, range, folders, path: name }) => ({
@@ -168,6 +175,15 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
         readsText: folders?.includes('templates') === true && !folders.includes('vars'),
       }));
   };
+}
+
+/** Puts values such as `../other/ann` into each computed part of a source such as `keys/{{ item }}.pub`. */
+function fillIn(name: Written, values: readonly string[]): readonly Written[] {
+  const { path, folders } = name;
+  if (folders === undefined || values.length === 0) return [];
+  return [...path.matchAll(new RegExp(`(?<=/)${wildcard}`, 'g'))].flatMap(({ index }) =>
+    values.map((value) => ({ ...name, path: path.slice(0, index) + value + path.slice(index + 1) })),
+  );
 }
 
 /** The name of the file or folder that a path leads to. `src: ./` is the whole of `files/`. */

@@ -31,7 +31,7 @@ import {
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../diff/stand-ins/no-inventory.js';
-import { isMain, isPublished, type Choice, type DiffRequest } from './choice.js';
+import { coversProject, isMain, isPublished, type Choice, type DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
 import { findLostInventory } from './lost-inventory.js';
 import { findProjectSides, nameSide, startInProject } from './project-sides.js';
@@ -49,11 +49,10 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
   if (areProjects) return await chooseProjects(machine, request, sorted);
   const inProject = startInProject(machine.system, request, sorted);
   if (inProject !== undefined) return inProject;
-  if (!sorted.areSeveral)
-    return (
-      (await chooseForGate(machine, request, sorted)) ??
-      (await chooseOne(machine, request, options))
-    );
+  if (!sorted.areSeveral) {
+    const all = coversProject(request) ? await chooseAll(machine, request, sorted) : undefined;
+    return all ?? (await chooseOne(machine, request, options));
+  }
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;
   const named = { ...request.command, files, hasPassword, isRecursive };
@@ -66,8 +65,8 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
   return { kind: 'several', pairs, mainSources, isImplied: false };
 }
 
-/** A gate that names no inventory covers all of the project. Undefined if it has no default one, or only that. */
-async function chooseForGate(
+/** All environments of the project. Undefined if the user names an inventory, or the project has no default one, or only that. */
+async function chooseAll(
   machine: Machine,
   request: DiffRequest,
   sorted: SortedOperands,
@@ -77,8 +76,7 @@ async function chooseForGate(
   const namesInventory =
     listNamed(system, [...options.files, ...sorted.paths]).length > 0 ||
     sorted.revisions.some((revision) => revision.includes(':'));
-  if (options.play.failOn === undefined || namesInventory || forbidsSearch(request))
-    return undefined;
+  if (namesInventory || forbidsSearch(request)) return undefined;
   const usual = findEnvironment(system, { ...command, ...options });
   if (!usual.ok) return undefined;
   const recursive = { ...request, options: { ...options, recursive: true } };

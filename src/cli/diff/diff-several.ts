@@ -50,6 +50,8 @@ import type { SeveralComparisons } from '../../diff/make-review.js';
 export interface SeveralSettings
   extends DiffOptions, Pick<SeveralInventories, 'mainSources' | 'isImplied'> {
   readonly colour: boolean | undefined;
+  /** True for a gate, and if the default inventory has shown no difference. */
+  readonly coversProject: boolean;
 }
 
 export interface SeveralDiffs extends Omit<SeveralComparisons, 'doubts'> {

@@ -5,7 +5,7 @@ import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
 import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
 
-type Settings = DiffOptions & Pick<SeveralInventories, 'mainSources' | 'isImplied'>;
+type Settings = DiffOptions & Pick<SeveralInventories, 'mainSources' | 'isImplied'> & { readonly coversProject: boolean };
 
 export interface Obstacle {
   /** Why the inventory cannot be read; undefined if a side has errors. */
@@ -42,14 +42,14 @@ export async function explainRefusal(
   return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
 }
 
-/** The gate judges the change, so an environment that was broken before stops it only if it is the default, or named. */
+/** The change is judged, so an environment that was broken before stops the command only if it is the default, or named. */
 function isOldFault(
   pair: InventoryPair,
   sides: readonly SideOutcome[],
   settings: Settings,
 ): boolean {
   return (
-    settings.play.failOn !== undefined &&
+    settings.coversProject &&
     pair.member.isRequired !== true &&
     !isMain(pair, settings) &&
     sides.length > 0 &&
@@ -73,14 +73,14 @@ export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
 
 /**
  * Where the command could pass without the hosts of an environment, stand-ins take their place: always for a nested
- * project, whose playbooks nothing else reads, and for any environment in a gate.
+ * project, whose playbooks nothing else reads, and for any environment if the command covers the project unasked.
  */
 export function acceptStandIns<Given extends Settings>(
   pair: InventoryPair,
   settings: Given,
 ): Given {
   const { environment, isOptional } = pair.member;
-  const isCovered = environment.borrower !== undefined || settings.play.failOn !== undefined;
+  const isCovered = environment.borrower !== undefined || settings.coversProject;
   return isCovered && !isOptional && !settings.open.runsSources && !mustBeRead(pair, settings)
     ? { ...settings, standIns: 'accepted' }
     : settings;

@@ -12,6 +12,7 @@ import type { Evidence } from '../model/evidence.js';
 import type { Diff, UncomparedFile } from '../model/model.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
+import type { Labelled } from '../secrets/find-labelled.js';
 import { compareCatalogs, type WorkRequest } from '../tasks/compare-catalogs.js';
 import { findEditedValues, type EditedValue } from '../tasks/context/edited-values.js';
 import { findEdits, type EditedFile, type EditRequest, type Edits } from '../tasks/reach/edits.js';
@@ -46,8 +47,8 @@ export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 
   /** The changed files whose effect is not known so far. */
   readonly uncompared: readonly UncomparedFile[];
   readonly bumps: readonly Bump[];
-  /** Gives the `secrets` for changes that have more derived values than those of `diff`. */
-  readonly findSecrets: (changes: Diff['changes']) => Comparison['secrets'];
+  /** Gives the secrets among changes, which may have more derived values than those of `diff`. */
+  readonly findSecrets: (changes: Diff['changes']) => Labelled | undefined;
   /** True for `--fail-on warning`. */
   readonly findsWarnings: boolean;
 }
@@ -86,7 +87,10 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const { differences } = compared;
   const doubtful = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
   const changes = followIntoRoles(sides, edits, compared, request.diff.changes);
-  const secrets = changes ? request.findSecrets(changes) : request.secrets;
+  // Past the limit on the work, the calls cannot show which of the possible secrets are none.
+  const isPartial = changes !== undefined || compared.leftOut.size > 0;
+  const found = isPartial ? request.findSecrets(changes ?? request.diff.changes) : undefined;
+  const secrets = found ? [...found.secrets, ...found.possibleSecrets] : request.secrets;
   return {
     calls: { ...calls, request: { ...request, secrets } },
     ...(changes && { changes }),

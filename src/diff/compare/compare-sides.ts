@@ -24,7 +24,7 @@ import type { Diff, SideName } from '../model/model.js';
 import { openLoadedSides } from '../plays/open-sides.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { addUntrackedFiles } from '../plays/untracked-files.js';
-import { findLabelledVariables } from '../secrets/find-labelled.js';
+import { findLabelledVariables, type Labelled } from '../secrets/find-labelled.js';
 import { listTemplates } from '../secrets/list-templates.js';
 import { checkExtraFiles } from '../sides/extra-files.js';
 import {
@@ -214,13 +214,14 @@ async function compareProjects(
   options: DiffPlayOptions,
 ): Promise<Outcome<Findings>> {
   const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
-  const { diff, notices, changed, claims, comparesTasks } = value;
+  const { diff, notices, changed, claims } = value;
   const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
-  const findSecrets = (changes: Diff['changes']): Comparison['secrets'] =>
+  const findSecrets = (changes: Diff['changes']): Labelled | undefined =>
     options.audience === 'people'
       ? findLabelledVariables(changes, () => listTemplates(sides, changed.all))
       : undefined;
-  const secrets = findSecrets(diff.changes);
+  const { secrets, possibleSecrets = [] } = findSecrets(diff.changes) ?? {};
+  const comparesTasks = value.comparesTasks || possibleSecrets.length > 0;
   if (comparesTasks) await decryptVariables(sides, options.openKeyring);
   const { calls, evidence, doubts, unpicked, ...ofHosts }: CallFindings = comparesTasks
     ? compareCalls(sides, {

@@ -46,19 +46,20 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const ofHosts = compareHosts(matches, old);
   const compareDefinitions = (): readonly Change[] => {
     const tags = compareTags(old, current, pairs, renames);
-    const ofGroups = [
+    return [
       ...(isOrdinary ? tags.flatMap(asGroupChange) : tags),
       ...compareGroups(old, current, pairs, renames),
       ...compareChildOrder(old, current, renames),
       ...compareGroupVariables(old, current, renames, [...variables.changes, ...ofAdded.changes]),
       ...compareMergedGroups(sides, pairs),
     ];
-    return [...ofGroups, ...compareMemberOrder(sides, pairs, [...ofHosts, ...ofGroups], renames)];
   };
+  const ofGroups = isConversion ? compareMemberships(sides, pairs) : compareDefinitions();
   let changes: readonly Change[] = [
     ...(isConversion ? [] : compareOptions(old, current)),
     ...ofHosts,
-    ...(isConversion ? compareMemberships(sides, pairs) : compareDefinitions()),
+    ...ofGroups,
+    ...compareMemberOrder(sides, pairs, [...ofHosts, ...ofGroups], renames),
     ...compareServices(old, current, pairs, renames),
     ...compareSecretSources(old, current),
     ...compareExports(old, current, uses),
@@ -86,8 +87,8 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
 }
 
 /**
- * Whether only one side is typed, as when `inventory.yaml` replaces `hosts.ini`. Options, the definitions of tags and
- * the order of hosts within groups are then not compared.
+ * Whether only one side is typed, as when `inventory.yaml` replaces `hosts.ini`. Options and the definitions of tags
+ * are then not compared.
  */
 function haveOtherFormats(old: Side, current: Side): boolean {
   const formats = new Set(

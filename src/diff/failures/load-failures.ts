@@ -7,6 +7,7 @@ import { listRoleUses } from '../../analysis/questions/role-uses.js';
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import { mayBeIgnored } from '../../analysis/playbooks/ignore-files.js';
 import { listNamedFiles } from '../../analysis/playbooks/loaded-files.js';
+import { isSlip } from '../../analysis/playbooks/near-paths.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import {
   findLoadFault,
@@ -20,6 +21,7 @@ import { relativePath } from '../../base/source/relative-path.js';
 import type { Both } from '../model/both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
+import { listUncommittedRoles } from '../warnings/uncommitted-roles.js';
 import { listRemovedSubmodules } from './removed-submodules.js';
 import type { LoadFailure } from '../model/task-changes.js';
 import type { Difference } from '../tasks/differences.js';
@@ -145,7 +147,7 @@ function listLostParts(
     if (!isLost(sides, call, gap)) return [];
     const { name, span, message, kind } = gap;
     const isRole = kind === 'missing-role';
-    const reason = isRole ? `the role \`${name}\` is no longer found` : message;
+    const reason = isRole && !isMisspelledRole(sides, name) ? `the role \`${name}\` is no longer found` : message;
     return {
       name,
       isRole,
@@ -159,10 +161,18 @@ function listLostParts(
   });
 }
 
+/** Nothing can supply it, and the project has a role of nearly that name. */
+function isMisspelledRole(sides: Both<PlaySide>, name: string): boolean {
+  return listUncommittedRoles(sides).some(
+    ({ subject, suggestion }) => subject === name && suggestion !== undefined && isSlip(name, suggestion),
+  );
+}
+
 /** A new role may only not be installed, and a new file of variables may be kept out of Git. */
 function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
   const old = sides.old.plays().project;
   if (gap.submodule !== undefined) return false;
+  if (gap.kind === 'missing-role' && isMisspelledRole(sides, gap.name)) return true;
   if (gap.kind === 'missing-role')
     return (
       listRoleUses(old).some(({ role }) => role.name === gap.name) &&

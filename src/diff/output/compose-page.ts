@@ -9,7 +9,7 @@ import { wordAssumption } from './assumptions.js';
 import { withoutEchoes } from './echoes.js';
 import { listIdleEdits } from './edit-entries.js';
 import { listHostSections } from './effects.js';
-import { isFailing, listFailures } from './failures.js';
+import { isFailing, listFailures, titleOfFailures } from './failures.js';
 import { listFileEffects } from './file-entries.js';
 import { describeVerdict } from './first-line.js';
 import {
@@ -146,7 +146,7 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   const regained = wordAssumption(pool, 'regained-role');
   const firstLine = describeVerdict(pool, verdict, unknowns.length);
   const sections = [
-    ...section('Fails', listFailures(pool)),
+    ...section(titleOfFailures(pool), listFailures(pool)),
     ...section('Warnings', listWarningEntries(pool)),
     ...additions.overview,
     ...listInventorySections(pool),

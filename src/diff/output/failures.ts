@@ -6,6 +6,7 @@ import { shorten } from '../../base/text/shorten.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import {
   findMissingName,
+  isNewFailure,
   type MissingName,
   type ShownFile,
   type ShownTask,
@@ -31,6 +32,14 @@ export function isFailing(entry: ShownTask | ShownFile): boolean {
 
 export function listFailing({ tasks, files }: Pool): readonly Failing[] {
   return [...tasks, ...files].filter(isFailing);
+}
+
+/** The section says "Fails" only if it has something that stops the gate. */
+export function titleOfFailures(pool: Pool): string {
+  const isSure =
+    listFailing(pool).some(isNewFailure) ||
+    pool.loadFailures.length + selectDoubts(pool, 'lost-role').length > 0;
+  return isSure ? 'Fails' : 'May fail';
 }
 
 export function listFailures(pool: Pool): readonly Entry[] {

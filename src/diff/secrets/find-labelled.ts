@@ -10,17 +10,24 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import type { Change } from '../model/model.js';
+import { createComputedLabelTest } from './computed-labels.js';
 import { readFlows, splitFile, traceBack, type Flow } from './file-flows.js';
 import { holdsPlainText } from '../inventory/compared-values.js';
-import { variablePathOf, type SecretPath } from '../model/secret-paths.js';
+import { unnamedLabel, variablePathOf, type SecretPath } from '../model/secret-paths.js';
 import { listSecretTemplates } from './secret-templates.js';
 import { listTags } from './template-outputs.js';
+
+export interface Labelled {
+  readonly secrets: readonly SecretPath[];
+  /** The other variables that may stand after a computed label. Only the tasks can tell. */
+  readonly possibleSecrets: readonly SecretPath[];
+}
 
 /** `listTemplates` is called only if the changes show a string or number. */
 export function findLabelledVariables(
   changes: readonly Change[],
   listTemplates: () => readonly Source[],
-): readonly SecretPath[] {
+): Labelled {
   return findLabelledNames(changes.flatMap(listShownNames), listTemplates);
 }
 
@@ -28,9 +35,9 @@ export function findLabelledVariables(
 export function findLabelledNames(
   shown: readonly string[],
   listTemplates: () => readonly Source[],
-): readonly SecretPath[] {
+): Labelled {
   const names = new Set(shown);
-  if (names.size === 0) return [];
+  if (names.size === 0) return { secrets: [], possibleSecrets: [] };
   const files = listTemplates();
   const secretTemplates = listSecretTemplates(files);
   const sources = files
@@ -41,11 +48,12 @@ export function findLabelledNames(
   const byFileName = once(() => groupedBy(sources, ({ path }) => basename(path)));
   const secrets: SecretPath[] = [];
   const flows: Flow[] = [];
-  for (const name of names)
-    for (const file of search(name)
+  const listReaders = (name: string): readonly Source[] =>
+    search(name)
       .flatMap((index) => sources[index] ?? [])
-      .filter((source) => listCodeWords(source).has(name))
-      .map(indexByName)) {
+      .filter((source) => listCodeWords(source).has(name));
+  for (const name of names)
+    for (const file of listReaders(name).map(indexByName)) {
       pushAll(secrets, file.secrets.get(name) ?? []);
       for (const flow of file.flows.get(name) ?? []) {
         const [target] = flow.target;
@@ -61,7 +69,12 @@ export function findLabelledNames(
         );
       }
     }
-  return withSources(secrets, flows);
+  const mayComputeLabel = createComputedLabelTest(files);
+  const known = new Set(secrets.flatMap(({ keys }) => (keys.length === 1 ? keys : [])));
+  const possible = [...names]
+    .filter((name) => !known.has(name) && listReaders(name).some((file) => mayComputeLabel(file, name)))
+    .map((name) => ({ keys: [name], label: unnamedLabel }));
+  return { secrets: withSources(secrets, flows), possibleSecrets: withSources(possible, flows) };
 }
 
 function listShownNames(change: Change): readonly string[] {

@@ -1,4 +1,4 @@
-/** The files of a project that have `{{ … }}` or may name a destination: templates, tasks and variables. */
+/** The files of a project that may have `{{ … }}`, a destination or a label: templates, tasks and variables. */
 import { join } from 'node:path';
 import type { Files } from '../../ansible/files/files.js';
 import { listRolesPaths } from '../../analysis/playbooks/locations.js';
@@ -32,7 +32,7 @@ export function listTemplates(
       changed.map(({ old }) => old),
     ),
   ]);
-  return [...sources].filter(({ text }) => text.includes('{{') || text.includes('dest'));
+  return [...sources];
 }
 
 /** Documentation, images and archives. */

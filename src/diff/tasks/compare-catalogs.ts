@@ -115,7 +115,7 @@ export function compareCatalogs(
       skips,
       displaced: [],
       hiddenFiles: openHiddenFiles(edits),
-      oldCalls: openOldCalls(pair, result.work),
+      oldCalls: openOldCalls(pair, result.work, result.mayStopGate !== undefined),
       mayEvaluate,
       findEditedCondition: createConditionFinder(rows, catalogs),
       comparer: createComparer(digests, alignment, isEdited),

@@ -12,13 +12,14 @@ import type { Play, Project } from '../../analysis/playbooks/model.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { mayBeSupplied } from '../../analysis/playbooks/role-supply.js';
 import { contentsOf } from '../../analysis/playbooks/scopes.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { spanOf } from '../../base/source/source.js';
 import { nearest } from '../../base/text/suggest.js';
 import type { Both } from '../model/both.js';
 import type { GateWarning } from '../model/gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 
-export function listUncommittedRoles(sides: Both<PlaySide>): readonly GateWarning[] {
+export const listUncommittedRoles = oncePerObject((sides: Both<PlaySide>): readonly GateWarning[] => {
   const gaps = listUnsupplied(sides.new.plays().project);
   if (gaps.length === 0) return [];
   const old = sides.old.allPlays().project;
@@ -37,7 +38,7 @@ export function listUncommittedRoles(sides: Both<PlaySide>): readonly GateWarnin
       subject: name,
       suggestion: nearest(name, present),
     }));
-}
+});
 
 /** The first use of each missing role that nothing can supply. */
 function listUnsupplied(project: Project): readonly Gap[] {

@@ -152,7 +152,7 @@ function listSecretsOfSettings(
         ...listSetNames(compared),
       ],
       () => listTemplates(sides, changed),
-    ),
+    ).secrets,
   ];
 }
 
