@@ -8,7 +8,7 @@ const { project } = reviewWith(oldest);
 
 const gate = '--fail-on warning';
 const notifying = (name: string) => ({
-  'roles/app/tasks/main.yml': `- {command: enrol, notify: ${name}}\n`,
+  'roles/app/tasks/main.yml': `- {file: {path: /enrol, state: absent}, notify: ${name}}\n`,
   'roles/app/handlers/main.yml': '- {name: reload, command: reload}\n',
 });
 

@@ -27,8 +27,8 @@ const site = (...tasks: string[]): string =>
     .concat(tasks.map((task) => (task.startsWith('#') ? `    ${task}` : `    - ${task}`)))
     .join('\n') + '\n';
 
-const fine = '{command: one, notify: reload}';
-const slip = '{command: two, notify: relaod}';
+const fine = '{file: {path: /one, state: absent}, notify: reload}';
+const slip = '{file: {path: /two, state: absent}, notify: relaod}';
 const badMode = (mode: number): string => `{file: {path: /a, mode: ${mode}}}`;
 const levels = (level: string): string =>
   `[inventory_script_lint]\nlint/missing-handler = ${level}\n`;
@@ -82,13 +82,13 @@ const rows: readonly (readonly [title: string, old: Files, edit: Files, warnings
   [
     'a second finding with the same subject, above the first',
     { 'site.yml': site(fine, slip) },
-    { 'site.yml': site('{command: zero, notify: relaod}', fine, slip) },
+    { 'site.yml': site('{file: {path: /zero, state: absent}, notify: relaod}', fine, slip) },
     ['lint/missing-handler relaod site.yml:5'],
   ],
   [
     'a finding with another subject in place of an old one',
     { 'site.yml': site(slip) },
-    { 'site.yml': site('{command: two, notify: restart}') },
+    { 'site.yml': site('{file: {path: /two, state: absent}, notify: restart}') },
     ['lint/missing-handler restart site.yml:5'],
   ],
   [
@@ -143,7 +143,9 @@ describeBothWays('diff --fail-on warning', (diff) => {
 
 describe('the warnings of a review', () => {
   const project = { 'inventory.yaml': inventory(), 'site.yml': site(fine) };
-  const edit = { 'site.yml': site(fine, slip, '{command: three, notify: relaod}') };
+  const edit = {
+    'site.yml': site(fine, slip, '{file: {path: /three, state: absent}, notify: relaod}'),
+  };
 
   it('stand in the first line, and once for all places', async () => {
     const { stdout } = await diffFolders(project, edit, flags);

@@ -1,4 +1,4 @@
-/** `diff --tasks` asks only some old hosts about a fault, and leaves the readers of an unreadable file to its entry. */
+/** `diff --tasks` asks the old hosts about a fault until one has none, and leaves the readers of an unreadable file to its entry. */
 import { expect } from 'chai';
 import { diffFolders } from '../support/diff-edits.js';
 
@@ -16,6 +16,7 @@ describe('a new host that fails at a task of 100 old hosts', () => {
       ['stops if the first one worked', 'true', [0], 1],
       ['stops if a group in the middle worked', 'true', lastTen.map((rank) => rank - 50), 1],
       ['stops if a group at the end worked', 'true', lastTen, 1],
+      ['stops if a single one in between worked', 'true', [2], 1],
       ['passes if the few that run the task failed', fewRun, [], 0],
       ['stops if one of these few worked', fewRun, [3], 1],
     ];

@@ -230,7 +230,7 @@ describe('a project with an old fault', () => {
       line: 'diff --tasks',
       exitCode: 1,
       says: ['uptime → date', 'group_vars/web/vault.yml'],
-      omits: 'Fails',
+      omits: '\nx ',
     },
     {
       title: 'passes the gate beside a damaged vault',
@@ -245,7 +245,7 @@ describe('a project with an old fault', () => {
       edit: { hosts: '[web]\nweb1\nweb2\n' },
       exitCode: 0,
       says: ['The gate passes'],
-      omits: 'Fails',
+      omits: '\nx ',
     },
     {
       title: 'does not list a playbook that Ansible refused before',
@@ -253,7 +253,7 @@ describe('a project with an old fault', () => {
       edit: site('{command: c, shell: b}'),
       exitCode: 0,
       says: ['The gate passes'],
-      omits: 'Fails',
+      omits: '\nx ',
     },
   ]);
 });

@@ -106,8 +106,15 @@ export function listNames(place: ProjectPlace, source: Source): readonly FileNam
   return (isTemplate ? listNamesInTemplate : listNamesInYaml)(source);
 }
 
-/** `root` is the folder of the project. */
-export function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
+interface NameIndex {
+  /** These two have the names by their last part. */
+  readonly literal: ReadonlyMap<string, readonly Written[]>;
+  readonly templated: ReadonlyMap<string, readonly Written[]>;
+  /** The names that start with `../`. */
+  readonly climbing: ReadonlySet<string>;
+}
+
+function indexNames(all: Files, root: string, readers: readonly string[]): NameIndex {
   const [literal, templated] = [new Map<string, Written[]>(), new Map<string, Written[]>()];
   const specific = new Map<string, boolean>();
   const climbing = new Set<string>();
@@ -116,13 +123,19 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
     if (!source.ok) continue;
     // Most words recur in many files, and a large project has hundreds of thousands.
     for (const { path, folders, range } of listNames({ files: all, root }, source.value)) {
-      if (path.startsWith('../') && !path.includes(wildcard)) climbing.add(path);
+      if (path.startsWith('../')) climbing.add(path);
       if (folders === undefined && !memo(specific, path, isSpecific)) continue;
       const last = lastPartOf(path, folders);
       const index = last.includes(wildcard) ? templated : literal;
       memo(index, last, () => []).push({ path, folders, range, file });
     }
   }
+  return { literal, templated, climbing };
+}
+
+/** `root` is the folder of the project. */
+export function indexNamers(all: Files, root: string, readers: readonly string[]): NamerSearch {
+  const { literal, templated, climbing } = indexNames(all, root, readers);
   const candidates = new Map<string, readonly Written[]>();
   const listCandidates = (name: string): readonly Written[] => [
     ...(literal.get(name) ?? []),
@@ -149,7 +162,7 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
   );
   return (path, originsOf) => {
     const testsOf = compiled(originsOf);
-    const ways = [...climbing].filter((word) => path.includes(word.replace(/^(?:\.\.\/)+/, '/')));
+    const ways = [...climbing].filter((word) => mayClimbTo(word, path));
     const leadsOut = (name: Written): boolean =>
       fillIn(name, ways).some((filled) =>
         compile(filled, root, originsOf(name.file)).some((fits) => fits(path)),
@@ -177,12 +190,21 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
   };
 }
 
+/** Whether a value such as `../other/ann` can take a computed name out of its folder, and to this path. */
+export function mayClimbTo(value: string, path: string): boolean {
+  const rest = /^(?:\.\.\/)+(\w.*)/.exec(value)?.[1];
+  return rest !== undefined && path.includes(`/${rest}`);
+}
+
 /** Puts values such as `../other/ann` into each computed part of a source such as `keys/{{ item }}.pub`. */
 function fillIn(name: Written, values: readonly string[]): readonly Written[] {
   const { path, folders } = name;
   if (folders === undefined || values.length === 0) return [];
   return [...path.matchAll(new RegExp(`(?<=/)${wildcard}`, 'g'))].flatMap(({ index }) =>
-    values.map((value) => ({ ...name, path: path.slice(0, index) + value + path.slice(index + 1) })),
+    values.map((value) => ({
+      ...name,
+      path: path.slice(0, index) + value + path.slice(index + 1),
+    })),
   );
 }
 

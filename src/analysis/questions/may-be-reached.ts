@@ -17,6 +17,7 @@ import {
   listNames,
   listReaders,
   listTemplatesAround,
+  mayClimbTo,
   mayNameFolder,
 } from './file-namers.js';
 import { listLinkedPaths } from './linked-paths.js';
@@ -83,6 +84,7 @@ function listPossibleNamers(
     const source = all.read(file, maxLength);
     if (file === path || !source.ok || !hasWord.test(source.value.text)) return false;
     return listNames({ files: all, root }, source.value).some((written) => {
+      if (mayClimbTo(written.path, path)) return true;
       if (!mayEndAlike(written.path, places)) return false;
       const tail = written.path.replace(leadingFolders, '').replace(/\/$/, '');
       const isOpen = !isSpecific(tail);

@@ -5,7 +5,8 @@ import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
 import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
 
-type Settings = DiffOptions & Pick<SeveralInventories, 'mainSources' | 'isImplied'> & { readonly coversProject: boolean };
+type Settings = DiffOptions &
+  Pick<SeveralInventories, 'mainSources' | 'isImplied'> & { readonly coversProject: boolean };
 
 export interface Obstacle {
   /** Why the inventory cannot be read; undefined if a side has errors. */

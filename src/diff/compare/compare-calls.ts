@@ -89,8 +89,8 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const changes = followIntoRoles(sides, edits, compared, request.diff.changes);
   // Past the limit on the work, the calls cannot show which of the possible secrets are none.
   const isPartial = changes !== undefined || compared.leftOut.size > 0;
-  const found = isPartial ? request.findSecrets(changes ?? request.diff.changes) : undefined;
-  const secrets = found ? [...found.secrets, ...found.possibleSecrets] : request.secrets;
+  const labelled = isPartial ? request.findSecrets(changes ?? request.diff.changes) : undefined;
+  const secrets = labelled ? [...labelled.secrets, ...labelled.possibleSecrets] : request.secrets;
   return {
     calls: { ...calls, request: { ...request, secrets } },
     ...(changes && { changes }),

@@ -87,6 +87,8 @@ function counts({ fault, old }: FaultyCall): boolean {
       fault.assertions.some((code) => held.has(code))
     );
   }
+  // A new task of a role may notify a handler of the plays that use the role elsewhere.
+  if (fault.kind === 'missing handler') return old !== undefined && old.notifies.length > 0;
   if (fault.kind !== 'missing source') return fault.isCertain;
   // Of a source that Git ignores, only the deletion of a committed copy is known.
   if (fault.ignoredName !== undefined)

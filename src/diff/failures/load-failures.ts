@@ -147,7 +147,10 @@ function listLostParts(
     if (!isLost(sides, call, gap)) return [];
     const { name, span, message, kind } = gap;
     const isRole = kind === 'missing-role';
-    const reason = isRole && !isMisspelledRole(sides, name) ? `the role \`${name}\` is no longer found` : message;
+    const reason =
+      isRole && !isMisspelledRole(sides, name)
+        ? `the role \`${name}\` is no longer found`
+        : message;
     return {
       name,
       isRole,
@@ -164,7 +167,8 @@ function listLostParts(
 /** Nothing can supply it, and the project has a role of nearly that name. */
 function isMisspelledRole(sides: Both<PlaySide>, name: string): boolean {
   return listUncommittedRoles(sides).some(
-    ({ subject, suggestion }) => subject === name && suggestion !== undefined && isSlip(name, suggestion),
+    ({ subject, suggestion }) =>
+      subject === name && suggestion !== undefined && isSlip(name, suggestion),
   );
 }
 

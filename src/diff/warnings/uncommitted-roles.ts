@@ -19,26 +19,28 @@ import type { Both } from '../model/both.js';
 import type { GateWarning } from '../model/gate-warning.js';
 import type { PlaySide } from '../plays/play-side.js';
 
-export const listUncommittedRoles = oncePerObject((sides: Both<PlaySide>): readonly GateWarning[] => {
-  const gaps = listUnsupplied(sides.new.plays().project);
-  if (gaps.length === 0) return [];
-  const old = sides.old.allPlays().project;
-  if (listUnsupplied(old).length > 0) return [];
-  // To remove a role that a play still uses is a failure, and is reported as one.
-  const earlier = new Set([
-    ...listRoles(old).installed.map(({ name }) => name),
-    ...listMissing(old).map(({ name }) => name),
-  ]);
-  const present = listRoles(sides.new.plays().project).installed.map(({ name }) => name);
-  return gaps
-    .filter(({ name }) => !earlier.has(name))
-    .map(({ name, span }) => ({
-      code: 'lint/uncommitted-role',
-      span: spanOf(span),
-      subject: name,
-      suggestion: nearest(name, present),
-    }));
-});
+export const listUncommittedRoles = oncePerObject(
+  (sides: Both<PlaySide>): readonly GateWarning[] => {
+    const gaps = listUnsupplied(sides.new.plays().project);
+    if (gaps.length === 0) return [];
+    const old = sides.old.allPlays().project;
+    if (listUnsupplied(old).length > 0) return [];
+    // To remove a role that a play still uses is a failure, and is reported as one.
+    const earlier = new Set([
+      ...listRoles(old).installed.map(({ name }) => name),
+      ...listMissing(old).map(({ name }) => name),
+    ]);
+    const present = listRoles(sides.new.plays().project).installed.map(({ name }) => name);
+    return gaps
+      .filter(({ name }) => !earlier.has(name))
+      .map(({ name, span }) => ({
+        code: 'lint/uncommitted-role',
+        span: spanOf(span),
+        subject: name,
+        suggestion: nearest(name, present),
+      }));
+  },
+);
 
 /** The first use of each missing role that nothing can supply. */
 function listUnsupplied(project: Project): readonly Gap[] {

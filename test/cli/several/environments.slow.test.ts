@@ -254,7 +254,7 @@ describe('a change in a project with two environments', () => {
     [tasks, mistake, '2 failed', true],
     ['more.yml', mistake, '2 failed', true],
     ['site.yml', '- {hosts: all, roles: [app]}\n', '2 passed', true],
-    ['prod/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', true],
+    ['prod/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', false],
     ['staging/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', false],
     ['README.md', 'Hello\n', '2 not affected', false],
   ] as const)
@@ -272,6 +272,31 @@ describe('a change in a project with two environments', () => {
       const { stdout } = await run(system(), 'diff');
       expect(stdout.includes(entry), stdout).to.equal(isNoted);
       expect((await run(system(), 'diff -i staging')).stdout).to.not.include(entry);
+    });
+
+  const inProd = (command: string): Record<string, string> => ({
+    [tasks]: `- {command: ${command}, when: is_prod | default(false)}\n`,
+    'prod/group_vars/all.yml': 'is_prod: true\n',
+  });
+  for (const [title, before, edit, exitCode] of [
+    ['a task', inProd('a'), inProd('b'), 1],
+    ['a variable', {}, { 'prod/group_vars/all.yml': 'port: 81\n' }, 1],
+    ['only a comment', {}, { [tasks]: '- ping: # Hello\n' }, 0],
+    [
+      'a comment, beside old errors',
+      { 'prod/inventory.yaml': `${typed}hots: 1\n` },
+      { [tasks]: '- ping: # Hello\n' },
+      1,
+    ],
+  ] as const)
+    it(`gives ${exitCode} in diff if ${title} changes for the other environment`, async () => {
+      const { system, write } = testRepository({ ...project, ...before });
+      write(edit);
+      const [text, json] = [await run(system(), 'diff'), await run(system(), 'diff --json')];
+      expect([text.exitCode, json.exitCode], text.stdout).to.deep.equal([exitCode, exitCode]);
+      expect(JSON.parse(json.stdout)).to.include({ equal: exitCode === 0 });
+      expect(text.stdout).to.include('2 inventories').and.not.include('add --recursive');
+      expect((await run(system(), 'diff -i staging')).exitCode).to.equal(0);
     });
 });
 

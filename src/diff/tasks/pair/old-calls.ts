@@ -15,7 +15,11 @@ export interface OldCalls {
 }
 
 /** Only a gate asks further witnesses once the work is past the limit on calls. */
-export function openOldCalls({ catalogs, stops }: PlaybookPair, work: WorkCounter, isGate: boolean): OldCalls {
+export function openOldCalls(
+  { catalogs, stops }: PlaybookPair,
+  work: WorkCounter,
+  isGate: boolean,
+): OldCalls {
   const mentioning = new Map<string, readonly Call[]>();
   const listCalls = (stop: Stop, host: string): readonly Call[] => {
     const calls = listCallsAt(catalogs.old, stop, host);

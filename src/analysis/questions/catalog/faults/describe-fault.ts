@@ -23,6 +23,8 @@ export function describeFault(fault: Fault): string {
       return 'the assertion is false';
     case 'wrong word':
       return `${stateWrongWord(fault.word, { showsValue: false })}; ${adviseOnWord(fault.word)}`;
+    case 'missing handler':
+      return `the play has no handler \`${fault.name}\``;
     case 'missing part':
       return fault.gap.message;
   }

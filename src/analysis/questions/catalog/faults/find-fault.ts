@@ -12,6 +12,7 @@ import { hasUnread } from '../../host-files/unread.js';
 import { listSections } from '../keywords.js';
 import type { Call } from '../model.js';
 import { findFailingFile, givesResultForFiles } from './failing-files.js';
+import { findMissingHandler } from './missing-handlers.js';
 import { toFault, type Fault } from './model.js';
 
 /** What was found while the parts of a call were evaluated. */
@@ -45,6 +46,7 @@ export function findFault(
     findBrokenVariable(call, controller),
     ...signs.wrongWords,
     findFalseAssertion(call, host, signs.falseAssertions),
+    findMissingHandler(call),
     signs.neededNames.length === 0
       ? undefined
       : toFault({ kind: 'needed name' }, call.span, { isCertain: false }),

@@ -26,6 +26,8 @@ export type Cause =
   /** The conditions of `assert` that are false, as they are written. */
   | { readonly kind: 'false assertion'; readonly assertions: readonly string[] }
   | { readonly kind: 'wrong word'; readonly word: WrongWord }
+  /** The task always reports a change, and its play has no handler of a name that it notifies. */
+  | { readonly kind: 'missing handler'; readonly name: string }
   /** Ansible refuses the file or role that an include loads. */
   | { readonly kind: 'refused include'; readonly message: string }
   /** A role or file of tasks or variables is not there. It may only not be installed. */
