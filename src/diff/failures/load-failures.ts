@@ -21,7 +21,7 @@ import { relativePath } from '../../base/source/relative-path.js';
 import type { Both } from '../model/both.js';
 import { inHostOrder, type PlaySide } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
-import { listUncommittedRoles } from '../warnings/uncommitted-roles.js';
+import { listUncommittedRoles } from './uncommitted-roles.js';
 import { listRemovedSubmodules } from './removed-submodules.js';
 import type { LoadFailure } from '../model/task-changes.js';
 import type { Difference } from '../tasks/differences.js';

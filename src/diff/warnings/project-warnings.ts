@@ -5,7 +5,7 @@ import type { GateWarning } from '../model/gate-warning.js';
 import { differs } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { mayHideNames } from './hidden-moves.js';
-import { listUncommittedRoles } from './uncommitted-roles.js';
+import { listUncommittedRoles } from '../failures/uncommitted-roles.js';
 import { listUndefinedNames } from './undefined-names.js';
 
 export function listProjectWarnings(

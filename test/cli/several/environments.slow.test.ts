@@ -254,7 +254,7 @@ describe('a change in a project with two environments', () => {
     [tasks, mistake, '2 failed', true],
     ['more.yml', mistake, '2 failed', true],
     ['site.yml', '- {hosts: all, roles: [app]}\n', '2 passed', true],
-    ['prod/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', false],
+    ['prod/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', true],
     ['staging/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', false],
     ['README.md', 'Hello\n', '2 not affected', false],
   ] as const)
@@ -280,7 +280,6 @@ describe('a change in a project with two environments', () => {
   });
   for (const [title, before, edit, exitCode] of [
     ['a task', inProd('a'), inProd('b'), 1],
-    ['a variable', {}, { 'prod/group_vars/all.yml': 'port: 81\n' }, 1],
     ['only a comment', {}, { [tasks]: '- ping: # Hello\n' }, 0],
     [
       'a comment, beside old errors',

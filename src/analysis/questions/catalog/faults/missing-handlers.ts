@@ -1,11 +1,12 @@
 /** The fault of a call that always reports a change, and notifies a handler which its play does not have. */
 import { oncePerObject } from '../../../../base/data/memo.js';
+import { itemsOf, stringsIn } from '../../../playbooks/fields.js';
 import { handlersOfPlay } from '../../../playbooks/handlers.js';
 import type { Play, Project } from '../../../playbooks/model.js';
 import { isTemplated } from '../../../playbooks/name-pattern.js';
+import { findKeyword } from '../../../plays/conditions.js';
 import type { Step } from '../../plays/steps.js';
 import type { Call } from '../model.js';
-import { listNotified } from '../stops.js';
 import { toFault, type Fault } from './model.js';
 
 const errorOnMissingHandler = {
@@ -19,7 +20,7 @@ export function findMissingHandler(call: Call): Fault | undefined {
   if (notifies.length === 0 || step.isHandler || !alwaysChanges(call)) return undefined;
   const { project } = step.run.interpreter;
   if (project.files.all.config().get(errorOnMissingHandler)?.value === false) return undefined;
-  const name = listNotified(step).find(
+  const name = stringsIn(itemsOf(findKeyword(step, 'notify'))).find(
     (written) => written !== '' && !isTemplated(written) && !mayHaveHandler(step, written),
   );
   return name === undefined ? undefined : toFault({ kind: 'missing handler', name }, step.node);
