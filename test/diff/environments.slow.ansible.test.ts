@@ -233,15 +233,6 @@ describe('diff across a conversion', () => {
         .and.match(/^\+ group prod {2}on 1 host: db1/m);
     });
 
-  it('shows another order of the hosts in a group', async () => {
-    const listed = { ...before, hosts: 'web1\nweb2\n[web]\nweb2\nweb1\n' };
-    const hosts = '{name: web1, tags: [web]}, {name: web2, tags: [web]}';
-    const edit = { ...convert('db', 1), 'inventory.yaml': typed(hosts, 'tags: {web: {}}\n') };
-    const { exitCode, stdout } = await diff(listed, edit, 'HEAD~1');
-    expect(stdout).to.include('group web, order of hosts  ["web2", "web1"] → ["web1", "web2"]');
-    expect(exitCode).to.equal(1);
-  });
-
   for (const [title, cfg] of [
     ['changes another setting too', `${setting('inventory.yaml')}forks = 9\n`],
     ['names another inventory than the compared one', setting('other.yaml')],

@@ -45,11 +45,11 @@ describe('the order of the hosts in a group', () => {
     expect(exitCode).to.equal(1);
   });
 
-  it('is not compared across a conversion', async () => {
+  it('is compared across a conversion', async () => {
     const typed = 'plugin: inventory-script\ntags: {every: {}, db: {}}\nhosts:\n';
     const hosts = ['a, tags: [every, db]', 'b, tags: [every, db]', 'c, tags: [every]'];
     const edit = { 'inventory.yaml': typed + hosts.map((host) => `- {name: ${host}}\n`).join('') };
     const { stdout } = await diff(ini('[db] b a'), edit, 'hosts.ini', 'inventory.yaml');
-    expect(stdout).to.include('inventory.yaml').and.not.include('order of hosts');
+    expect(stdout).to.include('~ group db, order of hosts  ["b", "a"] → ["a", "b"]');
   });
 });

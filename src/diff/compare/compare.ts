@@ -43,7 +43,10 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     shown: variables.changes,
   });
   const sides = { old: old.resolved, new: current.resolved };
-  const ofHosts = compareHosts(matches, old);
+  // The formats order their groups in different ways, so across a conversion only the order within the groups counts.
+  const ofHosts = compareHosts(matches, old).filter(
+    ({ action }) => !isConversion || action !== 'moved',
+  );
   const compareDefinitions = (): readonly Change[] => {
     const tags = compareTags(old, current, pairs, renames);
     return [

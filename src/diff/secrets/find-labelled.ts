@@ -73,7 +73,8 @@ export function findLabelledNames(
   const wholeSecrets = new Set(secrets.flatMap(({ keys }) => (keys.length === 1 ? keys : [])));
   const possible = [...names]
     .filter(
-      (name) => !wholeSecrets.has(name) && listReaders(name).some((file) => mayComputeLabel(file, name)),
+      (name) =>
+        !wholeSecrets.has(name) && listReaders(name).some((file) => mayComputeLabel(file, name)),
     )
     .map((name) => ({ keys: [name], label: unnamedLabel }));
   return { secrets: withSources(secrets, flows), possibleSecrets: withSources(possible, flows) };
