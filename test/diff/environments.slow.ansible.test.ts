@@ -217,7 +217,7 @@ describe('diff across a conversion', () => {
     'ansible.cfg': setting('inventory.yaml'),
     hosts: undefined,
     'inventory.yaml': typed(
-      `{name: web1, tags: [web], transport: {type: ssh, host: 192.0.2.1}}, {name: db1, tags: [${tags}]}`,
+      `{name: db1, tags: [${tags}]}, {name: web1, tags: [web], transport: {type: ssh, host: 192.0.2.1}}`,
       `vars: {size: ${size}}\ntags: {prod: {}, db: {}, web: {includes: [prod], order: 20}}\n`,
     ),
   });

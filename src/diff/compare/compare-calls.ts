@@ -45,8 +45,8 @@ export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 
   /** The changed files whose effect is not known so far. */
   readonly uncompared: readonly UncomparedFile[];
   readonly bumps: readonly Bump[];
-  /** Gives the `secrets` for changes that have more derived values than those of `diff`. */
-  readonly findSecrets: (changes: Diff['changes']) => Comparison['secrets'];
+  /** Gives the certain and possible secrets among changes, which may have more derived values than those of `diff`. */
+  readonly findPossibleSecrets: (changes: Diff['changes']) => Comparison['secrets'];
   /** True for `--fail-on warning`. */
   readonly findsWarnings: boolean;
 }
@@ -82,8 +82,11 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const { edits, compared, writes, skipped, refused } = calls;
   const { differences } = compared;
   const doubtful = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
+  // Past the limit on the work, the calls cannot show which of the possible secrets are none.
+  const isPartial = compared.leftOut.size > 0;
+  const secrets = isPartial ? request.findPossibleSecrets(request.diff.changes) : request.secrets;
   return {
-    calls,
+    calls: { ...calls, request: { ...request, secrets } },
     loadFailures: listLoadFailures(sides, edits, differences),
     warnings: request.findsWarnings
       ? [

@@ -25,7 +25,7 @@ export function withRoleValues(findings: Findings): Findings {
   return {
     ...findings,
     comparison: { ...comparison, changes },
-    calls: { ...calls, request: { ...request, secrets: request.findSecrets(followed) } },
+    calls: { ...calls, request: { ...request, secrets: request.findPossibleSecrets(followed) } },
   };
 }
 
