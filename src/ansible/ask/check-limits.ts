@@ -2,18 +2,13 @@
  * Applies the limits on size, aliases and ranges to ordinary inventories, before Ansible reads them. It
  * has no limits itself, and would run until the memory ends.
  */
-import type { Source, Span } from '../../base/source/source.js';
+import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { foldersOf, type NamedSources } from './failure-diagnostics.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { type Diagnostic, diagnostic } from '../../base/diagnostics/diagnostic.js';
-import {
-  adviseOnExcess,
-  canHold,
-  describeExcess,
-  weighText,
-} from '../../base/platform/capacity.js';
+import { canHold, weighText } from '../../base/platform/capacity.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
@@ -23,11 +18,8 @@ import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 import { refuseMore, refuseTooLarge, startTally } from '../../formats/yaml/read/too-large.js';
 import { countOf } from '../../base/text/count-of.js';
 import { readSource } from '../../inventory/load/read-source.js';
-import {
-  measureRange,
-  maxHostsOfRange,
-  maxHostsOfRanges,
-} from '../../inventory/model/host-range.js';
+import { rangeAdvice, refuseHosts } from '../../inventory/model/excess-hosts.js';
+import { measureRange, maxHostsOfRange } from '../../inventory/model/host-range.js';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
 import { fileStart } from './log-diagnostics.js';
 import { patternOf } from './outline/outline.js';
@@ -108,20 +100,13 @@ function findExcessRange(patterns: readonly Pattern[]): readonly Diagnostic[] {
   for (const pattern of new Map(patterns.map((each) => [each.key, each])).values()) {
     const count = Math.max(measureRange(patternOf(pattern)) || 1, 1);
     total += count;
-    if (count <= maxHostsOfRange && total <= maxHostsOfRanges) {
-      if (canHold('hosts', total)) continue;
-      const excess = `with \`${pattern.key ?? ''}\`, the inventory has ${describeExcess('hosts')}`;
-      return [diagnostic('syntax/too-large', pattern, excess, { help: adviseOnExcess() })];
+    const name = pattern.key ?? '';
+    if (count > maxHostsOfRange) {
+      const message = `\`${name}\` expands to more than ${maxHostsOfRange} hosts`;
+      return [diagnostic('check/host-range', pattern, message, { help: rangeAdvice })];
     }
-    const message =
-      count > maxHostsOfRange
-        ? `\`${pattern.key ?? ''}\` expands to more than ${maxHostsOfRange} hosts`
-        : `with \`${pattern.key ?? ''}\`, the ranges expand to more than ${maxHostsOfRanges} hosts`;
-    return [
-      diagnostic('check/host-range', pattern, message, {
-        help: 'use smaller ranges, or several inventories',
-      }),
-    ];
+    const tooMany = refuseHosts({ ...spanOf(pattern), name }, { inRanges: total, total });
+    if (tooMany !== undefined) return [tooMany];
   }
   return [];
 }

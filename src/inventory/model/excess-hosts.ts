@@ -12,6 +12,8 @@ import type { HostDefinition, Name } from './inventory.js';
 /** Each needs as much memory as this many values of a file, in addition to the values that define it. */
 const weights = { hostOfRange: 2, hostEntry: 3, tagOrVariable: 20 };
 
+export const rangeAdvice = 'use smaller ranges, or several inventories';
+
 /** What a file needs beyond its tree, as a number of values: for its hosts, tags and top-level variables, and for printing it. */
 export const weighDefinitions = oncePerObject(({ root }: Document): number => {
   const keys = ['tags', 'vars', 'defaults'].map((key) => entriesOf(nodeAt(root, key)).length);
@@ -49,17 +51,26 @@ export function findExcessHosts(
     const isRange = hasRange(name.name);
     if (isRange) inRanges += countRange(name.name);
     else single++;
-    if (inRanges > maxHostsOfRanges)
-      return diagnostic(
-        'check/host-range',
-        name,
-        `with \`${name.name}\`, the ranges expand to more than ${maxHostsOfRanges} hosts`,
-        { help: 'use smaller ranges, or several inventories' },
-      );
-    if (!canHold('hosts', inRanges + single)) return tooLarge(name, 'hosts');
+    const tooMany = refuseHosts(name, { inRanges, total: inRanges + single });
+    if (tooMany !== undefined) return tooMany;
     if (isRange && !hasRoom(tally, inRanges * weights.hostOfRange)) return tooLarge(name, 'values');
   }
   return undefined;
+}
+
+/** Reports an entry of a typed or an ordinary inventory if there are too many hosts, counted up to and with it. */
+export function refuseHosts(
+  entry: Name,
+  { inRanges, total }: { readonly inRanges: number; readonly total: number },
+): Diagnostic | undefined {
+  if (inRanges > maxHostsOfRanges)
+    return diagnostic(
+      'check/host-range',
+      entry,
+      `with \`${entry.name}\`, the ranges expand to more than ${maxHostsOfRanges} hosts`,
+      { help: rangeAdvice },
+    );
+  return canHold('hosts', total) ? undefined : tooLarge(entry, 'hosts');
 }
 
 function tooLarge(name: Name, what: 'hosts' | 'values'): Diagnostic {
