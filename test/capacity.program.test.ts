@@ -70,6 +70,12 @@ describe('beyond what the heap holds,', () => {
       if (line === '--list') expect(output).to.include('[syntax/too-large]');
     });
 
+  for (const name of ['hosts with variables', 'bare hosts', 'a map of maps'] as const)
+    it(`a file with ${name} is refused before the parser finds its error`, () => {
+      const text = withValues(shapes[name], 442_000)['inventory.yaml'] ?? '';
+      expect(run(inventory(`${text}a: b: c\n`), '--list').output).to.include(withFile);
+    });
+
   it('a larger heap has larger limits', () => {
     expect(run(inventory(ranges(20_000)), 'hosts', 4 * heap).status).to.equal(0);
   });
@@ -118,6 +124,17 @@ describe('countValues', () => {
     [`€${'a'.repeat(47)}`, 3],
   ] as const)
     it(`finds ${count} in ${JSON.stringify(text)}`, () => {
-      expect(countValues(text, Infinity)).to.equal(count);
+      expect(countValues(text, Infinity).values).to.equal(count);
     });
+
+  it('finds the entries of each section', () => {
+    const text =
+      'hosts:\n- name: a\n  tags:\n  - b\n- {name: c}\n"vars":\n  a: |\n    b: 1\n  c:\n    d: 1\ntags: {a: 1}\n';
+    const { sections } = countValues(text, Infinity);
+    expect(sections.map(({ key, entries }) => [key, entries])).to.deep.equal([
+      ['hosts', 2],
+      ['vars', 2],
+      ['tags', 0],
+    ]);
+  });
 });

@@ -36,7 +36,8 @@ export interface Shape {
 /** `more` is what a line adds beyond the values that are written in it. */
 function shape(start: string, lineOf: (at: number) => string, more = 0, hosts = 0): Shape {
   const write = (count: number): string => start + lines(count, lineOf);
-  const written = (countValues(write(960), Infinity) - countValues(write(480), Infinity)) / 480;
+  const valuesOf = (count: number): number => countValues(write(count), Infinity).values;
+  const written = (valuesOf(960) - valuesOf(480)) / 480;
   return {
     write: (count) => ({ 'inventory.yaml': write(count) }),
     values: written + more,

@@ -8,7 +8,7 @@ import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { Components, FileDefinitions } from '../model/inventory.js';
 import type { FileKind } from '../schema/locate.js';
 import { failedDocument, type Document, type Node } from '../../formats/yaml/node.js';
-import { weighDefinitions } from '../model/excess-hosts.js';
+import { refuseUnparsed, weighDefinitions } from '../model/excess-hosts.js';
 import { refuseMore, refuseTooLarge, startTally } from '../../formats/yaml/read/too-large.js';
 import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
@@ -56,7 +56,7 @@ export function createFileStore(system: System, parse: ParseText = parseDocument
   const readDocument = (path: string): Outcome<Document | undefined> => {
     const { value: source, diagnostics } = readSource(system, path, realPath(path));
     if (source === undefined) return { value: undefined, diagnostics };
-    const tooLarge = refuseTooLarge(source, tally);
+    const tooLarge = refuseTooLarge(source, tally) ?? refuseUnparsed(source, tally);
     if (tooLarge !== undefined) return failedDocument(source, [tooLarge]);
     const parsed = parse(source);
     const tooMany = refuseMore(source, tally, weighDefinitions(parsed.value));

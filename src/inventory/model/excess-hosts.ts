@@ -2,9 +2,10 @@
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { adviseOnExcess, canHold, describeExcess } from '../../base/platform/capacity.js';
+import type { Source } from '../../base/source/source.js';
 import type { Document, Node } from '../../formats/yaml/node.js';
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
-import { hasRoom, startTally, type Tally } from '../../formats/yaml/read/too-large.js';
+import { countedSections, hasRoom, refuseMore, startTally, type Tally } from '../../formats/yaml/read/too-large.js';
 import { weighNode } from '../../formats/yaml/weigh-node.js';
 import { countRange, hasRange, maxHostsOfRanges } from './host-range.js';
 import type { HostDefinition, Name } from './inventory.js';
@@ -12,16 +13,27 @@ import type { HostDefinition, Name } from './inventory.js';
 /** Each needs as much memory as this many values of a file, in addition to the values that define it. */
 const weights = { hostOfRange: 2, hostEntry: 3, tagOrVariable: 20 };
 
+const namingKeys = ['tags', 'vars', 'defaults'];
+
 export const rangeAdvice = 'use smaller ranges, or several inventories';
 
 /** What a file needs beyond its tree, as a number of values: for its hosts, tags and top-level variables, and for printing it. */
 export const weighDefinitions = oncePerObject(({ root }: Document): number => {
-  const keys = ['tags', 'vars', 'defaults'].map((key) => entriesOf(nodeAt(root, key)).length);
+  const keys = namingKeys.map((key) => entriesOf(nodeAt(root, key)).length);
   return keys.reduce(
     (sum, count) => sum + count * weights.tagOrVariable,
     itemsOf(nodeAt(root, 'hosts')).length * weights.hostEntry + weighPrinted(root),
   );
 });
+
+/** Spares a large file the parsing if the part of `weighDefinitions` that its tokens show is already too much. */
+export function refuseUnparsed(source: Source, tally: Tally): Diagnostic | undefined {
+  let weight = 0;
+  for (const { key, entries, values } of countedSections(source))
+    if (key === 'hosts') weight += entries * weights.hostEntry;
+    else weight += values + (namingKeys.includes(key) ? entries * weights.tagOrVariable : 0);
+  return hasRoom(tally, weight) ? undefined : refuseMore(source, tally, weight);
+}
 
 /** A host is printed as one text, with all that it inherits and that aliases repeat, but only one host at a time. */
 function weighPrinted(root: Node | undefined): number {

@@ -8,9 +8,9 @@ import {
   describeExcess,
 } from '../../../base/platform/capacity.js';
 import { startOf, type Source } from '../../../base/source/source.js';
-import { countValues } from '../../../base/yaml-tokens/count-values.js';
+import { countValues, type Counts } from '../../../base/yaml-tokens/count-values.js';
 
-const counts = new WeakMap<Source, number>();
+const counts = new WeakMap<Source, Counts>();
 
 /** The files that are in memory at the same time. */
 export interface Tally {
@@ -37,7 +37,12 @@ export function hasRoom(tally: Tally, more = 0): boolean {
 }
 
 function valuesOf(source: Source): number {
-  return memo(counts, source, () => countValues(source.text, capacity().values));
+  return memo(counts, source, () => countValues(source.text, capacity().values)).values;
+}
+
+/** Empty for a file that was too small to be counted. */
+export function countedSections(source: Source): Counts['sections'] {
+  return counts.get(source)?.sections ?? [];
 }
 
 /** Adds a file to the tally, or reports that it does not fit. */
