@@ -23,3 +23,11 @@ describe('with a heap of 64 MiB, `hosts` refuses an ordinary inventory', () => {
       expect(output).to.include(`more than ${message}`);
     });
 });
+
+it('with a heap of 64 MiB, `import` refuses what `hosts` accepts', () => {
+  const folder = temporaryFolder();
+  writeFiles(folder, { hosts: `[web]\n${lines(3000, (at) => `h${at}${' v=1'.repeat(9)}`)}` });
+  const { status, output } = runWithHeap(64, folder, 'import -i hosts -o new.yaml', { ansible });
+  expect(status).to.equal(1);
+  expect(output).to.include('more than 93750 values');
+});

@@ -53,6 +53,7 @@ const cases: readonly (readonly [string, string, () => Files, string])[] = [
     () => inventory(`vars:\n${lines(50, (at) => `  v${at}: 1`)}hosts: [{name: "h[1:2000]"}]\n`),
     'with the final values of all hosts',
   ],
+  ['eject --output plain', 'many tags', () => shapes.tags.write(900), 'with a group for each tag'],
 ];
 
 function run(files: Files, line: string, mebibytes = heap) {

@@ -22,6 +22,7 @@ import { fitsPattern } from '../playbooks/name-pattern.js';
 import { distinctGaps, type Gap, type ProjectFiles } from '../playbooks/project-files.js';
 import { mayRead } from '../playbooks/reads.js';
 import { callsLookup } from '../templates/lookup-reads.js';
+import { findInSource } from './find-in-source.js';
 import { indexNames } from './name-index.js';
 import { listMissing, mayHoldVariables } from './project-gaps.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
@@ -89,9 +90,9 @@ function* searchFiles(
   const own = new Set(inventory.map(({ path }) => files.system.realPath(path)));
   const find = (reads: Reads): readonly Use[] =>
     mayCompute === mayReadOpenly ? findWithOpenReads(reads, name) : reads.find(name);
+  const mayUse = (text: string): boolean => text.includes(name) || mayCompute(text);
   for (const source of inventory)
-    if (source.text.includes(name) || mayCompute(source.text))
-      yield { uses: find(readInventory(files, source)), gaps: [] };
+    yield { uses: findInSource(source, mayUse, () => find(readInventory(files, source))), gaps: [] };
   const hasName = mayRead(name);
   for (const path of indexNames(project).list(name, mayCompute)) {
     if (own.has(files.system.realPath(path))) continue;

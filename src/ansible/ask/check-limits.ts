@@ -32,11 +32,12 @@ type Pattern = Span & { readonly key?: string | undefined };
 /** Higher than in our own format: Ansible reads a file in which many hosts share one large map. */
 const maxRepeatedValues = 2_000_000;
 
-/** Reports at most one error. */
+/** Reports at most one error. Each file counts `copies` times. */
 export function checkLimits(
   system: System,
   session: Pick<AnsibleSession, 'settings'>,
   request: NamedSources,
+  copies = 1,
 ): readonly Diagnostic[] {
   const { settings } = session;
   const inventories = new Set(findSourceFiles(system, request.sources, settings).read);
@@ -52,10 +53,12 @@ export function checkLimits(
     if (!read.ok && read.error.failure === 'too-large') return readSource(system, path).diagnostics;
     const text = read.ok ? decodeLeniently(read.value) : '';
     const source = { ...fileStart(system, path).source, text };
-    const tooLarge = startsWithSection(text)
-      ? refuseMore(source, tally, weighIni(text))
-      : refuseTooLarge(source, tally);
-    if (tooLarge !== undefined) return [tooLarge];
+    for (let copy = 0; copy < copies; copy++) {
+      const tooLarge = startsWithSection(text)
+        ? refuseMore(source, tally, weighIni(text))
+        : refuseTooLarge(source, tally);
+      if (tooLarge !== undefined) return [tooLarge];
+    }
     const hasManyHosts = inventories.has(path) && mayHaveManyHosts(text) && !hasShebang(text);
     if (!hasManyHosts && !(/&[\w-]/.test(text) && /\*[\w-]/.test(text))) continue;
     const root = startsWithSection(text)

@@ -5,8 +5,8 @@
  */
 import { once } from '../data/memo.js';
 
-/** What a command keeps in memory: the inventory alone, what plays do with it, or several copies of all its text. */
-export type Workload = 'inventory' | 'analysis' | 'copies';
+/** What a command keeps in memory: the inventory alone, what plays do with it, several copies of all its text, or these and Ansible's readings. */
+export type Workload = 'inventory' | 'analysis' | 'copies' | 'conversion';
 
 export interface Capacity {
   /** Keys, scalars, lists and maps. `base/yaml-tokens/count-values.ts` counts them. */
@@ -20,6 +20,7 @@ const capacities: Readonly<Record<Workload, Capacity>> = {
   inventory: { values: 14_000_000, hosts: Infinity },
   analysis: { values: 7_000_000, hosts: 300_000 },
   copies: { values: 3_000_000, hosts: 300_000 },
+  conversion: { values: 3_000_000, hosts: 100_000 },
 };
 
 /** The space for objects that last. V8 reports only its sum with the space for new objects, which depends on the machine. */

@@ -17,7 +17,7 @@ import { isStandalone } from '../../base/platform/version.js';
 
 export const importCommand = defineCommand({
   name: 'import',
-  workload: 'analysis',
+  workload: 'conversion',
   summary:
     'convert an ordinary inventory to a typed one, and verify that every host keeps its groups and variables',
   operands: {},

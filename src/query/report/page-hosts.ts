@@ -139,6 +139,12 @@ function settersIn(layers: readonly Layer[]): Setters {
   return setters;
 }
 
+const maxIndexedAgain = 64;
+
+function withoutSecrets(layer: Layer): Layer {
+  return { ...layer, vars: hidePlainSecrets(layer.vars) };
+}
+
 /** Returns a memoized function that explains a variable. */
 function explainer(
   ledger: Ledger,
@@ -147,10 +153,15 @@ function explainer(
   const cache = new Map<string, Explained>();
   const ids = new Map<MapNode, number>();
   const idOf = ({ vars }: Layer): number => memo(ids, vars, () => ids.size);
+  const shownLists = new Map<string, readonly Layer[]>();
+  // `explainLeaves` indexes all variables of each list that it is given, so large layers must come in the same list.
+  const show = (layers: readonly Layer[]): readonly Layer[] =>
+    layers.some(({ vars }) => vars.entries.length > maxIndexedAgain)
+      ? memo(shownLists, layers.map(idOf).join(), () => layers.map(withoutSecrets))
+      : layers.map(withoutSecrets);
   let count = 0;
   const explain = (name: string, layers: readonly Layer[]): Explained => {
-    const shown = layers.map((layer) => ({ ...layer, vars: hidePlainSecrets(layer.vars) }));
-    const leaves = explainLeaves(shown, [name]);
+    const leaves = explainLeaves(show(layers), [name]);
     const templated = new Set(
       leaves.filter(({ value }) => value && !isSensitive(value) && containsTemplate(value)),
     );

@@ -62,7 +62,7 @@ export async function ejectInventory(
   system: System,
   request: EjectRequest,
 ): Promise<Outcome<Ejected | undefined>> {
-  const tooLarge = refuseEjecting(request.inventory.sourceFiles, request.resolved.hosts);
+  const tooLarge = refuseEjecting(request.inventory.sourceFiles, request.resolved);
   if (tooLarge !== undefined) return { value: undefined, diagnostics: [tooLarge] };
   const unknown = findUnknownValues(request.inventory);
   if (unknown.length > 0) return { value: undefined, diagnostics: unknown };

@@ -104,7 +104,8 @@ export async function readSources(
   request: SourcesRequest,
 ): Promise<Outcome<Sources | undefined>> {
   const { sources, json, playbookDir } = request;
-  const excess = checkLimits(system, session, request);
+  // The result is in memory beside the sources.
+  const excess = checkLimits(system, session, request, 2);
   if (excess.length > 0) return { value: undefined, diagnostics: excess };
   const script = join(session.folder, 'script');
   const served = json === undefined ? undefined : serveJson(system, json, script);

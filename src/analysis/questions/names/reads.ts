@@ -20,6 +20,7 @@ import { listInventoryExpressions } from '../../playbooks/file-reads.js';
 import type { Project } from '../../playbooks/model.js';
 import { mayRead } from '../../playbooks/reads.js';
 import { findDirectUse } from '../loaded-places.js';
+import { findInSource } from '../find-in-source.js';
 import { indexNames } from '../name-index.js';
 import { expectsUnset, optionalBy, type Guard, type NameRead } from './read-model.js';
 import { findRenderings, type Rendering } from './read-renderings.js';
@@ -46,10 +47,11 @@ export function findReads(
     .list(name, passesNothing)
     .filter((path) => !ofInventory.has(files.system.realPath(path)) && files.readIf(path, hasName))
     .map((path) => listReadsOfFile(project, path));
-  const inInventory = inventory
-    .filter(({ text }) => text.includes(name))
-    .map((source) => readInventory(project, source));
-  const reads = [...inInventory, ...inFiles].flatMap((all) => groupByName(all).get(name) ?? []);
+  const ofName = (all: readonly NameRead[]): readonly NameRead[] => groupByName(all).get(name) ?? [];
+  const inInventory = inventory.flatMap((source) =>
+    findInSource(source, (text) => text.includes(name), () => ofName(readInventory(project, source))),
+  );
+  const reads = [...inInventory, ...inFiles.flatMap(ofName)];
   // A `when` that tests the name is an optional read itself, so without such a read there is no outer guard. The
   // exception is `'web' in group_names`, which guards `groups.web`.
   const mayBeTested =
