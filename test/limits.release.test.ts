@@ -13,7 +13,9 @@ const aliases = (count: number): Files => ({
   'inventory.yaml': `vars:\n  a: &a ${'a'.repeat(2 ** 20)}\n  x:\n${lines(count, () => '    - *a')}hosts: [{name: h}]\n`,
 });
 
-const range = (count: number): Files => ({ 'inventory.yaml': `hosts: [{name: "h[1:${count}]"}]\n` });
+const range = (count: number): Files => ({
+  'inventory.yaml': `hosts: [{name: "h[1:${count}]"}]\n`,
+});
 
 describe('with a heap of 2048 MiB, the commands', function () {
   this.timeout(10 * 60_000);

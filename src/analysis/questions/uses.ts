@@ -92,7 +92,10 @@ function* searchFiles(
     mayCompute === mayReadOpenly ? findWithOpenReads(reads, name) : reads.find(name);
   const mayUse = (text: string): boolean => text.includes(name) || mayCompute(text);
   for (const source of inventory)
-    yield { uses: findInSource(source, mayUse, () => find(readInventory(files, source))), gaps: [] };
+    yield {
+      uses: findInSource(source, mayUse, () => find(readInventory(files, source))),
+      gaps: [],
+    };
   const hasName = mayRead(name);
   for (const path of indexNames(project).list(name, mayCompute)) {
     if (own.has(files.system.realPath(path))) continue;

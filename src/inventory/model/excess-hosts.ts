@@ -5,7 +5,13 @@ import { adviseOnExcess, canHold, describeExcess } from '../../base/platform/cap
 import type { Source } from '../../base/source/source.js';
 import type { Document, Node } from '../../formats/yaml/node.js';
 import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
-import { countedSections, hasRoom, refuseMore, startTally, type Tally } from '../../formats/yaml/read/too-large.js';
+import {
+  countedSections,
+  hasRoom,
+  refuseMore,
+  startTally,
+  type Tally,
+} from '../../formats/yaml/read/too-large.js';
 import { weighNode } from '../../formats/yaml/weigh-node.js';
 import { countRange, hasRange, maxHostsOfRanges } from './host-range.js';
 import type { HostDefinition, Name } from './inventory.js';

@@ -47,9 +47,14 @@ export function findReads(
     .list(name, passesNothing)
     .filter((path) => !ofInventory.has(files.system.realPath(path)) && files.readIf(path, hasName))
     .map((path) => listReadsOfFile(project, path));
-  const ofName = (all: readonly NameRead[]): readonly NameRead[] => groupByName(all).get(name) ?? [];
+  const ofName = (all: readonly NameRead[]): readonly NameRead[] =>
+    groupByName(all).get(name) ?? [];
   const inInventory = inventory.flatMap((source) =>
-    findInSource(source, (text) => text.includes(name), () => ofName(readInventory(project, source))),
+    findInSource(
+      source,
+      (text) => text.includes(name),
+      () => ofName(readInventory(project, source)),
+    ),
   );
   const reads = [...inInventory, ...inFiles.flatMap(ofName)];
   // A `when` that tests the name is an optional read itself, so without such a read there is no outer guard. The
