@@ -125,8 +125,8 @@ function handles(command: string, name: string, shape: Shape, limits: Limits): C
   return {
     title: `\`${command}\` handles ${name}`,
     check(heap) {
-      const most = (shape.maxLines * heap) / fullHeap;
-      const files = shape.write(Math.min(0.99 * linesAt(heap, shape, limits), most));
+      const maxLines = (shape.maxLines * heap) / fullHeap;
+      const files = shape.write(Math.min(0.99 * linesAt(heap, shape, limits), maxLines));
       expectAnswer(heap, project(files), command);
     },
   };

@@ -1,5 +1,5 @@
 /** Every command handles an input at a fixed limit of `docs/limits.md`, and refuses one just beyond it. */
-import { truncateSync } from 'node:fs';
+import { readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { runCommandLine, type CommandOutput } from './support/command-line.js';
@@ -7,7 +7,6 @@ import { importServers } from './support/import.js';
 import { lines, type Files } from './support/large-inventories.js';
 import { testRepository, writeFiles } from './support/repository.js';
 import { temporaryFolder } from './support/temporary-folder.js';
-import { vaultText } from './support/vault.js';
 
 const [server] = await importServers(1);
 
@@ -186,15 +185,16 @@ for (const row of rows)
 describe('a vault password', () => {
   function withPassword(length: number): string {
     const folder = temporaryFolder();
-    const password = 'p'.repeat(length);
-    const secret = JSON.stringify(vaultText('hunter2', password));
-    writeFiles(folder, { ...inventory(`vars: {x: !vault ${secret}}\n`), password });
+    const files = inventory('exports: {a: {type: string, sensitive: true}}\n');
+    writeFiles(folder, { ...files, password: 'p'.repeat(length) });
     return folder;
   }
-  const line = 'get first x --reveal --vault-password-file password';
+  const line = 'apply --set a=hunter2 --vault-password-file password';
 
   it('may have 64 KiB', async () => {
-    expect(await expectAnswer(withPassword(2 ** 16), line)).to.equal('hunter2\n');
+    const folder = withPassword(2 ** 16);
+    await expectAnswer(folder, line);
+    expect(readFileSync(join(folder, '.inventory.state.json'), 'utf8')).to.include('$ANSIBLE_VAULT');
   });
 
   it('may not have more', async () => {

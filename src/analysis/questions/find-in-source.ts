@@ -13,6 +13,6 @@ export function findInSource<T>(
   find: () => readonly T[],
 ): readonly T[] {
   if (text.length <= maxSearchedFirst) return test(text) ? find() : [];
-  const found = find();
-  return found.length === 0 || test(text) ? found : [];
+  const results = find();
+  return results.length === 0 || test(text) ? results : [];
 }

@@ -15,7 +15,7 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { hasShebang } from '../../base/text/shebang.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
-import { refuseMore, refuseTooLarge, startTally } from '../../formats/yaml/read/too-large.js';
+import { refuseMore, refuseTooLarge, startTally, type Tally } from '../../formats/yaml/read/too-large.js';
 import { countOf } from '../../base/text/count-of.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import { rangeAdvice, refuseHosts } from '../../inventory/model/excess-hosts.js';
@@ -54,9 +54,7 @@ export function checkLimits(
     const text = read.ok ? decodeLeniently(read.value) : '';
     const source = { ...fileStart(system, path).source, text };
     for (let copy = 0; copy < copies; copy++) {
-      const tooLarge = startsWithSection(text)
-        ? refuseMore(source, tally, weighIni(text))
-        : refuseTooLarge(source, tally);
+      const tooLarge = refuseFile(source, tally);
       if (tooLarge !== undefined) return [tooLarge];
     }
     const hasManyHosts = inventories.has(path) && mayHaveManyHosts(text) && !hasShebang(text);
@@ -69,6 +67,12 @@ export function checkLimits(
     if (hasManyHosts) pushAll(patterns, listPatterns(source, root?.ok ? root.value : undefined));
   }
   return findExcessRange(patterns);
+}
+
+function refuseFile(source: Source, tally: Tally): Diagnostic | undefined {
+  return startsWithSection(source.text)
+    ? refuseMore(source, tally, weighIni(source.text))
+    : refuseTooLarge(source, tally);
 }
 
 /** True for a text with a range, or with more lines than there may be hosts. */

@@ -46,7 +46,7 @@ export function countValues(text: string, limit: number): Counts {
       firstOfLine = token;
       countBeforeLine = count;
     }
-    if (last?.kind === ':' || last?.kind === '-') firstOfValue = token;
+    if (precedesValue(last)) firstOfValue = token;
     if (isLeaf(token) || kind === 'open' || kind === '?') count++;
     // An entry in the place of a value starts a nested list or map, or shows that the value was omitted.
     else if (firstOfValue?.startsEntry === true || (last?.kind === ':' && token.depth > 0)) {
@@ -59,6 +59,10 @@ export function countValues(text: string, limit: number): Counts {
   }
   addLine(sections, text, firstOfLine, count - countBeforeLine);
   return { values: count, sections };
+}
+
+function precedesValue(token: Token | undefined): boolean {
+  return token?.kind === ':' || token?.kind === '-';
 }
 
 /** Call it after the line, because only a colon shows that its first token is a key. */
