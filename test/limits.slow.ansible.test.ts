@@ -194,7 +194,9 @@ describe('a vault password', () => {
   it('may have 64 KiB', async () => {
     const folder = withPassword(2 ** 16);
     await expectAnswer(folder, line);
-    expect(readFileSync(join(folder, '.inventory.state.json'), 'utf8')).to.include('$ANSIBLE_VAULT');
+    expect(readFileSync(join(folder, '.inventory.state.json'), 'utf8')).to.include(
+      '$ANSIBLE_VAULT',
+    );
   });
 
   it('may not have more', async () => {

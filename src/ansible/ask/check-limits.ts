@@ -15,7 +15,12 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { hasShebang } from '../../base/text/shebang.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
-import { refuseMore, refuseTooLarge, startTally, type Tally } from '../../formats/yaml/read/too-large.js';
+import {
+  refuseMore,
+  refuseTooLarge,
+  startTally,
+  type Tally,
+} from '../../formats/yaml/read/too-large.js';
 import { countOf } from '../../base/text/count-of.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import { rangeAdvice, refuseHosts } from '../../inventory/model/excess-hosts.js';
