@@ -26,6 +26,8 @@ export interface LintedFiles {
   readonly folders: readonly VarsFolder[];
   /** The value of `--playbook-dir`. */
   readonly playbookDir?: string | undefined;
+  /** If set, only the findings in this folder are shown, so a costly rule need not look elsewhere. */
+  readonly shownFolder?: string | undefined;
   /** The texts of the inventory, also of the sources that were not run. They may name variables. */
   readonly sources: readonly Source[];
   readonly scanned: readonly LintedFile[];

@@ -35,12 +35,13 @@ export interface LintedProject {
   /** The playbooks of `--playbook`, or else all. */
   readonly named: Project;
   readonly playbookDir: string | undefined;
+  readonly shownFolder: string | undefined;
 }
 
 export function openInputs(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
-  { use, named, playbookDir }: LintedProject,
+  { use, named, playbookDir, shownFolder }: LintedProject,
 ): ProjectInputs {
   const { files } = inventory;
   const isTyped = inventory.format === 'typed';
@@ -64,6 +65,7 @@ export function openInputs(
       use,
       folders,
       playbookDir,
+      shownFolder,
       sources: listSourceTexts(inventory),
       scanned,
       scanTasks: () =>
@@ -100,7 +102,7 @@ export function openInputs(
 export function openInputsWithoutHosts(
   files: Files,
   folder: string,
-  { use, named, playbookDir }: LintedProject,
+  { use, named, playbookDir, shownFolder }: LintedProject,
 ): ProjectInputs {
   const { plays } = use.project;
   const settings = readPlaySettings(files.system, [folder], playbookDir, files.config());
@@ -117,6 +119,7 @@ export function openInputsWithoutHosts(
     files: {
       use,
       folders,
+      shownFolder,
       sources: [],
       scanned,
       scanTasks: () => scanTaskFiles(use.project, listBrokenSources(use, scanned)),

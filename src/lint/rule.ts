@@ -42,7 +42,7 @@ export function rule<const Needs extends readonly Input[]>(
   };
 }
 
-/** Marks a rule that reads only playbooks and roles. The gate runs it once for all inventories. */
+/** Marks a rule that reads only playbooks and roles. It runs once for all inventories. */
 export function ofPlaybooks(lintRule: LintRule): LintRule {
   return { ...lintRule, isOfPlaybooks: true };
 }

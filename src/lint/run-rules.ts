@@ -14,9 +14,9 @@ import type { Span } from '../base/source/source.js';
 import { applyLevels } from './apply-levels.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
 import { adviseOnInstalled, adviseOnInstalledWinner } from './installed-advice.js';
-import { lintRules } from './records/all-records.js';
 import type { LintInputs, LintRule } from './rule.js';
 import { levelUnreadSource, type LintSettings } from './settings.js';
+import { sharedRules } from './share-rules.js';
 import { createSilencer } from './silencer.js';
 import { createElsewhereTest } from './unchecked-comments.js';
 import { reviseAnsibleWarnings } from './written/ansible-warnings.js';
@@ -39,7 +39,7 @@ export interface Unfolded {
 }
 
 export function* runRules(inputs: LintInputs, options: RunOptions): Steps<Finding[]> {
-  const { findings, secrets } = yield* collectFindings(inputs, options, lintRules);
+  const { findings, secrets } = yield* collectFindings(inputs, options, sharedRules);
   const fixes = new Map(findings.map(({ diagnostic, fix }) => [diagnostic, fix]));
   const folded = foldFindings(findings);
   const foldedFixes = folded.map((finding) => fixes.get(finding));

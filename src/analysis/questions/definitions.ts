@@ -53,8 +53,7 @@ export function findDefinitions(
   for (const path of name === undefined ? index.paths : index.list(name, computesDefinitions))
     if (!paths.has(system.realPath(path)) || system.realPath(path) === path)
       paths.set(system.realPath(path), path);
-  // A play can also load a file that no walk finds, such as a hidden one.
-  for (const path of loaded.kinds.keys()) memo(paths, path, () => path);
+  for (const path of listUnindexed(project)) memo(paths, path, () => path);
   for (const { path } of inventory) paths.delete(system.realPath(path));
   const inFiles = [...paths.values()].map((path) => searchFile(project, path, name));
   return {
@@ -94,6 +93,13 @@ export function findSetFor({ files, root }: Project, name: string, host: string)
     return map?.kind === 'map' ? definitionsIn(map)(name).flatMap(({ key }) => key ?? []) : [];
   });
 }
+
+/** The files that a play loads and that the index of names lacks. */
+const listUnindexed = oncePerObject((project: Project): readonly string[] => {
+  const { system } = project.files;
+  const indexed = new Set(indexNames(project).paths.map((path) => system.realPath(path)));
+  return [...listLoaded(project).kinds.keys()].filter((path) => !indexed.has(path));
+});
 
 const nothing: ProjectDefinitions = { definitions: [], gaps: [] };
 

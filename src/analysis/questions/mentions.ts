@@ -22,7 +22,11 @@ const openOthers = oncePerObject((project: Project) => {
     ...files.listFiles(join(root, '.github')),
     ...['.gitlab-ci.yml', '.travis.yml', '.circleci/config.yml'].map((name) => join(root, name)),
   ]);
-  return { sources, ...wordSearcher(sources.map(({ text }) => text)) };
+  const key = sources.map(({ path }) => path).join('\n');
+  return files.all.keep(wordSearcher, key, () => ({
+    sources,
+    ...wordSearcher(sources.map(({ text }) => text)),
+  }));
 });
 
 const isNever = (): boolean => false;

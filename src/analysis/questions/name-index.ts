@@ -9,6 +9,7 @@ import type { Project } from '../playbooks/model.js';
 import { maxLength, type TextTest } from '../playbooks/project-files.js';
 import { listFilesOfPlays } from '../playbooks/reads.js';
 import { wordSearcher } from '../playbooks/word-search.js';
+import type { Files } from '../../ansible/files/files.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 
 export interface NameIndex {
@@ -37,8 +38,14 @@ export const indexNames = oncePerObject((project: Project): NameIndex => {
   const paths = [...new Set([...listProjectFiles(project), ...hidden])].filter(
     (path) => !documentation.test(basename(path)) || liesIn(project, path, 'templates'),
   );
+  const { all } = project.files;
+  // The environments of a project mostly have the same files.
+  return all.keep(createIndex, paths.join('\n'), () => createIndex(all, paths));
+});
+
+function createIndex(all: Files, paths: readonly string[]): NameIndex {
   const texts = paths.map((path) => {
-    const source = project.files.all.read(path, maxLength);
+    const source = all.read(path, maxLength);
     return source.ok && !isVaultText(source.value.text) ? source.value.text : undefined;
   });
   const { search, listWords } = wordSearcher(texts.map((text) => text ?? ''));
@@ -53,4 +60,4 @@ export const indexNames = oncePerObject((project: Project): NameIndex => {
         .sort((a, b) => a - b)
         .flatMap((index) => paths[index] ?? []),
   };
-});
+}

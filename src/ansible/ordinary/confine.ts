@@ -42,7 +42,7 @@ const parsers = new Set([...defaultParsers, 'advanced_host_list']);
 const runners = new Set(['script', 'auto', 'constructed', 'generator', pluginName]);
 const filesPlugin = 'host_group_vars';
 
-const trustHelp = 'if you trust this project, pass `--run-sources`';
+export const trustHelp = 'if you trust this project, pass `--run-sources`';
 
 /** The settings that decide the values, as environment variables. */
 export function describeSettings(config: AnsibleConfig, play: PlaySettings): System['env'] {

@@ -41,10 +41,11 @@ import {
   openProjectRules,
   type PlaybookChoice,
 } from '../../lint/plays/open-project.js';
-import { lintRules, recordOf } from '../../lint/records/all-records.js';
+import { recordOf } from '../../lint/records/all-records.js';
 import type { LintInputs, LintRule } from '../../lint/rule.js';
 import { collectFindings } from '../../lint/run-rules.js';
 import { readConfiguredLevels, readSettings, type LintSettings } from '../../lint/settings.js';
+import { sharedRules } from '../../lint/share-rules.js';
 import { withDisabledHosts } from '../../lint/with-disabled.js';
 import { mergeOtherSources } from '../../lint/other-sources.js';
 
@@ -56,8 +57,6 @@ interface OpenedSide {
   readonly earlier: readonly Diagnostic[];
   readonly settings: LintSettings;
 }
-
-const sharedRules: readonly LintRule[] = lintRules.map(shareRule);
 
 /** `reading` says how Ansible has read the sources of the sides. */
 export async function openSideLinter(
@@ -86,21 +85,6 @@ export async function openSideLinter(
     isAboutUnreadableFile: (code) => recordOf(code).about === 'unreadable file',
     lintOld: async (rules) =>
       lintSide(await openOld(), rules === 'all' ? sharedRules : [...fruitful]),
-  };
-}
-
-/** A rule that reads only playbooks runs once for all inventories of a side. The services of one count as its own plays. */
-function shareRule(rule: LintRule): LintRule {
-  if (rule.isOfPlaybooks !== true) return rule;
-  return {
-    ...rule,
-    find(inputs) {
-      const project = inputs.files?.use.project;
-      if (project === undefined || project.plays.some(({ service }) => service))
-        return rule.find(inputs);
-      const key = [project.root, ...project.playbooks.map(({ path }) => path)].join('\n');
-      return project.files.all.keep(rule, key, () => [...rule.find(inputs)]);
-    },
   };
 }
 

@@ -8,13 +8,16 @@ import { limitRunning, markUnasked, type Member } from '../../analysis/discover/
 import { listNestedProjects, type NestedProject } from '../../analysis/discover/nested-projects.js';
 import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import type { Environment } from '../../ansible/environments/environment.js';
+import { trustHelp } from '../../ansible/ordinary/confine.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
+import { fileWord } from '../../base/text/shell-word.js';
 import { lintOrdinary, lintWithoutHosts } from '../../lint/lint-project.js';
 import { resolveOrdinary } from '../inventory/with-inventory.js';
 import type { CheckReport } from '../terminal/check-result.js';
-import { applyStrict, distinctFindings, summarize } from './lint-report.js';
+import { applyStrict, distinctFindings, summarize, type LintReport } from './lint-report.js';
 import { lintTyped, type TypedSettings } from './lint-typed.js';
 
 /** Makes the default inventory as binding as it is alone, and the only one that may run. Undefined if the search has not found it. */
@@ -37,6 +40,23 @@ export function requireDefault(
     defaults.includes(member) ? { ...member, isRequired: true, isBesideTyped: false } : member,
   );
   return defaults.length > 0 ? { ...inventories, members, allMembers: members } : undefined;
+}
+
+/** `--run-sources` alone runs only the default environment, so the advice for a source of another has to name that. */
+export function adviseOnUnasked(
+  system: System,
+  { isUnasked, environment }: Member,
+  report: LintReport,
+): LintReport {
+  if (isUnasked !== true) return report;
+  const flags = environment.sources.map((source) => `-i ${fileWord(displayName(system, source))}`);
+  const help = `if you trust this project, pass \`${flags.join(' ')} --run-sources\``;
+  const diagnostics = report.diagnostics.map((finding) =>
+    finding.span.source.path !== '' && finding.help?.includes(trustHelp) === true
+      ? { ...finding, help: finding.help.replace(trustHelp, () => help) }
+      : finding,
+  );
+  return { ...report, diagnostics };
 }
 
 /** `folders` are those that were searched. With `--affected`, a change that reaches no inventory reaches none of these either. */
@@ -73,10 +93,11 @@ export async function addNestedFindings(
 async function lintNestedProject(
   inventories: Inventories,
   { config, members }: NestedProject,
-  settings: TypedSettings,
+  general: TypedSettings,
 ): Promise<CheckReport> {
   const files = inventories.files.withConfig(config);
   const folder = dirname(config);
+  const settings = { ...general, shownFolder: folder };
   const ofMembers: (readonly Diagnostic[])[] = [];
   for (const member of members) {
     const reading = limitRunning(member, settings.reading);

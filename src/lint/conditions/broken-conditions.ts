@@ -19,6 +19,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { ExpressionNode } from '../../formats/jinja/expressions.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { isShown } from '../is-shown.js';
 import { isThirdParty } from '../plays/third-party.js';
 import { asHint } from '../seriousness.js';
 import { inferOperand, parseLeniently, type Context } from './infer-type.js';
@@ -36,7 +37,7 @@ export function findBrokenConditions(
   // An alias repeats a condition, which is reported once.
   const seen = new Set<Node>();
   const findings = listConditions(project)
-    .filter(({ value }) => !seen.has(value) && seen.add(value))
+    .filter(({ value }) => isShown(files, value) && !seen.has(value) && seen.add(value))
     .flatMap((conditions) => check(conditions, variablesOf(conditions)));
   return findings.flatMap((reported): RuleFinding | [] => {
     const { diagnostic: finding } = reported;

@@ -16,6 +16,7 @@ import { withoutText } from '../../ansible/ordinary/used-files.js';
 import { decryptVarsFile } from '../../ansible/vars-files/decrypt-vars-file.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { everything } from '../../inventory/resolve/select.js';
+import type { LintedFiles } from '../inputs.js';
 import type { ProjectRules } from '../linted.js';
 import { readConfiguredLevels } from '../settings.js';
 import { openInputs, type LintedProject } from '../open-inputs.js';
@@ -30,19 +31,20 @@ import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays
 import type { Files } from '../../ansible/files/files.js';
 
 export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'> &
-  Pick<FileUseOptions, 'opened'>;
+  Pick<FileUseOptions, 'opened'> &
+  Pick<LintedFiles, 'shownFolder'>;
 
 export function openLintedProject(
   files: Files,
   inventories: readonly string[],
-  { playbooks, playbookDir, opened }: PlaybookChoice,
+  { playbooks, playbookDir, opened, shownFolder }: PlaybookChoice,
 ): LintedProject {
   const use = openFileUse(files, inventories, { playbooks, opened });
   const named =
     playbooks.length === 0
       ? use.project
       : openProject(files, { ...opened, inventories, playbooks });
-  return { use, named, playbookDir };
+  return { use, named, playbookDir, shownFolder };
 }
 
 /** What the project adds to the rules of these typed inventories. */
