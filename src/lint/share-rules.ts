@@ -1,6 +1,7 @@
 /** Lets the inventories of a project share the findings of the rules that read only playbooks and roles. */
-import type { LintedFiles } from './inputs.js';
+import { listDistinctScopes } from '../analysis/playbooks/scope-files.js';
 import { oncePerObject } from '../base/data/memo.js';
+import type { LintedFiles } from './inputs.js';
 import { lintRules } from './records/all-records.js';
 import type { LintRule } from './rule.js';
 
@@ -21,14 +22,12 @@ function shareRule(rule: LintRule): LintRule {
   };
 }
 
-/** With `inventory_dir`, a play may load other files for each inventory. */
-const identify = oncePerObject(({ use: { project, text }, shownFolder }: LintedFiles): string => {
-  const { root, playbooks, inventoryFolders, files } = project;
-  const key = JSON.stringify([root, shownFolder, playbooks.map(({ path }) => path)]);
-  const readsFolder = files.all.keep(
-    identify,
-    key,
-    () => text.findLines(/\binventory_dir\b/).length > 0,
-  );
-  return [key, ...(readsFolder ? inventoryFolders : [])].join('\n');
-});
+/** The files of tasks count, because a play may include others for each inventory through `inventory_dir`. */
+const identify = oncePerObject(({ use: { project }, shownFolder }: LintedFiles): string =>
+  JSON.stringify([
+    project.root,
+    shownFolder,
+    project.playbooks.map(({ path }) => path),
+    listDistinctScopes(project).map(({ taskFiles }) => taskFiles),
+  ]),
+);

@@ -13,6 +13,7 @@ import { asWord, nearestName } from '../../formats/yaml/advice.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { RuleFinding } from '../finding.js';
 import type { LintedFiles } from '../inputs.js';
+import { isShown } from '../is-shown.js';
 import { asHint } from '../seriousness.js';
 import {
   isMissing,
@@ -43,13 +44,14 @@ const subfolders: Partial<Record<string, NamedFile['subfolder']>> = {
 
 const namesFile = (text: string): boolean => /src["']? *[:=]|include|import_tasks/.test(text);
 
-export function findMissingFiles({ use }: LintedFiles): readonly RuleFinding[] {
+export function findMissingFiles(files: LintedFiles): readonly RuleFinding[] {
+  const { use } = files;
   const { project } = use;
   const playbooks = project.gaps
     .filter(({ kind, name }) => kind === 'missing-playbook' && /\.ya?ml$/.test(name))
     .map(({ name, span }): NamedFile => ({ name, subfolder: '', span, owner: span }));
   return [...playbooks, ...listNamedByTasks(project)]
-    .filter((named) => isMissing(use, named))
+    .filter((named) => isShown(files, named.span) && isMissing(use, named))
     .map((named) => ({ ...report(project, named), isCertainFailure: isNeeded(use, named) }));
 }
 

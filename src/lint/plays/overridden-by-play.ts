@@ -19,6 +19,7 @@ import { spanOf, textAt } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
+import { isShown } from '../is-shown.js';
 import { openDoubts } from '../precedence/doubts.js';
 import { isLoadedByPlay } from '../precedence/overrides.js';
 import { asHint, unlessRefuted } from '../seriousness.js';
@@ -35,7 +36,11 @@ export function findOverriddenByPlay(
   const maps = new Set(listPossibleVars(project).above.map(({ vars }) => vars));
   const names = new Set([...maps].flatMap(({ entries }) => entries).map(({ key }) => key));
   const variables = listVariables(files, hosts).filter(
-    ({ name, layer }) => names.has(name) && layer.kind !== 'inventory' && layer.name !== 'all',
+    ({ name, layer, entry }) =>
+      names.has(name) &&
+      layer.kind !== 'inventory' &&
+      layer.name !== 'all' &&
+      isShown(files, entry),
   );
   if (variables.length === 0) return [];
   const losses = findLosses(project, hosts, variables);

@@ -1,0 +1,93 @@
+/** Which environments `lint` adds to the default one, and which work they share. */
+import { expect } from 'chai';
+import { overlay } from '../../src/base/platform/system.js';
+import { lintRules } from '../../src/lint/records/all-records.js';
+import { runCommandLine } from '../support/command-line.js';
+import { importServers } from '../support/import.js';
+import { testRepository, type Files } from '../support/repository.js';
+import { below, setting } from '../support/review-project.js';
+
+const [server] = await importServers(1);
+
+async function lint(files: Files): Promise<{ exitCode: number; output: string }> {
+  const system = server.systemIn(testRepository(files).root);
+  const env = { ...system.env, ANSIBLE_CONFIG: undefined };
+  const { exitCode, stdout, stderr } = await runCommandLine(overlay(system, { env }), ['lint']);
+  return { exitCode, output: stdout + stderr };
+}
+
+/** How often each rule runs during `work`, such as `shared 1` for a rule on playbooks. Equal counts are listed once. */
+async function countRuns(work: () => Promise<void>): Promise<readonly string[]> {
+  const counted = lintRules.map((rule) => ({ rule, find: rule.find, runs: 0 }));
+  for (const each of counted) {
+    const find: typeof each.find = (inputs) => {
+      each.runs++;
+      return each.find(inputs);
+    };
+    Object.assign(each.rule, { find });
+  }
+  try {
+    await work();
+  } finally {
+    for (const { rule, find } of counted) Object.assign(rule, { find });
+  }
+  return [
+    ...new Set(counted.map(({ rule, runs }) => `${rule.isOfPlaybooks ? 'shared' : 'own'} ${runs}`)),
+  ];
+}
+
+const site = (task: string): Files => ({ 'site.yml': `- hosts: web\n  tasks:\n    - ${task}\n` });
+const environment = (name: string, hosts = `[web]\n${name}1\n`): Files =>
+  below(`inventories/${name}`, { hosts, 'group_vars/web.yml': 'app_port: 80\n' });
+const broken = '[web]\nold1\n[web:children]\ngone\n';
+const project = {
+  ...setting('inventories/staging'),
+  ...environment('staging'),
+  ...environment('live'),
+  ...site('command: serve {{ app_port }}'),
+};
+
+describe('`lint` of a project with several environments', () => {
+  it('runs the rules on playbooks once, and the others once for each real environment', async () => {
+    const runs = await countRuns(async () => {
+      const { exitCode, output } = await lint({
+        ...project,
+        ...environment('trial'),
+        ...below('docs/lesson', environment('sample')),
+        'common.ini': '[db]\ndb1\n',
+        'inventories/staging/common': { linkTo: '../../common.ini' },
+        'tools/ansible.cfg': '[defaults]\n',
+      });
+      expect(exitCode, output).to.equal(0);
+    });
+    expect(runs).to.have.members(['shared 1', 'own 3']);
+  });
+
+  it('covers an environment that is named docs', async () => {
+    const { exitCode, output } = await lint({ ...project, ...environment('docs', broken) });
+    expect(output).to.include('inventories/docs/hosts');
+    expect(exitCode).to.equal(1);
+  });
+
+  it('checks the tasks that each includes from its own folder', async () => {
+    const { output } = await lint({
+      ...project,
+      ...site('include_tasks: "{{ inventory_dir }}/steps/app.yml"'),
+      'inventories/live/steps/app.yml': '- command: serve {{ app_port }}\n',
+      'inventories/staging/steps/app.yml': '- {command: "serve {{ app_port }}", notify: Restart}\n',
+    });
+    expect(output).to.include('lint/missing-handler');
+    expect(output).to.include('inventories/live/hosts: no findings');
+  });
+
+  it('advises -i for the script of another environment, which --run-sources alone does not run', async () => {
+    const dynamic = {
+      ...setting('fleet.sh'),
+      ...site('command: date'),
+      'fleet.sh': '#!/bin/sh\n# It answers --list.\necho "{}"\n',
+    };
+    const { output } = await lint({ ...dynamic, ...below('lab', dynamic) });
+    expect(output).to.include('pass `-i lab/fleet.sh --run-sources`');
+    expect(output).to.include('pass `--run-sources`');
+  });
+});
