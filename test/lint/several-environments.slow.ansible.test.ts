@@ -72,11 +72,12 @@ describe('`lint` of a project with several environments', () => {
   it('checks the tasks that each includes from its own folder', async () => {
     const { output } = await lint({
       ...project,
+      ...setting('inventories/staging/hosts'),
       ...site('include_tasks: "{{ inventory_dir }}/steps/app.yml"'),
       'inventories/live/steps/app.yml': '- command: serve {{ app_port }}\n',
-      'inventories/staging/steps/app.yml': '- {command: "serve {{ app_port }}", notify: Restart}\n',
+      'inventories/staging/steps/app.yml': '- {command: "serve {{ app_port }}", shell: date}\n',
     });
-    expect(output).to.include('lint/missing-handler');
+    expect(output).to.include('lint/refused-file');
     expect(output).to.include('inventories/live/hosts: no findings');
   });
 
