@@ -4,17 +4,16 @@
  */
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { useChoice } from './address.js';
+import { labelsOf, matching, nameIndexOf, withWholeNames } from './match.js';
 import { counted } from './parts.js';
-import type { Route } from './route.js';
-import { withQuery } from './route.js';
-import { labelsOf as prepared, matching } from './match.js';
 
 interface FilterProps<T> {
   readonly items: readonly T[];
   /** The searchable text of an item. */
   readonly labelOf: (item: T) => string;
-  readonly query: string;
-  readonly setQuery: (query: string) => void;
+  /** The names in that text. A word that is one of them, such as `role1`, does not match `role10`. */
+  readonly namesOf?: (item: T) => readonly string[];
   readonly label: string;
   /** The noun for one item. */
   readonly noun: string;
@@ -23,27 +22,10 @@ interface FilterProps<T> {
   readonly extra?: ComponentChildren;
 }
 
-export function Filter<T>({
-  items,
-  labelOf,
-  query,
-  setQuery,
-  label,
-  noun,
-  children,
-  extra,
-}: FilterProps<T>): JSX.Element {
-  const labels = useMemo(() => prepared(items.map(labelOf)), [items]);
-  const matches = useMemo(
-    () =>
-      query.trim() === ''
-        ? items
-        : matching(labels, query).flatMap((index) => {
-            const item = items[index];
-            return item === undefined ? [] : [item];
-          }),
-    [items, labels, query],
-  );
+export function Filter<T>(props: FilterProps<T>): JSX.Element {
+  const { items, label, noun, children, extra } = props;
+  const [query, setQuery] = useChoice('q');
+  const { matches, partialCount } = useMatches(props, query);
   const countText = `${matches.length === items.length ? '' : `${matches.length.toLocaleString('en')} of `}${counted(items.length, noun)}`;
   return (
     <>
@@ -63,28 +45,52 @@ export function Filter<T>({
         <span class="count" role="status" aria-live="polite">
           {countText}
         </span>
+        {partialCount > 0 && (
+          <Tick name="partial">also {counted(partialCount, noun)} with a partial match</Tick>
+        )}
       </div>
       {children(matches)}
     </>
   );
 }
 
-/** Stores a query in the URL without adding a history entry. */
-function replaceQuery(route: Route, query: string): void {
-  const [path = ''] = window.location.hash.split('?');
-  window.history.replaceState(null, '', withQuery(path === '' ? `#/${route.view}` : path, query));
-  window.dispatchEvent(new HashChangeEvent('hashchange'));
+/** The items to list, and the number of items that have a name of the query only as a part of their text. */
+function useMatches<T>(
+  { items, labelOf, namesOf = () => [] }: FilterProps<T>,
+  query: string,
+): { readonly matches: readonly T[]; readonly partialCount: number } {
+  const [partial] = useChoice('partial');
+  const labels = useMemo(() => labelsOf(items.map(labelOf)), [items]);
+  const names = useMemo(() => nameIndexOf(items.map(namesOf)), [items]);
+  return useMemo(() => {
+    const all = matching(labels, query);
+    const whole = withWholeNames(all, names, query);
+    return {
+      matches: (partial === '' ? whole : all).map((index) => items[index] as T),
+      partialCount: all.length - whole.length,
+    };
+  }, [items, query, partial]);
 }
 
-/** Returns the props that keep the query of a filter in the URL. */
-export function queryProps(route: Route): {
-  readonly query: string;
-  readonly setQuery: (query: string) => void;
-} {
-  return {
-    query: route.query,
-    setQuery: (query) => {
-      replaceQuery(route, query);
-    },
-  };
+/** A checkbox that sets the choice `name` in the address. */
+export function Tick({
+  name,
+  children,
+}: {
+  readonly name: string;
+  readonly children: ComponentChildren;
+}): JSX.Element {
+  const [value, setValue] = useChoice(name);
+  return (
+    <label class="check">
+      <input
+        type="checkbox"
+        checked={value !== ''}
+        onChange={(event) => {
+          setValue(event.currentTarget.checked ? '1' : '');
+        }}
+      />{' '}
+      {children}
+    </label>
+  );
 }

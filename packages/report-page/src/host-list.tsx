@@ -10,13 +10,9 @@ import { PathText } from './value-row.js';
 export function HostList({
   model,
   hosts,
-  query,
-  setQuery,
 }: {
   readonly model: Model;
   readonly hosts: readonly number[];
-  readonly query: string;
-  readonly setQuery: (query: string) => void;
 }): JSX.Element {
   const tagNames = (host: number): readonly string[] =>
     (model.kindOf(host)?.tags ?? []).map((tag) => model.data.tags[tag]?.name ?? '');
@@ -24,8 +20,7 @@ export function HostList({
     <Filter
       items={hosts}
       labelOf={(host) => [model.hostName(host), ...tagNames(host)].join(' ')}
-      query={query}
-      setQuery={setQuery}
+      namesOf={(host) => [model.hostName(host), ...tagNames(host)]}
       label={model.say('Filter by name or tag')}
       noun="host"
     >

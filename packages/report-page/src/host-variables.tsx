@@ -1,12 +1,13 @@
 /** The variables of one host, each with its source and the values that it overrides. */
 import type { JSX } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
-import { Filter } from './filter.js';
+import { useMemo } from 'preact/hooks';
+import { useChoice, useIsUntouched, useOpenRows } from './address.js';
+import { Filter, Tick } from './filter.js';
 import { List } from './list.js';
 import { isGroup, type Leaf, type Model } from './model.js';
-import { useOpenRows } from './open-rows.js';
 import { counted, Section } from './parts.js';
 import { linkTo } from './route.js';
+import { UnreadFiles } from './unread-files.js';
 import { PathText, ValueRow } from './value-row.js';
 
 interface VariablesProps {
@@ -15,8 +16,6 @@ interface VariablesProps {
   readonly name: string;
   /** The variable selected by the URL. */
   readonly path: string | undefined;
-  readonly query: string;
-  readonly setQuery: (query: string) => void;
 }
 
 export function HostVariables({
@@ -24,18 +23,21 @@ export function HostVariables({
   host,
   name,
   path,
-  query,
-  setQuery,
 }: VariablesProps): JSX.Element {
   const allLeaves = useMemo(() => model.leavesOf(host), [model, host]);
   const leaves = useMemo(() => allLeaves.filter((leaf) => !isGroup(leaf)), [allLeaves]);
-  const [isContested, setContested] = useState(false);
-  const rows = useOpenRows(path === undefined ? [] : [path]);
-  const listedLeaves = isContested ? leaves.filter((leaf) => leaf.losers.length > 0) : leaves;
+  const [overriding] = useChoice('overriding');
+  const rows = useOpenRows('open', path);
+  const listedLeaves = useMemo(
+    () => (overriding === '' ? leaves : leaves.filter((leaf) => leaf.losers.length > 0)),
+    [leaves, overriding],
+  );
+  const isUntouched = useIsUntouched();
   const start = startOf(listedLeaves, path);
   const isMissing = path !== undefined && startOf(allLeaves, path) < 0;
   return (
     <Section title="Variables" note={counted(leaves.length, 'value')}>
+      <UnreadFiles files={model.unreadFilesOf(host)} />
       {isMissing && (
         <p class="health fair">
           This host has no value at <code>{path}</code>.
@@ -44,18 +46,16 @@ export function HostVariables({
       <Filter
         items={listedLeaves}
         labelOf={labelOf}
-        query={query}
-        setQuery={setQuery}
         label="Filter by name, value or location"
         noun="value"
-        extra={<ContestedChoice isChecked={isContested} choose={setContested} />}
+        extra={<Tick name="overriding">only values that override others</Tick>}
       >
         {(matches) => (
           <List
             items={matches}
             label={`Variables of ${name}`}
             height={37}
-            start={query === '' && start >= 0 ? start : undefined}
+            start={isUntouched && start >= 0 ? start : undefined}
             empty={leaves.length === 0 ? 'This host has no variables.' : 'No value matches.'}
             row={(leaf, tabIndex) => (
               <ValueRow
@@ -100,28 +100,7 @@ function Carrier({ name }: { readonly name: string | undefined }): JSX.Element |
 /** The searchable text of a value. */
 function labelOf({ path, value, winners }: Leaf): string {
   const origins = winners.map((part) => `${part.name ?? part.kind} ${part.location}`);
-  return `${path} = ${(value ?? '').slice(0, 300)} ${origins.join(' ')}`;
-}
-
-function ContestedChoice({
-  isChecked,
-  choose,
-}: {
-  readonly isChecked: boolean;
-  readonly choose: (isChecked: boolean) => void;
-}): JSX.Element {
-  return (
-    <label class="check">
-      <input
-        type="checkbox"
-        checked={isChecked}
-        onChange={(event) => {
-          choose(event.currentTarget.checked);
-        }}
-      />{' '}
-      only values that override others
-    </label>
-  );
+  return `${path} = ${value ?? ''} ${origins.join(' ')}`;
 }
 
 /** Returns the index of the leaf at `path`, or of the first leaf below it; -1 if there is none. */

@@ -6,6 +6,7 @@
 import { createContext, type JSX, type RefObject } from 'preact';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { defaultRangeExtractor } from '@tanstack/virtual-core';
+import { usePlace } from './address.js';
 import { Empty } from './parts.js';
 import { useWindowRows } from './virtual.js';
 
@@ -70,6 +71,14 @@ function Rows<T>({ items, label, height, row, start }: ListProps<T>): JSX.Elemen
         moveTo(start, 'center');
       });
   }, [start]);
+  usePlace(label, {
+    read: () => findTopRow(list.current),
+    restore: ([index = 0]) => {
+      // The active row is always rendered.
+      setActive(index);
+      scrollToRow(list, index, 4);
+    },
+  });
   const common = {
     ref: list,
     'aria-label': label,
@@ -107,6 +116,26 @@ function Rows<T>({ items, label, height, row, start }: ListProps<T>): JSX.Elemen
       })}
     </ul>
   );
+}
+
+/** The height that the header covers, which is `scroll-padding-top` in the style sheet. */
+const coveredHeight = 72;
+
+/** The index of the first row below the header, if the list has scrolled under the header. */
+function findTopRow(list: Element | null): readonly number[] {
+  if (list === null || list.getBoundingClientRect().top > coveredHeight) return [];
+  const row = [...list.children].find(
+    (child) => child.getBoundingClientRect().bottom > coveredHeight + 2,
+  );
+  return row === undefined ? [] : [Number(row.getAttribute('data-index'))];
+}
+
+/** Scrolls in several frames, because a row moves when the rows above it are measured. */
+function scrollToRow(list: RefObject<Element | null>, index: number, frames: number): void {
+  requestAnimationFrame(() => {
+    list.current?.querySelector(`[data-index="${index}"]`)?.scrollIntoView({ block: 'start' });
+    if (frames > 1) scrollToRow(list, index, frames - 1);
+  });
 }
 
 /** The rows to render, always including the one with the tab stop, and the offset of the list on the page. */

@@ -33,6 +33,29 @@ export function matching(labels: Labels, query: string): readonly number[] {
   return matches.length > 0 ? matches : fuzzy(labels, query).map(({ index }) => index);
 }
 
+/** Maps each name, in lower case, to the indexes of the items that have it. */
+type NameIndex = ReadonlyMap<string, ReadonlySet<number>>;
+
+export function nameIndexOf(namesOfItems: readonly (readonly string[])[]): NameIndex {
+  const index = new Map<string, Set<number>>();
+  for (const [item, names] of namesOfItems.entries())
+    for (const name of names) {
+      const lower = name.toLowerCase();
+      index.set(lower, (index.get(lower) ?? new Set<number>()).add(item));
+    }
+  return index;
+}
+
+/** Keeps the matches that have each word of the query as a whole name, for the words that are names. */
+export function withWholeNames(
+  matches: readonly number[],
+  names: NameIndex,
+  query: string,
+): readonly number[] {
+  const named = wordsOf(query).flatMap((word) => names.get(word) ?? []);
+  return matches.filter((match) => named.every((items) => items.has(match)));
+}
+
 /** The best matches up to a limit, and the total number. */
 export function bestMatches(
   labels: Labels,
@@ -58,7 +81,7 @@ export function bestMatches(
   };
 }
 
-function wordsOf(query: string): readonly string[] {
+export function wordsOf(query: string): readonly string[] {
   return query
     .toLowerCase()
     .split(/\s+/)

@@ -1,5 +1,5 @@
 /** Access to the page's data by name instead of index. Expensive results are computed on demand. */
-import type { LayerKind, PageData, PageSetting } from './shape.js';
+import type { LayerKind, PageData, PageSetting, PageUnreadFile } from './shape.js';
 
 /** The contribution of a layer to a value. */
 export interface Part {
@@ -86,6 +86,7 @@ export function openModel(data: PageData) {
         ([, variables, hosts]) =>
           variables.some((variable) => isWithin(path, variable)) && hosts.includes(host),
       )?.[0],
+    unreadFilesOf: (host: number): readonly PageUnreadFile[] => listUnreadFiles(data, host),
     hostName: (index: number): string => data.hosts[index]?.[0] ?? '',
     hostNumber: (name: string): number | undefined => hostNumbers().get(name),
     tagNumber: (name: string): number | undefined => tagNumbers.get(name),
@@ -107,6 +108,11 @@ export function openModel(data: PageData) {
         text: text(value),
       })),
   };
+}
+
+function listUnreadFiles({ unread }: PageData, host: number): readonly PageUnreadFile[] {
+  const set = unread?.sets.find(({ hosts }) => hosts.includes(host));
+  return set?.files.flatMap((file) => unread?.files[file] ?? []) ?? [];
 }
 
 /** Puts the page's own words about tags into Ansible's terms, for an ordinary inventory. */
@@ -246,7 +252,10 @@ function outcomeReader(
       groups: allPaths.filter(isGroupPath),
     };
   });
-  return { paths, outcomesAt };
+  /** One of the hosts that get a leaf. */
+  const hostOfLeaf = (number: number): number | undefined =>
+    variablesOfLeaf()[number]?.flatMap((variable) => hostsOfVariable()[variable]?.[0] ?? [])[0];
+  return { paths, outcomesAt, hostOfLeaf };
 }
 
 /** A value that a layer sets, before merging. */

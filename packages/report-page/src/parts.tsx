@@ -1,6 +1,7 @@
 /** Small components that all views share. Inventory content is never interpreted as HTML. */
 import { createContext, type ComponentChildren, type JSX } from 'preact';
 import { useContext } from 'preact/hooks';
+import type { OpenRows } from './address.js';
 import { indented, wordsOf } from './json-text.js';
 import type { Part } from './model.js';
 import { linkTo, type ViewName } from './route.js';
@@ -41,8 +42,21 @@ export function Value({
   );
 }
 
+/** Longer values are cut, unless they are shown whole. */
+export const maxValueLength = 400;
+
 function shortened(text: string): string {
-  return text.length > 400 ? `${text.slice(0, 400)}…` : text;
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
+}
+
+/** The button below a shortened list. `all` says what the complete list has, such as "300 hosts". */
+export function ShowAll({ rows, row, all }: { readonly rows: OpenRows; readonly row: string; readonly all: string }): JSX.Element {
+  const isOpen = rows.isOpen(row);
+  return (
+    <button type="button" class="show-all" aria-expanded={isOpen} onClick={() => { rows.toggle(row, !isOpen); }}>
+      {isOpen ? 'Show less' : `Show all ${all}`}
+    </button>
+  );
 }
 
 /** Renders a message, with text between backticks as code. */

@@ -23,8 +23,8 @@ export interface Route {
   readonly view: ViewName;
   /** The path segments after the view name. */
   readonly names: readonly string[];
-  /** The text that a list is filtered by. */
-  readonly query: string;
+  /** The state of the view, such as the text `q` that its list is filtered by. */
+  readonly choices: URLSearchParams;
 }
 
 const views: ReadonlySet<string> = new Set<ViewName>([
@@ -51,7 +51,7 @@ export function parseRoute(hash: string): Route {
   return {
     view: views.has(view) ? (view as ViewName) : 'overview',
     names,
-    query: new URLSearchParams(search).get('q') ?? '',
+    choices: new URLSearchParams(search),
   };
 }
 
@@ -59,8 +59,9 @@ export function linkTo(view: ViewName, ...names: readonly string[]): string {
   return `#/${view === 'overview' ? '' : [view, ...names.map(encodeURIComponent)].join('/')}`;
 }
 
-export function withQuery(link: string, query: string): string {
-  return query === '' ? link : `${link}?${new URLSearchParams({ q: query }).toString()}`;
+export function withChoices(link: string, choices: Readonly<Record<string, string>>): string {
+  const search = new URLSearchParams(Object.entries(choices).filter(([, value]) => value !== ''));
+  return search.toString() === '' ? link : `${link}?${search.toString()}`;
 }
 
 function decode(text: string): string {

@@ -70,10 +70,11 @@ function useSearch(openSearch: () => Search) {
   const [query, setQuery] = useState('');
   const [isOpen, setOpen] = useState(false);
   const [selected, setSelected] = useState(0);
+  const [limits, setLimits] = useState<ReadonlyMap<string, number>>(new Map());
   const search = useRef<Search | undefined>(undefined);
   const results = useMemo(
-    () => (query.trim() === '' ? noResults : (search.current ??= openSearch())(query.trim())),
-    [query],
+    () => (query.trim() === '' ? noResults : (search.current ??= openSearch())(query.trim(), limits)),
+    [query, limits],
   );
   const isVisible = isOpen && query.trim() !== '';
   useEffect(() => {
@@ -81,14 +82,20 @@ function useSearch(openSearch: () => Search) {
   }, [selected, isVisible]);
   const type = (text: string): void => {
     setQuery(text);
+    setLimits(new Map());
     setSelected(0);
     setOpen(true);
   };
   const open = (hit: Hit | undefined): void => {
     if (hit === undefined) return;
+    if ('limit' in hit.action) {
+      setLimits(new Map(limits).set(hit.group, hit.action.limit));
+      setSelected(results.hits.indexOf(hit));
+      return;
+    }
     setOpen(false);
     setQuery('');
-    window.location.assign(hit.link);
+    window.location.assign(hit.action.link);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const last = results.hits.length - 1;
@@ -169,15 +176,20 @@ function Marked({
   let end = 0;
   for (let index = 0; index + 1 < ranges.length; index += 2) {
     const [from = 0, to = 0] = ranges.slice(index, index + 2);
-    pieces.push(text.slice(end, from), <mark>{text.slice(from, to)}</mark>);
+    pieces.push(abridged(text.slice(end, from)), <mark>{text.slice(from, to)}</mark>);
     end = to;
   }
   return (
     <>
       {pieces}
-      {text.slice(end)}
+      {abridged(text.slice(end))}
     </>
   );
+}
+
+/** Cuts the middle out of a long text between matches, so that each match is visible. */
+function abridged(text: string): string {
+  return text.length > 100 ? `${text.slice(0, 40)} … ${text.slice(-30)}` : text;
 }
 
 /** Opens the search with `/` outside of input fields, and with Ctrl-K or Command-K anywhere. */

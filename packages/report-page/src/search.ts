@@ -4,13 +4,14 @@
  */
 import { bestMatches, labelsOf, type Labels } from './match.js';
 import { groupAt, isGroup, openModel, type Model } from './model.js';
-import { linkTo, withQuery, type ViewName } from './route.js';
+import { linkTo, withChoices, type ViewName } from './route.js';
 import type { IndexedReport, PageData } from './shape.js';
 
 export interface Hit {
   readonly group: string;
   readonly label: string;
-  readonly link: string;
+  /** A hit either leads to an address, or shows more matches of its group. */
+  readonly action: { readonly link: string } | { readonly limit: number };
   /** The matching ranges of the label, as alternating start and end offsets. */
   readonly ranges: readonly number[];
 }
@@ -29,11 +30,14 @@ interface Group {
   readonly linkToAll: ((query: string) => string) | undefined;
 }
 
-export type Search = (query: string) => SearchResults;
+/** `limits` has the number of matches to show for each group of which the reader has asked for more. */
+export type Search = (query: string, limits: ReadonlyMap<string, number>) => SearchResults;
 
 const maxResultsPerGroup = 6;
 /** The index page shows more results, because it has no list views for the remaining matches. */
 const maxIndexResultsPerGroup = 200;
+/** A group without a list view shows so many further matches on each request. */
+const moreResults = 1000;
 
 /** Builds the search index and returns the search function. */
 export function openSearch(model: Model): Search {
@@ -67,8 +71,8 @@ export function openIndexSearch(reports: readonly IndexedReport[]): Search {
 }
 
 function searchOf(groups: readonly Group[], maxResults: number): Search {
-  return (query) => {
-    const resultsByGroup = groups.map((group) => searchIn(group, query, maxResults));
+  return (query, limits) => {
+    const resultsByGroup = groups.map((group) => searchIn(group, query, limits.get(group.name) ?? maxResults));
     return {
       hits: resultsByGroup.flatMap((results) => results.hits),
       total: resultsByGroup.reduce((sum, results) => sum + results.total, 0),
@@ -85,16 +89,19 @@ function searchIn(
   const hits = best.map(({ index, ranges }): Hit => ({
     group: name,
     label: labels.texts[index] ?? '',
-    link: linkOf(index),
+    action: { link: linkOf(index) },
     ranges,
   }));
-  if (total > best.length && linkToAll !== undefined)
+  if (total > best.length) {
+    const limit = best.length + moreResults;
+    const isAll = linkToAll !== undefined || total <= limit;
     hits.push({
       group: name,
-      label: `All ${total.toLocaleString('en')} matches`,
-      link: linkToAll(query),
+      label: `${isAll ? 'All' : `${moreResults.toLocaleString('en')} more of`} ${total.toLocaleString('en')} matches`,
+      action: linkToAll === undefined ? { limit } : { link: linkToAll(query) },
       ranges: [],
     });
+  }
   return { hits, total };
 }
 
@@ -112,16 +119,22 @@ function groupsOf(model: Model): readonly Group[] {
 
 /** Returns a function that links to a list view, filtered by a query. */
 function listLink(view: ViewName): (query: string) => string {
-  return (query) => withQuery(linkTo(view), query);
+  return (query) => withChoices(linkTo(view), { q: query, partial: '1' });
 }
 
-function definitionGroups({ hosts, tags, services, isOrdinary }: PageData): readonly Group[] {
+function definitionGroups({ hosts, disabled = [], tags, services, isOrdinary }: PageData): readonly Group[] {
   return [
     {
       name: 'Hosts',
       labels: labelsOf(hosts.map(([name]) => name)),
       linkOf: (index) => linkTo('host', hosts[index]?.[0] ?? ''),
       linkToAll: listLink('hosts'),
+    },
+    {
+      name: 'Disabled hosts',
+      labels: labelsOf(disabled.map(([name]) => name)),
+      linkOf: (index) => linkTo('host', disabled[index]?.[0] ?? ''),
+      linkToAll: undefined,
     },
     {
       name: isOrdinary ? 'Groups' : 'Tags',
@@ -185,7 +198,10 @@ function valueGroup(model: Model): Group {
   return {
     name: 'Values',
     labels: labelsOf(values.map((value) => value.label)),
-    linkOf: (index) => linkTo('variable', values[index]?.path ?? ''),
+    linkOf: (index) => {
+      const { path = '', number = -1 } = values[index] ?? {};
+      return linkTo('variable', path, model.hostName(model.hostOfLeaf(number) ?? -1));
+    },
     linkToAll: undefined,
   };
 }
@@ -194,21 +210,21 @@ function problemGroup({ diagnostics }: PageData): Group {
   return {
     name: 'Problems',
     labels: labelsOf(diagnostics.map(({ message, code }) => `${message} [${code}]`)),
-    linkOf: (index) => withQuery(linkTo('problems'), diagnostics[index]?.code ?? ''),
+    linkOf: (index) => withChoices(linkTo('problems'), { q: diagnostics[index]?.code ?? '' }),
     linkToAll: listLink('problems'),
   };
 }
 
-/** Only this many characters of a value are searched. */
-const maxValueLength = 300;
+interface SearchedValue {
+  readonly label: string;
+  readonly path: string;
+  /** The first leaf that has the value. */
+  readonly number: number;
+}
 
-function valuesOf({
-  data,
-  text,
-  leaf,
-}: Model): readonly { readonly label: string; readonly path: string }[] {
+function valuesOf({ data, text, leaf }: Model): readonly SearchedValue[] {
   const seenKeys = new Set<string>();
-  const values: { label: string; path: string }[] = [];
+  const values: SearchedValue[] = [];
   for (const [number, [path = -1, , value = -1]] of data.leaves.entries()) {
     const key = `${path} ${value}`;
     if (
@@ -219,7 +235,8 @@ function valuesOf({
       continue;
     seenKeys.add(key);
     values.push({
-      label: `${text(path)} = ${text(value).slice(0, maxValueLength)}`,
+      label: `${text(path)} = ${text(value)}`,
+number,
       path: text(path),
     });
   }

@@ -51,6 +51,12 @@ export interface PageData {
   readonly hosts: readonly PageHost[];
   /** The selected hosts that are disabled, and so are not among `hosts`. Absent if there are none. */
   readonly disabled?: readonly PageDisabledHost[];
+  /** The variables files that were not read. Absent if there are none. */
+  readonly unread?: {
+    readonly files: readonly PageUnreadFile[];
+    /** Hosts that load the same ones of these files. */
+    readonly sets: readonly { readonly files: readonly number[]; readonly hosts: readonly number[] }[];
+  };
   /** Groups that carry variables on behalf of their hosts; empty with `variables: hosts`. */
   readonly carriers: readonly PageCarrier[];
   /** Sorted by order, then by name. */
@@ -140,6 +146,13 @@ export type PageHost = readonly [
 ];
 
 export type PageDisabledHost = readonly [name: string, reason: string | null, location: number];
+
+export interface PageUnreadFile {
+  readonly name: string;
+  readonly isEncrypted: boolean;
+  /** The group that the file is for. Absent for the file of a host. */
+  readonly group?: string;
+}
 
 /** A group that carries variables: its name, their paths, and its hosts. */
 export type PageCarrier = readonly [

@@ -91,6 +91,7 @@ function Values<T extends PageValue>({
                 <Value
                   text={exportedValue.value}
                   isSecret={exportedValue.sensitive || exportedValue.value.startsWith('<')}
+ isWhole
                 />
               )}
             </span>
@@ -111,7 +112,7 @@ function Applied({ value }: { readonly value: PageValue | PageExport }): JSX.Ele
     <span class="badge fair">not applied yet</span>
   ) : (
     <span>
-      applied: <Value text={value.applied ?? ''} isSecret={value.sensitive} />
+      applied: <Value text={value.applied ?? ''} isSecret={value.sensitive} isWhole />
     </span>
   );
 }

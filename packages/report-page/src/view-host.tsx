@@ -1,7 +1,6 @@
 /** One host: its tags, its services, the groups that expressions add it to, and its variables. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { queryProps } from './filter.js';
 import { HostVariables } from './host-variables.js';
 import { groupAt, isGroup, type Model } from './model.js';
 import { counted, Empty, Missing, SourceLocation, Section, TagChip, Value } from './parts.js';
@@ -13,7 +12,7 @@ import type { ViewProps } from './view.js';
 export function HostView({ model, route }: ViewProps): JSX.Element {
   const [name = '', path] = route.names;
   const host = model.hostNumber(name);
-  if (host === undefined) return <Missing name={name} noun="host" list="hosts" />;
+  if (host === undefined) return <OtherHost model={model} name={name} />;
   const kind = model.kindOf(host);
   return (
     <>
@@ -29,7 +28,25 @@ export function HostView({ model, route }: ViewProps): JSX.Element {
         <HostServices model={model} services={kind.services} />
       )}
       <HostGroups model={model} host={host} />
-      <HostVariables model={model} host={host} name={name} path={path} {...queryProps(route)} />
+      <HostVariables model={model} host={host} name={name} path={path} />
+    </>
+  );
+}
+
+/** The view of a host that is disabled or unknown. */
+function OtherHost({ model, name }: { readonly model: Model; readonly name: string }): JSX.Element {
+  const disabled = model.data.disabled?.find(([hostName]) => hostName === name);
+  if (disabled === undefined) return <Missing name={name} noun="host" list="hosts" />;
+  const [, reason, location] = disabled;
+  return (
+    <>
+      <h1 tabIndex={-1}>
+        <span class="of">Host</span> <PathText path={name} />
+      </h1>
+      <p class="health fair">
+        This host is disabled{reason !== null && ` (${reason})`}, so Ansible does not get it.{' '}
+        <SourceLocation location={model.location(location)} />
+      </p>
     </>
   );
 }
@@ -154,7 +171,7 @@ function HostGroups({
               <a href={linkTo('variable', leaf.path)}>{groupAt(leaf.path)}</a>{' '}
               {part !== undefined && (
                 <>
-                  <span class="note">{part.kind}</span> <Value text={part.text} />{' '}
+                  <span class="note">{part.kind}</span> <Value text={part.text} isWhole />{' '}
                   <SourceLocation location={part.location} />
                 </>
               )}

@@ -1,17 +1,16 @@
 /** The list of all hosts, and the list of hosts with a particular combination of tags. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { queryProps } from './filter.js';
 import { HostList } from './host-list.js';
 import { Section, TagChip } from './parts.js';
 import type { ViewProps } from './view.js';
 
-export function Hosts({ model, route }: ViewProps): JSX.Element {
+export function Hosts({ model }: ViewProps): JSX.Element {
   const allHosts = useMemo(() => [...model.data.hosts.keys()], [model]);
   return (
     <>
       <h1 tabIndex={-1}>Hosts</h1>
-      <HostList model={model} hosts={allHosts} {...queryProps(route)} />
+      <HostList model={model} hosts={allHosts} />
       <DisabledHosts model={model} />
     </>
   );
@@ -66,7 +65,7 @@ export function KindView({ model, route }: ViewProps): JSX.Element {
           ))}
         </div>
       )}
-      <HostList model={model} hosts={hosts} {...queryProps(route)} />
+      <HostList model={model} hosts={hosts} />
     </>
   );
 }

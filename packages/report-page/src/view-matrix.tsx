@@ -4,20 +4,16 @@
  */
 import type { JSX, RefObject } from 'preact';
 import { useContext, useMemo, useRef } from 'preact/hooks';
-import { Filter, queryProps } from './filter.js';
+import { usePlace } from './address.js';
+import { Filter } from './filter.js';
 import { Printing } from './list.js';
 import type { Model } from './model.js';
+import { RowHostsView, RowName, rowsOf, serviceNames, type Row } from './matrix-rows.js';
 import { counted, Empty } from './parts.js';
 import { linkTo } from './route.js';
 import type { PageService } from './shape.js';
 import { useElementRows } from './virtual.js';
 import type { ViewProps } from './view.js';
-
-interface Row {
-  readonly hosts: readonly number[];
-  /** Service index → its state on these hosts: 0 for present, 1 for absent. */
-  readonly services: ReadonlyMap<number, 0 | 1>;
-}
 
 const [rowHeight, columnWidth] = [30, 34];
 const maxPrintedRows = 1000;
@@ -25,6 +21,9 @@ const maxPrintedRows = 1000;
 export function Matrix({ model, route }: ViewProps): JSX.Element {
   const rows = useMemo(() => rowsOf(model), [model]);
   const { services } = model.data;
+  const [host] = route.names;
+  if (host !== undefined) return <RowHostsView model={model} rows={rows} name={host} />;
+  const namesOf = (row: Row): readonly string[] => [...row.hosts.map(model.hostName), ...serviceNames(model, row)];
   return (
     <>
       <h1 tabIndex={-1}>Services × hosts</h1>
@@ -39,13 +38,8 @@ export function Matrix({ model, route }: ViewProps): JSX.Element {
       ) : (
         <Filter
           items={rows}
-          labelOf={({ hosts, services: states }) =>
-            [
-              ...hosts.map(model.hostName),
-              ...[...states.keys()].map((index) => services[index]?.name ?? ''),
-            ].join(' ')
-          }
-          {...queryProps(route)}
+labelOf={(row) => namesOf(row).join(' ')}
+namesOf={namesOf}
           label="Filter by host or service"
           noun="row"
         >
@@ -54,22 +48,6 @@ export function Matrix({ model, route }: ViewProps): JSX.Element {
       )}
     </>
   );
-}
-
-function rowsOf(model: Model): readonly Row[] {
-  const rows = new Map<string, { hosts: number[]; services: ReadonlyMap<number, 0 | 1> }>();
-  for (const [index, { services }] of model.data.kinds.entries()) {
-    const key = services.map(([service, state]) => `${service}:${state}`).join();
-    const row = rows.get(key) ?? {
-      hosts: [],
-      services: new Map(services.map(([service, state]) => [service, state])),
-    };
-    for (const host of model.hostsOfKind()[index] ?? []) row.hosts.push(host);
-    rows.set(key, row);
-  }
-  return [...rows.values()]
-    .map((row) => ({ ...row, hosts: row.hosts.sort((a, b) => a - b) }))
-    .sort((a, b) => b.hosts.length - a.hosts.length || (a.hosts[0] ?? 0) - (b.hosts[0] ?? 0));
 }
 
 function Mark({ state }: { readonly state: 0 | 1 }): JSX.Element {
@@ -87,6 +65,15 @@ function Grid({
   const isPrinting = useContext(Printing);
   const scroller = useRef<HTMLDivElement>(null);
   const { lines, columns, ...sizes } = useCells(scroller, rows.length, services);
+  usePlace('Matrix', {
+    read: () => {
+      const place = [scroller.current?.scrollTop ?? 0, scroller.current?.scrollLeft ?? 0];
+      return place.some((offset) => offset > 0) ? place.map(Math.round) : [];
+    },
+    restore: ([top = 0, left = 0]) => {
+      requestAnimationFrame(() => scroller.current?.scrollTo(left, top));
+    },
+  });
   if (rows.length === 0) return <Empty>No row matches.</Empty>;
   if (isPrinting) return <PrintedRows model={model} rows={rows} />;
   return (
@@ -236,7 +223,6 @@ function Line({
         role="rowheader"
         aria-colindex={1}
         class="name"
-        title={row.hosts.slice(0, 20).map(model.hostName).join('\n')}
         style={{ width: `${nameWidth}px` }}
       >
         <RowName model={model} row={row} />
@@ -269,21 +255,6 @@ function Cell({
         </>
       )}
     </span>
-  );
-}
-
-function RowName({ model, row }: { readonly model: Model; readonly row: Row }): JSX.Element {
-  const first = model.hostName(row.hosts[0] ?? -1);
-  return (
-    <>
-      <a href={linkTo('host', first)}>{first}</a>
-      {row.hosts.length > 1 && (
-        <span class="more">
-          +{(row.hosts.length - 1).toLocaleString('en')}
-          <span class="hidden"> more hosts</span>
-        </span>
-      )}
-    </>
   );
 }
 

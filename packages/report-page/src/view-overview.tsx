@@ -1,8 +1,9 @@
 /** The overview for newcomers: what the fleet consists of, and whether the inventory is valid. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { useOpenRows } from './address.js';
 import type { Model } from './model.js';
-import { Bar, counted, Empty, Section, TagChip } from './parts.js';
+import { Bar, counted, Empty, Section, ShowAll, TagChip } from './parts.js';
 import { linkTo } from './route.js';
 import type { PageKind } from './shape.js';
 import { StateLine } from './view-exchange.js';
@@ -209,6 +210,7 @@ function Kinds({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
         .sort((a, b) => b.hosts.length - a.hosts.length),
     [data],
   );
+  const complete = useOpenRows('all');
   if (rows.length === 0) return null;
   if (rows.length > maxRows && (rows[0]?.hosts.length ?? 0) < 4) {
     return (
@@ -220,8 +222,7 @@ function Kinds({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
       </Section>
     );
   }
-  const topRows = rows.slice(0, maxRows);
-  const rest = rows.slice(maxRows).reduce((sum, row) => sum + row.hosts.length, 0);
+  const topRows = complete.isOpen('kinds') ? rows : rows.slice(0, maxRows);
   return (
     <Section
       title="Kinds of hosts"
@@ -232,11 +233,7 @@ function Kinds({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
           <KindRow key={index} model={model} kind={kind} hosts={hosts} />
         ))}
       </Shares>
-      {rest > 0 && (
-        <p class="note">
-          … and {counted(rows.length - maxRows, 'more combination')} on {counted(rest, 'host')}.
-        </p>
-      )}
+      {rows.length > maxRows && <ShowAll rows={complete} row="kinds" all={counted(rows.length, 'combination')} />}
     </Section>
   );
 }

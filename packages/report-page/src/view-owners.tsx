@@ -1,7 +1,8 @@
 /** The services that own each package, file and unit. */
 import type { JSX } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
-import { Filter, queryProps } from './filter.js';
+import { useMemo } from 'preact/hooks';
+import { useChoice } from './address.js';
+import { Filter } from './filter.js';
 import { List } from './list.js';
 import { compareTexts, type Model } from './model.js';
 import { counted } from './parts.js';
@@ -12,13 +13,11 @@ import { claimLabels } from './view-services.js';
 import type { ViewProps } from './view.js';
 
 const kinds = [
-  ['all', 'all'],
+  ['', 'all'],
   ['package', 'packages'],
   ['path', 'files'],
   ['unit', 'units'],
 ] as const;
-
-type Kind = (typeof kinds)[number][0];
 
 interface Owned {
   readonly kind: PageClaim[0];
@@ -30,10 +29,13 @@ interface Owned {
   readonly hosts: number;
 }
 
-export function Owners({ model, route }: ViewProps): JSX.Element {
+export function Owners({ model }: ViewProps): JSX.Element {
   const rows = useMemo(() => ownedIn(model), [model]);
-  const [kind, setKind] = useState<Kind>('all');
-  const selected = kind === 'all' ? rows : rows.filter((owned) => owned.kind === kind);
+  const [kind, setKind] = useChoice('kind');
+  const selected = useMemo(
+    () => (kind === '' ? rows : rows.filter((owned) => owned.kind === kind)),
+    [rows, kind],
+  );
   return (
     <>
       <h1 tabIndex={-1}>Ownership</h1>
@@ -42,8 +44,8 @@ export function Owners({ model, route }: ViewProps): JSX.Element {
       </p>
       <Filter
         items={selected}
-        labelOf={({ resource, service, component }) => `${resource} ${service} ${component}`}
-        {...queryProps(route)}
+        labelOf={(owned) => `${claimLabels[owned.kind]} ${owned.resource} ${owned.service} ${owned.component}`}
+namesOf={({ resource, service }) => [resource, service]}
         label="Filter by package, file, unit or service"
         noun="resource"
         extra={<KindChoice selected={kind} choose={setKind} />}
@@ -82,8 +84,8 @@ function KindChoice({
   selected,
   choose,
 }: {
-  readonly selected: Kind;
-  readonly choose: (kind: Kind) => void;
+  readonly selected: string;
+  readonly choose: (kind: string) => void;
 }): JSX.Element {
   return (
     <fieldset class="choices">

@@ -1,7 +1,7 @@
 /** All diagnostics, each with its location and source lines. */
 import type { JSX } from 'preact';
 import type { PageDiagnostic } from './shape.js';
-import { Filter, queryProps } from './filter.js';
+import { Filter } from './filter.js';
 import { List } from './list.js';
 import type { Model } from './model.js';
 import { Prose } from './parts.js';
@@ -9,7 +9,7 @@ import type { ViewProps } from './view.js';
 
 const badges = { error: 'badge bad', warning: 'badge fair', hint: 'badge' } as const;
 
-export function Problems({ model, route }: ViewProps): JSX.Element {
+export function Problems({ model }: ViewProps): JSX.Element {
   const { data } = model;
   const rest = data.errors + data.warnings + (data.hints ?? 0) - data.diagnostics.length;
   return (
@@ -20,7 +20,7 @@ export function Problems({ model, route }: ViewProps): JSX.Element {
         labelOf={(problem) =>
           `${problem.severity} ${problem.code} ${problem.message} ${model.location(problem.location)}`
         }
-        {...queryProps(route)}
+        namesOf={({ severity, code }) => [severity, code]}
         label="Filter by text, code or file"
         noun="problem"
       >

@@ -4,7 +4,7 @@
  */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { Filter, queryProps } from './filter.js';
+import { Filter } from './filter.js';
 import { HostList } from './host-list.js';
 import { List } from './list.js';
 import type { Model } from './model.js';
@@ -13,7 +13,7 @@ import { linkTo } from './route.js';
 import type { PageClaim, PageComponent, PageField, PageService } from './shape.js';
 import type { ViewProps } from './view.js';
 
-export function Services({ model, route }: ViewProps): JSX.Element {
+export function Services({ model }: ViewProps): JSX.Element {
   const rows = useMemo(
     () =>
       model.data.services.map((service, index) => ({
@@ -32,7 +32,6 @@ export function Services({ model, route }: ViewProps): JSX.Element {
       <Filter
         items={rows}
         labelOf={({ service }) => service.name}
-        {...queryProps(route)}
         label="Filter by name"
         noun="service"
       >
@@ -92,7 +91,7 @@ export function ServiceView({ model, route }: ViewProps): JSX.Element {
         {hosts.length === 0 ? (
           <Empty>This service is not present on any host.</Empty>
         ) : (
-          <HostList model={model} hosts={hosts} {...queryProps(route)} />
+          <HostList model={model} hosts={hosts} />
         )}
       </Section>
       {absent.length > 0 && <AbsentHosts model={model} hosts={absent} />}

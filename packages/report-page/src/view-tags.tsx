@@ -4,19 +4,20 @@
  */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { Filter, queryProps } from './filter.js';
+import { Filter } from './filter.js';
 import { HostList } from './host-list.js';
 import { List } from './list.js';
-import type { Model, Setting } from './model.js';
-import { counted, Empty, Missing, Section, TagChip, Value } from './parts.js';
+import type { Model } from './model.js';
+import { counted, Empty, Missing, Section, TagChip } from './parts.js';
 import { linkTo } from './route.js';
+import { SettingRow } from './setting-row.js';
 import type { PageTag } from './shape.js';
-import { PathText } from './value-row.js';
+import { UnreadFiles } from './unread-files.js';
 import type { ViewProps } from './view.js';
 
 const orderNote = 'By order: a tag wins over the tags above it.';
 
-export function Tags({ model, route }: ViewProps): JSX.Element {
+export function Tags({ model }: ViewProps): JSX.Element {
   const rows = useMemo(
     () => model.data.tags.map((tag, index) => ({ tag, hosts: model.hostsOfTag(index).length })),
     [model],
@@ -28,7 +29,6 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
       <Filter
         items={rows}
         labelOf={({ tag }) => `${tag.name} ${tag.description ?? ''}`}
-        {...queryProps(route)}
         label="Filter by name"
         noun={model.say('tag')}
       >
@@ -105,7 +105,7 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
         {hosts.length === 0 ? (
           <Empty>{model.say('No host has this tag.')}</Empty>
         ) : (
-          <HostList model={model} hosts={hosts} {...queryProps(route)} />
+          <HostList model={model} hosts={hosts} />
         )}
       </Section>
     </>
@@ -210,6 +210,7 @@ function TagValues({
 }): JSX.Element {
   return (
     <Section title="Values" note={model.say('set by this tag')}>
+<UnreadFiles files={model.data.unread?.files.filter(({ group }) => group === name) ?? []} />
       <List
         items={model.settings(vars)}
         label={`Values of ${name}`}
@@ -261,63 +262,3 @@ function Defaults({
   );
 }
 
-interface SettingProps {
-  readonly isDefault?: boolean;
-  readonly model: Model;
-  readonly setting: Setting;
-  /** The tag that sets it; undefined for the inventory itself. */
-  readonly tag: string | undefined;
-  /** The number of hosts that could get the value. */
-  readonly hosts: number;
-  readonly tabIndex: 0 | -1;
-}
-
-function SettingRow({
-  model,
-  setting,
-  tag,
-  hosts,
-  tabIndex,
-  isDefault,
-}: SettingProps): JSX.Element {
-  const wins = useMemo(
-    () =>
-      model
-        .outcomesAt(setting.path)
-        .reduce(
-          (sum, { leaf, hosts: outcomeHosts }) =>
-            sum +
-            ([...leaf.winners, ...(leaf.remover === undefined ? [] : [leaf.remover])].some((part) =>
-              (isDefault ?? model.data.isOrdinary)
-                ? part.location === setting.location
-                : part.kind === (tag === undefined ? 'inventory' : 'tag') && part.name === tag,
-            )
-              ? outcomeHosts.length
-              : 0),
-          0,
-        ),
-    [model, setting.path, setting.location, tag, isDefault],
-  );
-  return (
-    <a class="row link" href={linkTo('variable', setting.path)} data-row tabIndex={tabIndex}>
-      <span class="head">
-        <PathText path={setting.path} />
-      </span>
-      <span class="what">
-        <Value text={setting.text} isSecret isUnknown={setting.text.startsWith('(known after')} />
-      </span>
-      <span class="from">
-        <span class="place">{setting.location}</span>
-        {hosts > 0 && (
-          <span class={wins < hosts ? 'badge' : 'note'}>{describeWins(wins, hosts)}</span>
-        )}
-      </span>
-    </a>
-  );
-}
-
-function describeWins(wins: number, hosts: number): string {
-  if (wins === hosts) return 'wins everywhere';
-  if (wins === 0) return 'never wins';
-  return `wins on ${wins.toLocaleString('en')} of ${hosts.toLocaleString('en')}`;
-}

@@ -1,16 +1,18 @@
 /** The list of variables, and the view of one variable: which hosts get which value, and why. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { Filter, queryProps } from './filter.js';
+import { useIsUntouched, useOpenRows, type OpenRows } from './address.js';
+import { Filter } from './filter.js';
 import { List } from './list.js';
 import { groupAt, type Leaf, type Model } from './model.js';
-import { useOpenRows } from './open-rows.js';
-import { counted, Empty, Section, SourceLocation, Value } from './parts.js';
+import { counted, Empty, Section, Value } from './parts.js';
 import { linkTo } from './route.js';
+import { HostLinks, useSoughtHosts } from './row-hosts.js';
+import { UnreadFiles } from './unread-files.js';
 import { PathText, ValueRow } from './value-row.js';
 import type { ViewProps } from './view.js';
 
-export function Variables({ model, route }: ViewProps): JSX.Element {
+export function Variables({ model }: ViewProps): JSX.Element {
   const paths = model.paths().variables;
   return (
     <>
@@ -18,7 +20,6 @@ export function Variables({ model, route }: ViewProps): JSX.Element {
       <Filter
         items={paths}
         labelOf={(path) => path}
-        {...queryProps(route)}
         label="Filter by name"
         noun="variable"
       >
@@ -83,7 +84,7 @@ function countHosts(outcomes: readonly { readonly hosts: readonly number[] }[]):
 }
 
 export function VariableView({ model, route }: ViewProps): JSX.Element {
-  const [path = ''] = route.names;
+  const [path = '', host] = route.names;
   const outcomes = useMemo(() => grouped(model.outcomesAt(path)), [model, path]);
   const nestedPaths = useMemo(
     () =>
@@ -94,7 +95,6 @@ export function VariableView({ model, route }: ViewProps): JSX.Element {
         ),
     [model, path],
   );
-  const hosts = countHosts(outcomes.filter(({ leaf }) => leaf.outcome !== 'nothing'));
   const isGroup = model.paths().groups.includes(path);
   const isMap = outcomes.every(({ leaf }) => leaf.outcome === 'map');
   const valuesTitle = isMap ? 'Maps that replace other values' : 'Values';
@@ -104,6 +104,7 @@ export function VariableView({ model, route }: ViewProps): JSX.Element {
         <span class="of">{isGroup ? 'Group' : 'Variable'}</span>{' '}
         <PathText path={isGroup ? groupAt(path) : path} />
       </h1>
+      {!isGroup && <UnreadFiles files={model.data.unread?.files ?? []} />}
       {outcomes.length === 0 && nestedPaths.length === 0 && (
         <Empty>
           No host in this report has this variable. <a href={linkTo('variables')}>All variables</a>
@@ -112,9 +113,9 @@ export function VariableView({ model, route }: ViewProps): JSX.Element {
       {outcomes.length > 0 && (
         <Section
           title={isGroup ? 'Expressions' : valuesTitle}
-          note={`${counted(new Set(outcomes.map(({ leaf }) => leaf.value)).size, 'value')} on ${counted(hosts, 'host')}, most common first`}
+note={describeOutcomes(outcomes)}
         >
-          <Outcomes model={model} path={path} outcomes={outcomes} {...queryProps(route)} />
+          <Outcomes model={model} path={path} outcomes={outcomes} host={model.hostNumber(host ?? '')} />
         </Section>
       )}
       {nestedPaths.length > 0 && (
@@ -134,6 +135,21 @@ export function VariableView({ model, route }: ViewProps): JSX.Element {
   );
 }
 
+/** Such as "2 values on 9 hosts, not set on 1 host, most common first". */
+function describeOutcomes(outcomes: readonly SharedOutcome[]): string {
+  const values = outcomes.filter(({ leaf }) => leaf.outcome === 'value');
+  const subjects = {
+    value: counted(new Set(values.map(({ leaf }) => leaf.value)).size, 'value'),
+    map: 'a map',
+    nothing: 'not set',
+  };
+  const phrases = Object.entries(subjects).flatMap(([outcome, subject]) => {
+    const hosts = countHosts(outcomes.filter(({ leaf }) => leaf.outcome === outcome));
+    return hosts === 0 ? [] : `${subject} on ${counted(hosts, 'host')}`;
+  });
+  return [...phrases, ...(outcomes.length > 1 ? ['most common first'] : [])].join(', ');
+}
+
 /** Hosts that get the same value. Hidden values may differ, so those also need the same source. */
 interface SharedOutcome {
   readonly leaf: Leaf;
@@ -144,7 +160,7 @@ interface SharedOutcome {
   readonly places: ReadonlyMap<number, string>;
   readonly placeCount: number;
   /** The tags and groups that give it. */
-  readonly owners: string;
+  readonly owners: readonly string[];
 }
 
 function grouped(outcomes: ReturnType<Model['outcomesAt']>): readonly SharedOutcome[] {
@@ -173,7 +189,7 @@ function grouped(outcomes: ReturnType<Model['outcomesAt']>): readonly SharedOutc
       isMixed: own.length > 1,
       places,
       placeCount: new Set(places.values()).size,
-      owners: own.flatMap(({ leaf }) => leaf.winners.map((part) => part.name ?? '')).join(' '),
+      owners: [...new Set(own.flatMap(({ leaf }) => leaf.winners.flatMap((part) => part.name ?? [])))],
     };
   }).sort((a, b) => b.hosts.length - a.hosts.length);
 }
@@ -182,24 +198,24 @@ interface OutcomesProps {
   readonly model: Model;
   readonly path: string;
   readonly outcomes: readonly SharedOutcome[];
-  readonly query: string;
-  readonly setQuery: (query: string) => void;
+  /** The host whose row the URL selects. */
+  readonly host: number | undefined;
 }
 
-/** The maximum number of hosts shown for a value. */
-const maxHosts = 200;
-
-function Outcomes({ model, path, outcomes, query, setQuery }: OutcomesProps): JSX.Element {
-  const rows = useOpenRows(outcomes.length === 1 ? [outcomes[0]?.leaf.number ?? 0] : []);
-  const nameOf = (host: number | undefined): string => model.hostName(host ?? -1);
+function Outcomes({ model, path, outcomes, host }: OutcomesProps): JSX.Element {
+  const start = useMemo(() => outcomes.findIndex(({ places }) => places.has(host ?? -1)), [outcomes, host]);
+  const initial = outcomes[outcomes.length === 1 ? 0 : start];
+  const rows = useOpenRows('open', initial && keyOf(model, initial));
+  const isUntouched = useIsUntouched();
   return (
     <Filter
       items={outcomes}
-      labelOf={({ leaf, hosts, owners }) =>
-        `${(leaf.value ?? '').slice(0, 300)} ${owners} ${hosts.map(nameOf).join(' ')}`
-      }
-      query={query}
-      setQuery={setQuery}
+      labelOf={(outcome) => `${textOf(outcome)} ${outcome.hosts.map(model.hostName).join(' ')}`}
+      namesOf={({ leaf, owners, hosts }) => [
+        (leaf.value ?? '').replace(/^"|"$/g, ''),
+        ...owners,
+        ...hosts.map(model.hostName),
+      ]}
       label={model.say('Filter by value, tag or host')}
       noun="row"
     >
@@ -208,34 +224,53 @@ function Outcomes({ model, path, outcomes, query, setQuery }: OutcomesProps): JS
           items={matches}
           label={`Values of ${path}`}
           height={37}
+          start={isUntouched && start >= 0 ? start : undefined}
           empty="No value matches."
-          row={({ leaf, hosts, isMixed, places, placeCount }, tabIndex) => (
-            <ValueRow
-              leaf={leaf}
-              isMixed={isMixed}
-              places={placeCount}
-              tabIndex={tabIndex}
-              isOpen={rows.isOpen(leaf.number)}
-              toggle={(isOpen) => {
-                rows.toggle(leaf.number, isOpen);
-              }}
-              head={hosts.length === 1 ? nameOf(hosts[0]) : counted(hosts.length, 'host')}
-            >
-              <ul class={placeCount > 1 ? 'names placed' : 'names'}>
-                {hosts.slice(0, maxHosts).map((host) => (
-                  <li key={host}>
-                    <a href={linkTo('host', nameOf(host), path)}>{nameOf(host)}</a>{' '}
-                    {placeCount > 1 && <SourceLocation location={places.get(host) ?? ''} />}
-                  </li>
-                ))}
-                {hosts.length > maxHosts && (
-                  <li class="note">… and {(hosts.length - maxHosts).toLocaleString('en')} more</li>
-                )}
-              </ul>
-            </ValueRow>
-          )}
+          row={(outcome, tabIndex) => <OutcomeRow {...{ model, path, outcome, rows, tabIndex }} />}
         />
       )}
     </Filter>
+  );
+}
+
+/** Identifies a row in the address by its first host. */
+function keyOf(model: Model, { hosts }: SharedOutcome): string {
+  return model.hostName(hosts[0] ?? -1);
+}
+
+/** The searchable text of a row, without its hosts. */
+function textOf({ leaf, owners }: SharedOutcome): string {
+  return `${leaf.value ?? ''} ${owners.join(' ')}`;
+}
+
+interface OutcomeRowProps extends Pick<OutcomesProps, 'model' | 'path'> {
+  readonly outcome: SharedOutcome;
+  readonly rows: OpenRows;
+  readonly tabIndex: 0 | -1;
+}
+
+function OutcomeRow({ model, path, outcome, rows, tabIndex }: OutcomeRowProps): JSX.Element {
+  const { leaf, hosts, isMixed, places, placeCount } = outcome;
+  const sought = useSoughtHosts(model, hosts, textOf(outcome)).hosts;
+  const key = keyOf(model, outcome);
+  return (
+    <ValueRow
+      leaf={leaf}
+      isMixed={isMixed}
+      places={placeCount}
+      tabIndex={tabIndex}
+      isOpen={rows.isOpen(key)}
+      toggle={(isOpen) => {
+        rows.toggle(key, isOpen);
+      }}
+      head={
+        <>
+          {sought.length === 1 ? model.hostName(sought[0] ?? -1) : counted(sought.length, 'host')}
+          {sought.length < hosts.length && <span class="note"> and {counted(hosts.length - sought.length, 'other')}</span>}
+        </>
+      }
+    >
+      <HostLinks {...{ model, path, hosts, sought }} places={placeCount > 1 ? places : undefined} />
+    </ValueRow>
   );
 }

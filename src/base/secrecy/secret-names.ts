@@ -123,10 +123,23 @@ const settings: readonly (readonly [name: RegExp, value: RegExp])[] = [
   [/./, /^(?:\\s[*+]| )?\(?\.[*+]\)?\$?$/],
 ];
 
+/** The last label tells a domain name from a dotted setting, such as `db.password.admin`. */
+const domainName =
+  /^(?:[a-z\d][a-z\d-]*\.){2,}(?:[a-z]{2}|com|org|net|edu|gov|info|app|dev|page|cloud|local|lan|internal|example|test)\.?$/;
+
+/**
+ * Whether one domain name points to another, as in `master-key.example.org: pages.example.org`. The
+ * name alone does not tell, since `api-key.example.org` may also hold the key for that site.
+ */
+function isDomainAlias(key: string, text: string): boolean {
+  return domainName.test(text) && domainName.test(key) && classifyName(key) === 'possible';
+}
+
 /** Whether a name and its value are a known setting, such as `update_password: always`. */
 export function isSetting(key: string, text: string): boolean {
+  if (text.length > 200) return false;
   return (
-    text.length <= 200 &&
+    isDomainAlias(key, text.trim()) ||
     settings.some(
       ([name, value]) => value.test(text.trim()) && (name.test(key) || name.test(respell(key))),
     )

@@ -20,6 +20,7 @@ import { pageCarriers } from './page-carriers.js';
 import { numbersOf, pageDisabledHosts, pageHosts, type FindResult } from './page-hosts.js';
 import { openLedger, type Ledger } from './page-ledger.js';
 import { redactForPage } from './page-secrets.js';
+import { pageUnread } from './page-unread.js';
 import type { PageData, PageDiagnostic } from '@inventory-script/report-page/shape';
 
 /** The input for one inventory's report. */
@@ -76,6 +77,7 @@ export function pageData({
     kinds,
     hosts,
     ...pageDisabledHosts(resolved, ledger),
+    ...pageUnread(resolved),
     carriers: isValid ? pageCarriers(resolved) : [],
     tags: pageTags(inventory, numbers, context),
     services: pageServices(inventory, numbers, context),

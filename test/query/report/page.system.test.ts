@@ -126,7 +126,9 @@ describe('the report page', function () {
     expect(await page.getByRole('combobox').getAttribute('aria-expanded')).to.equal('false');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await until("document.activeElement.textContent === 'Variable timezone'");
+    await until("document.activeElement.tagName === 'SUMMARY'");
+    expect(await page.locator('h1').innerText()).to.equal('Variable timezone');
+    expect(await focused()).to.include(chosen.replace('timezone = ', ''));
     await page.keyboard.press('/');
     await page.keyboard.type('no such thing');
     await until("document.querySelector('.search [role=status]').textContent === 'No results'");
