@@ -18,12 +18,7 @@ interface VariablesProps {
   readonly path: string | undefined;
 }
 
-export function HostVariables({
-  model,
-  host,
-  name,
-  path,
-}: VariablesProps): JSX.Element {
+export function HostVariables({ model, host, name, path }: VariablesProps): JSX.Element {
   const allLeaves = useMemo(() => model.leavesOf(host), [model, host]);
   const leaves = useMemo(() => allLeaves.filter((leaf) => !isGroup(leaf)), [allLeaves]);
   const [overriding] = useChoice('overriding');

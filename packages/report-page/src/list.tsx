@@ -71,14 +71,7 @@ function Rows<T>({ items, label, height, row, start }: ListProps<T>): JSX.Elemen
         moveTo(start, 'center');
       });
   }, [start]);
-  usePlace(label, {
-    read: () => findTopRow(list.current),
-    restore: ([index = 0]) => {
-      // The active row is always rendered.
-      setActive(index);
-      scrollToRow(list, index, 4);
-    },
-  });
+  useRowPlace(label, list, setActive);
   const common = {
     ref: list,
     'aria-label': label,
@@ -116,6 +109,22 @@ function Rows<T>({ items, label, height, row, start }: ListProps<T>): JSX.Elemen
       })}
     </ul>
   );
+}
+
+/** Keeps the top row of a list in the address. */
+function useRowPlace(
+  label: string,
+  list: RefObject<Element | null>,
+  setActive: (index: number) => void,
+): void {
+  usePlace(label, {
+    read: () => findTopRow(list.current),
+    restore: ([index = 0]) => {
+      // The active row is always rendered.
+      setActive(index);
+      scrollToRow(list, index, 4);
+    },
+  });
 }
 
 /** The height that the header covers, which is `scroll-padding-top` in the style sheet. */

@@ -38,9 +38,17 @@ export function RowName({ model, row }: { readonly model: Model; readonly row: R
   const first = model.hostName(hosts[0] ?? -1);
   return (
     <>
-      <a href={linkTo('host', first)} title={first}>{first}</a>
+      <a href={linkTo('host', first)} title={first}>
+        {first}
+      </a>
       {hosts.length > 1 && (
-        <a class="more" href={withChoices(linkTo('matrix', first), { q: words.join(' '), partial: words.length > 0 ? '1' : '' })}>
+        <a
+          class="more"
+          href={withChoices(linkTo('matrix', first), {
+            q: words.join(' '),
+            partial: words.length > 0 ? '1' : '',
+          })}
+        >
           +{(hosts.length - 1).toLocaleString('en')}
           <span class="hidden"> more hosts</span>
         </a>
@@ -50,7 +58,15 @@ export function RowName({ model, row }: { readonly model: Model; readonly row: R
 }
 
 /** The view of the hosts that share a row with the host `name`. */
-export function RowHostsView({ model, rows, name }: { readonly model: Model; readonly rows: readonly Row[]; readonly name: string }): JSX.Element {
+export function RowHostsView({
+  model,
+  rows,
+  name,
+}: {
+  readonly model: Model;
+  readonly rows: readonly Row[];
+  readonly name: string;
+}): JSX.Element {
   const host = model.hostNumber(name) ?? -1;
   const row = rows.find(({ hosts }) => hosts.includes(host));
   if (row === undefined) return <Missing name={name} noun="host" list="hosts" />;

@@ -241,21 +241,37 @@ function outcomeReader(
       .filter(({ hosts }) => hosts.length > 0)
       .sort((a, b) => b.hosts.length - a.hosts.length);
   };
-  /** The paths of variables, and the paths that represent groups created by expressions. */
-  const paths = once(() => {
-    const isGroupPath = (path: string): boolean =>
-      path.startsWith('group_names') &&
-      (leavesByPath().get(path) ?? []).every((number) => isGroup(leaf(number)));
-    const allPaths = [...leavesByPath().keys()];
-    return {
-      variables: allPaths.filter((path) => !isGroupPath(path)),
-      groups: allPaths.filter(isGroupPath),
-    };
-  });
+  const paths = once(() => splitPaths(leavesByPath(), leaf));
   /** One of the hosts that get a leaf. */
   const hostOfLeaf = (number: number): number | undefined =>
     variablesOfLeaf()[number]?.flatMap((variable) => hostsOfVariable()[variable]?.[0] ?? [])[0];
-  return { paths, outcomesAt, hostOfLeaf };
+  /** The number of hosts that have a map at a path. Most maps have no leaf themselves, only their keys do. */
+  const countMapHosts = (path: string): number => {
+    const variables = [...leavesByPath()]
+      .filter(([leafPath]) => isWithin(leafPath, path))
+      .flatMap(([, numbers]) => numbers.map(leaf))
+      .filter((nested) =>
+        nested.path === path ? nested.outcome === 'map' : nested.outcome !== 'nothing',
+      )
+      .flatMap(({ number }) => variablesOfLeaf()[number] ?? []);
+    return [...new Set(variables)].flatMap((variable) => hostsOfVariable()[variable] ?? []).length;
+  };
+  return { paths, outcomesAt, hostOfLeaf, countMapHosts };
+}
+
+/** The paths of variables, and the paths that represent groups created by expressions. */
+function splitPaths(
+  leavesByPath: ReadonlyMap<string, readonly number[]>,
+  leaf: (number: number) => Leaf,
+): { readonly variables: readonly string[]; readonly groups: readonly string[] } {
+  const isGroupPath = (path: string): boolean =>
+    path.startsWith('group_names') &&
+    (leavesByPath.get(path) ?? []).every((number) => isGroup(leaf(number)));
+  const allPaths = [...leavesByPath.keys()];
+  return {
+    variables: allPaths.filter((path) => !isGroupPath(path)),
+    groups: allPaths.filter(isGroupPath),
+  };
 }
 
 /** A value that a layer sets, before merging. */

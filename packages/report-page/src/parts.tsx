@@ -50,10 +50,25 @@ function shortened(text: string): string {
 }
 
 /** The button below a shortened list. `all` says what the complete list has, such as "300 hosts". */
-export function ShowAll({ rows, row, all }: { readonly rows: OpenRows; readonly row: string; readonly all: string }): JSX.Element {
+export function ShowAll({
+  rows,
+  row,
+  all,
+}: {
+  readonly rows: OpenRows;
+  readonly row: string;
+  readonly all: string;
+}): JSX.Element {
   const isOpen = rows.isOpen(row);
   return (
-    <button type="button" class="show-all" aria-expanded={isOpen} onClick={() => { rows.toggle(row, !isOpen); }}>
+    <button
+      type="button"
+      class="show-all"
+      aria-expanded={isOpen}
+      onClick={() => {
+        rows.toggle(row, !isOpen);
+      }}
+    >
       {isOpen ? 'Show less' : `Show all ${all}`}
     </button>
   );

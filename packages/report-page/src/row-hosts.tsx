@@ -30,13 +30,15 @@ export function useSoughtHosts(
       if (named >= 0) return partial === '' ? [named] : matching(names, word);
       return otherText.toLowerCase().includes(word) ? [] : matching(names, word);
     };
-    const found = wordsOf(query)
+    const hostWords = wordsOf(query)
       .map((word) => ({ word, indexes: new Set(find(word)) }))
       .filter(({ indexes }) => indexes.size > 0);
-    const withAll = hosts.filter((_, index) => found.every(({ indexes }) => indexes.has(index)));
-    if (withAll.length > 0) return { hosts: withAll, words: found.map(({ word }) => word) };
+    const withAll = hosts.filter((_, index) =>
+      hostWords.every(({ indexes }) => indexes.has(index)),
+    );
+    if (withAll.length > 0) return { hosts: withAll, words: hostWords.map(({ word }) => word) };
     // Each word names another host.
-    const withAny = hosts.filter((_, index) => found.some(({ indexes }) => indexes.has(index)));
+    const withAny = hosts.filter((_, index) => hostWords.some(({ indexes }) => indexes.has(index)));
     return { hosts: withAny, words: [] };
   }, [hosts, otherText, query, partial]);
 }

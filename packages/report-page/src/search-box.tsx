@@ -73,7 +73,8 @@ function useSearch(openSearch: () => Search) {
   const [limits, setLimits] = useState<ReadonlyMap<string, number>>(new Map());
   const search = useRef<Search | undefined>(undefined);
   const results = useMemo(
-    () => (query.trim() === '' ? noResults : (search.current ??= openSearch())(query.trim(), limits)),
+    () =>
+      query.trim() === '' ? noResults : (search.current ??= openSearch())(query.trim(), limits),
     [query, limits],
   );
   const isVisible = isOpen && query.trim() !== '';

@@ -72,7 +72,9 @@ export function openIndexSearch(reports: readonly IndexedReport[]): Search {
 
 function searchOf(groups: readonly Group[], maxResults: number): Search {
   return (query, limits) => {
-    const resultsByGroup = groups.map((group) => searchIn(group, query, limits.get(group.name) ?? maxResults));
+    const resultsByGroup = groups.map((group) =>
+      searchIn(group, query, limits.get(group.name) ?? maxResults),
+    );
     return {
       hits: resultsByGroup.flatMap((results) => results.hits),
       total: resultsByGroup.reduce((sum, results) => sum + results.total, 0),
@@ -122,7 +124,13 @@ function listLink(view: ViewName): (query: string) => string {
   return (query) => withChoices(linkTo(view), { q: query, partial: '1' });
 }
 
-function definitionGroups({ hosts, disabled = [], tags, services, isOrdinary }: PageData): readonly Group[] {
+function definitionGroups({
+  hosts,
+  disabled = [],
+  tags,
+  services,
+  isOrdinary,
+}: PageData): readonly Group[] {
   return [
     {
       name: 'Hosts',
@@ -236,7 +244,7 @@ function valuesOf({ data, text, leaf }: Model): readonly SearchedValue[] {
     seenKeys.add(key);
     values.push({
       label: `${text(path)} = ${text(value)}`,
-number,
+      number,
       path: text(path),
     });
   }

@@ -45,25 +45,35 @@ export function SettingRow({
     [model, setting.path, setting.location, tag, isDefault],
   );
   return (
-<><a class="row link setting" href={linkTo('variable', setting.path)} data-row tabIndex={tabIndex}>
-      <span class="head">
-        <PathText path={setting.path} />
-      </span>
-      <span class="what">
-        <Value text={setting.text} isSecret isUnknown={setting.text.startsWith('(known after')} />
-      </span>
-      <span class="from">
-        <span class="place">{setting.location}</span>
-        {hosts > 0 && (
-          <span class={wins < hosts ? 'badge' : 'note'}>{describeWins(wins, hosts)}</span>
-        )}
-      </span>
-    </a>{setting.text.length > maxValueLength && <WholeSetting setting={setting} />}</>
+    <>
+      <a
+        class="row link setting"
+        href={linkTo('variable', setting.path)}
+        data-row
+        tabIndex={tabIndex}
+      >
+        <span class="head">
+          <PathText path={setting.path} />
+        </span>
+        <span class="what">
+          <Value text={setting.text} isSecret isUnknown={setting.text.startsWith('(known after')} />
+        </span>
+        <span class="from">
+          <span class="place">{setting.location}</span>
+          {hosts > 0 && (
+            <span class={wins < hosts ? 'badge' : 'note'}>{describeWins(wins, hosts)}</span>
+          )}
+        </span>
+      </a>
+      {setting.text.length > maxValueLength && <WholeSetting setting={setting} />}
+    </>
   );
 }
 
 /** The view of a variable lacks a value that no host gets, so a long one can be opened here. */
-function WholeSetting({ setting: { path, location, text } }: Pick<SettingProps, 'setting'>): JSX.Element {
+function WholeSetting({
+  setting: { path, location, text },
+}: Pick<SettingProps, 'setting'>): JSX.Element {
   const complete = useOpenRows('all');
   const key = `${path} ${location}`;
   return (

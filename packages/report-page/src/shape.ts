@@ -55,7 +55,10 @@ export interface PageData {
   readonly unread?: {
     readonly files: readonly PageUnreadFile[];
     /** Hosts that load the same ones of these files. */
-    readonly sets: readonly { readonly files: readonly number[]; readonly hosts: readonly number[] }[];
+    readonly sets: readonly {
+      readonly files: readonly number[];
+      readonly hosts: readonly number[];
+    }[];
   };
   /** Groups that carry variables on behalf of their hosts; empty with `variables: hosts`. */
   readonly carriers: readonly PageCarrier[];

@@ -177,7 +177,7 @@ function PartLine({
             text={part.text}
             isSecret={isSecret}
             isUnknown={isUnknown || part.text.startsWith('(known after')}
- isWhole
+            isWhole
           />
         )}
       </span>

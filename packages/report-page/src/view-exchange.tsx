@@ -91,7 +91,7 @@ function Values<T extends PageValue>({
                 <Value
                   text={exportedValue.value}
                   isSecret={exportedValue.sensitive || exportedValue.value.startsWith('<')}
- isWhole
+                  isWhole
                 />
               )}
             </span>

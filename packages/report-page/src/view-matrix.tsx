@@ -23,7 +23,10 @@ export function Matrix({ model, route }: ViewProps): JSX.Element {
   const { services } = model.data;
   const [host] = route.names;
   if (host !== undefined) return <RowHostsView model={model} rows={rows} name={host} />;
-  const namesOf = (row: Row): readonly string[] => [...row.hosts.map(model.hostName), ...serviceNames(model, row)];
+  const namesOf = (row: Row): readonly string[] => [
+    ...row.hosts.map(model.hostName),
+    ...serviceNames(model, row),
+  ];
   return (
     <>
       <h1 tabIndex={-1}>Services × hosts</h1>
@@ -38,8 +41,8 @@ export function Matrix({ model, route }: ViewProps): JSX.Element {
       ) : (
         <Filter
           items={rows}
-labelOf={(row) => namesOf(row).join(' ')}
-namesOf={namesOf}
+          labelOf={(row) => namesOf(row).join(' ')}
+          namesOf={namesOf}
           label="Filter by host or service"
           noun="row"
         >
@@ -219,12 +222,7 @@ function Line({
       aria-rowindex={line.index + 2}
       style={{ top: `${line.start}px`, height: `${rowHeight}px`, width: `${width}px` }}
     >
-      <span
-        role="rowheader"
-        aria-colindex={1}
-        class="name"
-        style={{ width: `${nameWidth}px` }}
-      >
+      <span role="rowheader" aria-colindex={1} class="name" style={{ width: `${nameWidth}px` }}>
         <RowName model={model} row={row} />
       </span>
       {columns.map((column) => (

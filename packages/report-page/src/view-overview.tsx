@@ -233,7 +233,9 @@ function Kinds({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
           <KindRow key={index} model={model} kind={kind} hosts={hosts} />
         ))}
       </Shares>
-      {rows.length > maxRows && <ShowAll rows={complete} row="kinds" all={counted(rows.length, 'combination')} />}
+      {rows.length > maxRows && (
+        <ShowAll rows={complete} row="kinds" all={counted(rows.length, 'combination')} />
+      )}
     </Section>
   );
 }

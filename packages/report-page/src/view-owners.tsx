@@ -44,8 +44,10 @@ export function Owners({ model }: ViewProps): JSX.Element {
       </p>
       <Filter
         items={selected}
-        labelOf={(owned) => `${claimLabels[owned.kind]} ${owned.resource} ${owned.service} ${owned.component}`}
-namesOf={({ resource, service }) => [resource, service]}
+        labelOf={(owned) =>
+          `${claimLabels[owned.kind]} ${owned.resource} ${owned.service} ${owned.component}`
+        }
+        namesOf={({ resource, service }) => [resource, service]}
         label="Filter by package, file, unit or service"
         noun="resource"
         extra={<KindChoice selected={kind} choose={setKind} />}

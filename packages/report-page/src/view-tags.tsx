@@ -210,7 +210,7 @@ function TagValues({
 }): JSX.Element {
   return (
     <Section title="Values" note={model.say('set by this tag')}>
-<UnreadFiles files={model.data.unread?.files.filter(({ group }) => group === name) ?? []} />
+      <UnreadFiles files={model.data.unread?.files.filter(({ group }) => group === name) ?? []} />
       <List
         items={model.settings(vars)}
         label={`Values of ${name}`}
@@ -261,4 +261,3 @@ function Defaults({
     </Section>
   );
 }
-

@@ -17,12 +17,7 @@ export function Variables({ model }: ViewProps): JSX.Element {
   return (
     <>
       <h1 tabIndex={-1}>Variables</h1>
-      <Filter
-        items={paths}
-        labelOf={(path) => path}
-        label="Filter by name"
-        noun="variable"
-      >
+      <Filter items={paths} labelOf={(path) => path} label="Filter by name" noun="variable">
         {(matches) => (
           <List
             items={matches}
@@ -49,13 +44,12 @@ function VariableRow({
   const { hosts, values, common, fallback } = useMemo(() => {
     const allOutcomes = model.outcomesAt(path);
     const outcomes = allOutcomes.filter(({ leaf }) => leaf.outcome === 'value');
+    const mapHosts = outcomes.length === 0 ? model.countMapHosts(path) : 0;
     return {
-      hosts: countHosts(outcomes.length === 0 ? allOutcomes : outcomes),
+      hosts: mapHosts > 0 ? mapHosts : countHosts(outcomes.length === 0 ? allOutcomes : outcomes),
       values: new Set(outcomes.map(({ leaf }) => leaf.value)).size,
       common: outcomes[0]?.leaf,
-      fallback: allOutcomes.some(({ leaf }) => leaf.outcome === 'map')
-        ? 'a map that replaces another value'
-        : 'removed',
+      fallback: mapHosts > 0 ? 'a map' : 'removed',
     };
   }, [model, path]);
   return (
@@ -95,6 +89,7 @@ export function VariableView({ model, route }: ViewProps): JSX.Element {
         ),
     [model, path],
   );
+  const mapHosts = useMemo(() => model.countMapHosts(path), [model, path]);
   const isGroup = model.paths().groups.includes(path);
   const isMap = outcomes.every(({ leaf }) => leaf.outcome === 'map');
   const valuesTitle = isMap ? 'Maps that replace other values' : 'Values';
@@ -113,9 +108,14 @@ export function VariableView({ model, route }: ViewProps): JSX.Element {
       {outcomes.length > 0 && (
         <Section
           title={isGroup ? 'Expressions' : valuesTitle}
-note={describeOutcomes(outcomes)}
+          note={describeOutcomes(outcomes, mapHosts)}
         >
-          <Outcomes model={model} path={path} outcomes={outcomes} host={model.hostNumber(host ?? '')} />
+          <Outcomes
+            model={model}
+            path={path}
+            outcomes={outcomes}
+            host={model.hostNumber(host ?? '')}
+          />
         </Section>
       )}
       {nestedPaths.length > 0 && (
@@ -136,17 +136,16 @@ note={describeOutcomes(outcomes)}
 }
 
 /** Such as "2 values on 9 hosts, not set on 1 host, most common first". */
-function describeOutcomes(outcomes: readonly SharedOutcome[]): string {
+function describeOutcomes(outcomes: readonly SharedOutcome[], mapHosts: number): string {
   const values = outcomes.filter(({ leaf }) => leaf.outcome === 'value');
-  const subjects = {
-    value: counted(new Set(values.map(({ leaf }) => leaf.value)).size, 'value'),
-    map: 'a map',
-    nothing: 'not set',
-  };
-  const phrases = Object.entries(subjects).flatMap(([outcome, subject]) => {
-    const hosts = countHosts(outcomes.filter(({ leaf }) => leaf.outcome === outcome));
-    return hosts === 0 ? [] : `${subject} on ${counted(hosts, 'host')}`;
-  });
+  const counts = [
+    [counted(new Set(values.map(({ leaf }) => leaf.value)).size, 'value'), countHosts(values)],
+    ['a map', mapHosts],
+    ['not set', countHosts(outcomes.filter(({ leaf }) => leaf.outcome === 'nothing'))],
+  ] as const;
+  const phrases = counts
+    .filter(([, hosts]) => hosts > 0)
+    .map(([subject, hosts]) => `${subject} on ${counted(hosts, 'host')}`);
   return [...phrases, ...(outcomes.length > 1 ? ['most common first'] : [])].join(', ');
 }
 
@@ -189,7 +188,9 @@ function grouped(outcomes: ReturnType<Model['outcomesAt']>): readonly SharedOutc
       isMixed: own.length > 1,
       places,
       placeCount: new Set(places.values()).size,
-      owners: [...new Set(own.flatMap(({ leaf }) => leaf.winners.flatMap((part) => part.name ?? [])))],
+      owners: [
+        ...new Set(own.flatMap(({ leaf }) => leaf.winners.flatMap((part) => part.name ?? []))),
+      ],
     };
   }).sort((a, b) => b.hosts.length - a.hosts.length);
 }
@@ -203,7 +204,10 @@ interface OutcomesProps {
 }
 
 function Outcomes({ model, path, outcomes, host }: OutcomesProps): JSX.Element {
-  const start = useMemo(() => outcomes.findIndex(({ places }) => places.has(host ?? -1)), [outcomes, host]);
+  const start = useMemo(
+    () => outcomes.findIndex(({ places }) => places.has(host ?? -1)),
+    [outcomes, host],
+  );
   const initial = outcomes[outcomes.length === 1 ? 0 : start];
   const rows = useOpenRows('open', initial && keyOf(model, initial));
   const isUntouched = useIsUntouched();
@@ -266,7 +270,9 @@ function OutcomeRow({ model, path, outcome, rows, tabIndex }: OutcomeRowProps): 
       head={
         <>
           {sought.length === 1 ? model.hostName(sought[0] ?? -1) : counted(sought.length, 'host')}
-          {sought.length < hosts.length && <span class="note"> and {counted(hosts.length - sought.length, 'other')}</span>}
+          {sought.length < hosts.length && (
+            <span class="note"> and {counted(hosts.length - sought.length, 'other')}</span>
+          )}
         </>
       }
     >

@@ -29,6 +29,8 @@ const jwt = [base64url('{"alg":"HS256"}'), base64url('{"sub":"app"}'), filler(43
 
 // prettier-ignore
 export const secretForms: readonly Form[] = [
+  ['the key for a domain', 'sites', { 'api-key.example.org': `${mark}9` }],
+  ['a dotted setting whose value looks like a domain name', 'props', { 'db.password.dev': `${mark}.horse.io` }],
   ['a PKCS #8 key', 'tls_key', privateKey],
   ['an RSA key with headers', 'x', armour(`RSA ${secretKind}`, `Proc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\n${body}`)],
   ['an encrypted key', 'x', armour(`ENCRYPTED ${secretKind}`, body)],
@@ -180,6 +182,8 @@ export const secretForms: readonly Form[] = [
 
 // prettier-ignore
 export const publicForms: readonly Form[] = [
+  ['a domain name that points to another', 'sites', { 'pgp.master-key.example.org': 'keys-21b9.example.page' }],
+  ['a record of DNS', 'records', [{ name: 'signing-key.example.de', value: 'web1.example.de.' }]],
   ['a certificate', 'tls_cert', certificate],
   ['a certificate in Base64', 'ca_data', base64(certificate)],
   ['a public key', 'x', armour('PUBLIC KEY', body)],

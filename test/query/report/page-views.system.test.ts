@@ -35,7 +35,7 @@ const troubled = {
   '/inventory.yaml': `
 vars:
   db_password: losing-hunter2
-  api: {token: dropped-hunter2}
+  api: {token: dropped-hunter2, tls: {verify: true}}
   sites: {master-key.example.org: pages.example.org, api-key.example.org: site-hunter2}
 tags:
   blue: {order: 1, vars: {port: 80}, services: {legacy: {state: absent}}}
@@ -45,6 +45,7 @@ services: {legacy: {order: 1, binaries: {b: {type: deb, package: legacy}}}}
 hosts:
   - {name: both, tags: [blue, green, app]}
   - {name: plain, tags: [app]}
+  - {name: untagged}
   - {name: resting, tags: [app], disabled: broken disk}
 `,
 };
@@ -79,14 +80,17 @@ describe('the views of the report page', function () {
     expect(errors.splice(0)).to.deep.equal([]);
   });
 
-  async function load(url: string): Promise<void> {
+  /** Loads the file only if another one is open, which saves time. */
+  async function open(name: string, address = ''): Promise<void> {
+    await page.goto(`${pathToFileURL(join(folder, `${name}.html`)).href}#/${address}`);
+    await frames(2);
+  }
+  /** Loads the current address from scratch, as if it had been sent to someone. */
+  async function reopen(): Promise<void> {
+    const url = String(await page.evaluate('location.href'));
     await page.goto('about:blank');
     await page.goto(url);
-    await page.waitForSelector('h1');
   }
-  const open = (name: string, address = ''): Promise<void> =>
-    load(`${pathToFileURL(join(folder, `${name}.html`)).href}#/${address}`);
-  const reopen = async (): Promise<void> => load(String(await page.evaluate('location.href')));
   const filter = (text: string): Promise<void> => page.getByRole('searchbox').fill(text);
 
   /** Waits until `read` gives the expected value, since the page renders after an event. */
@@ -164,7 +168,10 @@ describe('the views of the report page', function () {
     await eventually(() => page.evaluate("location.hash.includes('at=')"), true);
     await reopen();
     await eventually(
-      () => page.evaluate("['scrollLeft', 'scrollTop'].map((key) => document.querySelector('.matrix')[key])"),
+      () =>
+        page.evaluate(
+          "['scrollLeft', 'scrollTop'].map((key) => document.querySelector('.matrix')[key])",
+        ),
       [300, 600],
     );
   });
@@ -180,7 +187,7 @@ describe('the views of the report page', function () {
     await open('large', 'variable/size?q=role1');
     await shows('summary .what', '1');
     await open('large', 'owners?q=s1');
-    await shows('.owned .path', '/etc/one', 'one');
+    await shows('.owned .path', '/etc/one', 'deb:one');
     await open('large', 'matrix?q=s1');
     await shows('.line .name', 'web1 +899 more hosts');
   });
@@ -263,9 +270,11 @@ describe('the views of the report page', function () {
     await shows('.full', `"${filler}unused end"`);
   });
 
-  it('counts no value for a key that only overridden maps have', async () => {
-    await open('troubled', 'variable/api.token');
-    await shows('h2 .note', 'not set on 2 hosts');
+  it('counts no value for a variable that is only a key of others', async () => {
+    await open('troubled', 'variable/api.tls');
+    await shows('h2 .note', 'a map on 1 host, not set on 2 hosts', '1 variable');
+    await open('troubled', 'variables?q=api.tls');
+    await shows('.row', 'api.tls a map 1 host', 'api.tls.verify true 1 host');
     await open('large', 'variable/size');
     await shows('h2 .note', '2 values on 1,152 hosts, most common first');
   });
@@ -280,7 +289,7 @@ describe('the views of the report page', function () {
     await open('troubled', 'matrix?q=both');
     await shows('.cell .hidden', 'absent');
     await open('troubled', 'hosts');
-    await shows('.row .head', 'both', 'plain');
+    await shows('.row .head', 'both', 'plain', 'untagged');
     await shows('.plain li strong', 'resting');
     await page.fill('#search', 'resting');
     await page.click('[aria-label="Disabled hosts"] .hit');
