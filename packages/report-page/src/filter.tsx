@@ -25,7 +25,8 @@ interface FilterProps<T> {
 export function Filter<T>(props: FilterProps<T>): JSX.Element {
   const { items, label, noun, children, extra } = props;
   const [query, setQuery] = useChoice('q');
-  const { matches, partialCount } = useMatches(props, query);
+  const isPartial = useChoice('partial')[0] !== '';
+  const { matches, partialCount } = useMatches(props, query, isPartial);
   const countText = `${matches.length === items.length ? '' : `${matches.length.toLocaleString('en')} of `}${counted(items.length, noun)}`;
   return (
     <>
@@ -45,8 +46,13 @@ export function Filter<T>(props: FilterProps<T>): JSX.Element {
         <span class="count" role="status" aria-live="polite">
           {countText}
         </span>
-        {partialCount > 0 && (
-          <Tick name="partial">also {counted(partialCount, noun)} with a partial match</Tick>
+        {(partialCount > 0 || isPartial) && (
+          <Tick name="partial">
+            also{' '}
+            {partialCount > 0
+              ? `${counted(partialCount, noun)} with a partial match`
+              : 'partial matches'}
+          </Tick>
         )}
       </div>
       {children(matches)}
@@ -58,18 +64,18 @@ export function Filter<T>(props: FilterProps<T>): JSX.Element {
 function useMatches<T>(
   { items, labelOf, namesOf = () => [] }: FilterProps<T>,
   query: string,
+  isPartial: boolean,
 ): { readonly matches: readonly T[]; readonly partialCount: number } {
-  const [partial] = useChoice('partial');
   const labels = useMemo(() => labelsOf(items.map(labelOf)), [items]);
   const names = useMemo(() => nameIndexOf(items.map(namesOf)), [items]);
   return useMemo(() => {
     const all = matching(labels, query);
     const whole = withWholeNames(all, names, query);
     return {
-      matches: (partial === '' ? whole : all).map((index) => items[index] as T),
+      matches: (isPartial ? all : whole).map((index) => items[index] as T),
       partialCount: all.length - whole.length,
     };
-  }, [items, query, partial]);
+  }, [items, query, isPartial]);
 }
 
 /** A checkbox that sets the choice `name` in the address. */

@@ -44,10 +44,11 @@ export function SettingRow({
         ),
     [model, setting.path, setting.location, tag, isDefault],
   );
+  const isLong = setting.text.length > maxValueLength;
   return (
     <>
       <a
-        class="row link setting"
+        class={isLong ? 'row link' : 'row link uncut'}
         href={linkTo('variable', setting.path)}
         data-row
         tabIndex={tabIndex}
@@ -65,7 +66,7 @@ export function SettingRow({
           )}
         </span>
       </a>
-      {setting.text.length > maxValueLength && <WholeSetting setting={setting} />}
+      {isLong && <WholeSetting setting={setting} />}
     </>
   );
 }
