@@ -1,5 +1,5 @@
 /** Access to the page's data by name instead of index. Expensive results are computed on demand. */
-import type { LayerKind, PageData, PageSetting } from './shape.js';
+import type { LayerKind, PageData, PageSetting, PageUnreadFile } from './shape.js';
 
 /** The contribution of a layer to a value. */
 export interface Part {
@@ -86,6 +86,7 @@ export function openModel(data: PageData) {
         ([, variables, hosts]) =>
           variables.some((variable) => isWithin(path, variable)) && hosts.includes(host),
       )?.[0],
+    unreadFilesOf: (host: number): readonly PageUnreadFile[] => listUnreadFiles(data, host),
     hostName: (index: number): string => data.hosts[index]?.[0] ?? '',
     hostNumber: (name: string): number | undefined => hostNumbers().get(name),
     tagNumber: (name: string): number | undefined => tagNumbers.get(name),
@@ -107,6 +108,11 @@ export function openModel(data: PageData) {
         text: text(value),
       })),
   };
+}
+
+function listUnreadFiles({ unread }: PageData, host: number): readonly PageUnreadFile[] {
+  const set = unread?.sets.find(({ hosts }) => hosts.includes(host));
+  return set?.files.flatMap((file) => unread?.files[file] ?? []) ?? [];
 }
 
 /** Puts the page's own words about tags into Ansible's terms, for an ordinary inventory. */
@@ -235,18 +241,37 @@ function outcomeReader(
       .filter(({ hosts }) => hosts.length > 0)
       .sort((a, b) => b.hosts.length - a.hosts.length);
   };
-  /** The paths of variables, and the paths that represent groups created by expressions. */
-  const paths = once(() => {
-    const isGroupPath = (path: string): boolean =>
-      path.startsWith('group_names') &&
-      (leavesByPath().get(path) ?? []).every((number) => isGroup(leaf(number)));
-    const allPaths = [...leavesByPath().keys()];
-    return {
-      variables: allPaths.filter((path) => !isGroupPath(path)),
-      groups: allPaths.filter(isGroupPath),
-    };
-  });
-  return { paths, outcomesAt };
+  const paths = once(() => splitPaths(leavesByPath(), leaf));
+  /** One of the hosts that get a leaf. */
+  const hostOfLeaf = (number: number): number | undefined =>
+    variablesOfLeaf()[number]?.flatMap((variable) => hostsOfVariable()[variable]?.[0] ?? [])[0];
+  /** The number of hosts that have a map at a path. Most maps have no leaf themselves, only their keys do. */
+  const countMapHosts = (path: string): number => {
+    const variables = [...leavesByPath()]
+      .filter(([leafPath]) => isWithin(leafPath, path))
+      .flatMap(([, numbers]) => numbers.map(leaf))
+      .filter((nested) =>
+        nested.path === path ? nested.outcome === 'map' : nested.outcome !== 'nothing',
+      )
+      .flatMap(({ number }) => variablesOfLeaf()[number] ?? []);
+    return [...new Set(variables)].flatMap((variable) => hostsOfVariable()[variable] ?? []).length;
+  };
+  return { paths, outcomesAt, hostOfLeaf, countMapHosts };
+}
+
+/** The paths of variables, and the paths that represent groups created by expressions. */
+function splitPaths(
+  leavesByPath: ReadonlyMap<string, readonly number[]>,
+  leaf: (number: number) => Leaf,
+): { readonly variables: readonly string[]; readonly groups: readonly string[] } {
+  const isGroupPath = (path: string): boolean =>
+    path.startsWith('group_names') &&
+    (leavesByPath.get(path) ?? []).every((number) => isGroup(leaf(number)));
+  const allPaths = [...leavesByPath.keys()];
+  return {
+    variables: allPaths.filter((path) => !isGroupPath(path)),
+    groups: allPaths.filter(isGroupPath),
+  };
 }
 
 /** A value that a layer sets, before merging. */
