@@ -1,7 +1,7 @@
 export function codesPage<Code extends string>(
   codes: Readonly<Record<Code, { readonly severity: string }>>,
   catalogue: {
-    summarizeCode(code: Code): string;
+    describeSeverity(code: Code): string;
     markdownOfCode(code: Code): string;
     anchorOfCode(code: Code): string;
   },

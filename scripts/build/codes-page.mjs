@@ -18,9 +18,9 @@ const sections = {
 };
 
 /**
- * Generates `docs/codes.md`: a table for each code prefix, followed by the catalogue entry of each code.
+ * Generates `docs/codes.md`: for each code prefix, links to its codes and then their catalogue entries.
  * @param {Readonly<Record<string, { readonly severity: string }>>} codes
- * @param {{ summarizeCode(code: string): string; markdownOfCode(code: string): string; anchorOfCode(code: string): string }} catalogue
+ * @param {{ describeSeverity(code: string): string; markdownOfCode(code: string): string; anchorOfCode(code: string): string }} catalogue
  * @returns {string}
  */
 export function codesPage(codes, catalogue) {
@@ -29,15 +29,14 @@ export function codesPage(codes, catalogue) {
     throw new Error(`describe the prefix of \`${undescribed}\` in scripts/build/codes-page.mjs`);
   const parts = Object.keys(sections).map((folder) => {
     const sectionCodes = Object.keys(codes).filter((code) => code.startsWith(`${folder}/`));
-    const rows = sectionCodes.map(
-      (code) =>
-        `| [\`${code}\`](#${catalogue.anchorOfCode(code)}) | ${catalogue.describeSeverity(code)} | ${catalogue.summarizeCode(code).replaceAll('|', '\\|')} |`,
+    const links = sectionCodes.map(
+      (code) => `[${code.slice(folder.length + 1)}](#${catalogue.anchorOfCode(code)})`,
     );
     const entries = sectionCodes.map(
       (code) =>
         `### ${code}\n\n*${catalogue.describeSeverity(code)}* · ${catalogue.markdownOfCode(code)}`,
     );
-    return `## ${folder}: ${sections[folder]}\n\n| code | severity | meaning |\n|---|---|---|\n${rows.join('\n')}\n\n${entries.join('\n')}`;
+    return `## ${folder}: ${sections[folder]}\n\n${links.join(',\n')}\n\n${entries.join('\n')}`;
   });
   return `${introduction}\n${parts.join('\n')}`;
 }

@@ -2,6 +2,7 @@
  * Generates the man page and the tables in `docs/commands.md`. Like `--help`, they are derived from
  * the definitions in `src/cli/commands.ts` by `src/cli/arguments/help.ts`.
  */
+import { listSharedFlags, splitFlags } from './shared-flags.mjs';
 
 /**
  * @typedef {object} Manual
@@ -15,7 +16,9 @@
  * @param {string} version
  * @returns {string} the man page, in man(7) macros
  */
-export function manPage({ commands, help, surroundings }, version) {
+export function manPage(manual, version) {
+  const { commands, help, surroundings } = manual;
+  const sharedFlags = listSharedFlags(manual);
   const [ansible] = commands.filter(({ name }) => name === '');
   const named = commands.filter(({ name }) => name !== '');
   const page = [
@@ -50,14 +53,10 @@ export function manPage({ commands, help, surroundings }, version) {
     'or looks for inventory.yaml or inventory.yml next to the path',
     'that it was invoked by, and then in the working directory.',
     '.SH COMMANDS',
-    ...section(ansible, 'inventory-script [FILE] --list | --host NAME', help),
-    ...named.flatMap((command) =>
-      section(
-        command,
-        `inventory-script ${command.name} ${help.operandsText(command)}`.trim(),
-        help,
-      ),
-    ),
+    ...commands.flatMap((command) => section(command, sharedFlags, manual)),
+    '.SH SHARED FLAGS',
+    'A command takes those that its section names.',
+    ...sharedFlags.flatMap(tagged),
     '.SH FLAGS OF EVERY COMMAND',
     ...help.commonFlagEntries(ansible).flatMap(tagged),
     '.SH ENVIRONMENT',
@@ -75,12 +74,16 @@ export function manPage({ commands, help, surroundings }, version) {
   return `${page.join('\n')}\n`;
 }
 
-function section(command, title, help) {
+function section(command, sharedFlags, manual) {
+  const { help } = manual;
+  const title = help.usageLines(command)[0].replace(' [FLAG …]', '');
+  const { described, sharedNames } = splitFlags(command, sharedFlags, manual);
   return [
     `.SS ${roff(title)}`,
     ...lines(sentence(command.summary)),
     ...help.operandEntries(command).flatMap(tagged),
-    ...help.ownFlagEntries(command).flatMap(tagged),
+    ...described.flatMap(tagged),
+    ...(sharedNames.length === 0 ? [] : ['.PP', 'Shared flags:', ...unbrokenList(sharedNames)]),
     '.PP',
     command.examples.length === 1 ? 'Example:' : 'Examples:',
     '.PP',
@@ -94,6 +97,11 @@ function section(command, title, help) {
 
 function tagged({ term, text }) {
   return ['.TP', `.B ${roff(term.trim())}`, ...lines(text)];
+}
+
+/** A list with commas. `\%` keeps roff from breaking a name at the end of a line. */
+function unbrokenList(names) {
+  return names.map((name, index) => `\\%${roff(name)}${index === names.length - 1 ? '.' : ','}`);
 }
 
 /** Wraps and escapes a paragraph. roff joins the lines again. */
@@ -138,9 +146,10 @@ export function commandsPage(page, manual) {
     (command) =>
       `\n## \`${`${command.name} ${manual.help.operandsText(command)}`.trim()}\`\n\n${mark(command.name)}\n<!-- end -->\n`,
   );
+  const sharedFlags = listSharedFlags(manual);
   return `${page}${sections.join('')}`.replace(
     /<!-- usage: ?([\w-]*) -->\n[^]*?<!-- end -->/g,
-    (_, name) => `${mark(name)}\n${tableOf(name, manual)}<!-- end -->`,
+    (_, name) => `${mark(name)}\n${blockOf(name, sharedFlags, manual)}<!-- end -->`,
   );
 }
 
@@ -148,48 +157,45 @@ function mark(name) {
   return `<!-- usage:${name === '' ? '' : ` ${name}`} -->`;
 }
 
-function tableOf(name, { commands, help, surroundings }) {
-  if (name === 'commands') return table('command', help.commandEntries(commands));
-  const command = commands.find((command) => command.name === (name === 'all' ? '' : name));
+function blockOf(name, sharedFlags, manual) {
+  if (name === 'commands') return table('command', manual.help.commandEntries(manual.commands));
+  if (name === 'all') return commonTables(manual);
+  if (name === 'shared') return table('shared flags', sharedFlags);
+  const command = manual.commands.find((command) => command.name === name);
   if (command === undefined)
     throw new Error(
       `docs/commands.md describes the command ${name}, which src/cli/commands.ts does not define`,
     );
-  if (name === 'all') {
-    const vaultEntries = help
-      .ownFlagEntries(commands.find((each) => each.name === 'get'))
-      .filter(isVaultEntry);
-    return `${table('common flags', help.commonFlagEntries(command))}\n${table('vault flags', vaultEntries)}\n${table(
-      'environment',
-      surroundings.environment.map((variable) => ({
-        term: variable.name,
-        text: variable.description,
-      })),
-    )}\n${table(
-      'exit code',
-      surroundings.exitCodes.map((code) => ({ term: String(code.code), text: code.description })),
-    )}`;
-  }
-  const entries = [
-    ...help.operandEntries(command),
-    ...foldVaultEntries(help.ownFlagEntries(command)),
-  ];
-  const examples = command.examples.join('\n');
-  return `${sentence(command.summary)}\n\n\`\`\`\n${help.usageLines(command)[0]}\n${examples}\n\`\`\`\n${entries.length === 0 ? '' : `\n${table('', entries)}`}\n`;
+  return commandBlock(command, sharedFlags, manual);
 }
 
-function isVaultEntry({ term }) {
-  return /^ *--(?:vault-id|vault-password-file|ask-vault-pass)\b/.test(term);
-}
-
-/** Replaces the three flags for vault passwords with one row that refers to their table. */
-function foldVaultEntries(entries) {
-  const others = entries.filter((entry) => !isVaultEntry(entry));
-  if (entries.length - others.length < 3) return entries;
+function commonTables({ commands, help, surroundings }) {
+  const program = commands.find(({ name }) => name === '');
   return [
-    ...others,
-    { term: 'VAULT FLAGS', text: 'see [the common flags](#common-flags-and-exit-codes)' },
+    table('common flags', help.commonFlagEntries(program)),
+    table(
+      'environment',
+      surroundings.environment.map(({ name, description }) => ({ term: name, text: description })),
+    ),
+    table(
+      'exit code',
+      surroundings.exitCodes.map(({ code, description }) => ({ term: String(code), text: description })),
+    ),
+  ].join('\n');
+}
+
+function commandBlock(command, sharedFlags, manual) {
+  const { help } = manual;
+  const { described, sharedNames } = splitFlags(command, sharedFlags, manual);
+  const entries = [...help.operandEntries(command), ...described];
+  const names = sharedNames.map((name) => `\`${name}\``).join(', ');
+  const parts = [
+    `${sentence(command.summary)}\n`,
+    ['```', help.usageLines(command)[0], ...command.examples, '```\n'].join('\n'),
+    ...(entries.length === 0 ? [] : [table('', entries)]),
+    ...(sharedNames.length === 0 ? [] : [`[Shared flags](#shared-flags): ${names}.\n`]),
   ];
+  return `${parts.join('\n')}\n`;
 }
 
 function table(title, entries) {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import * as catalogue from '../../../src/base/diagnostics/catalogue.js';
-import { codes } from '../../../src/base/diagnostics/codes.js';
+import { codes, type Code } from '../../../src/base/diagnostics/codes.js';
 import { codesPage } from '../../../scripts/build/codes-page.mjs';
 import { fixtureFolder } from '../../support/golden.js';
 
@@ -46,11 +46,27 @@ describe('codes', () => {
       expect(covered).to.include(` ${code}: `);
     });
   }
-  it('are listed in the reference with their severities', () => {
-    const page = readFileSync(
-      fileURLToPath(new URL('../../../docs/codes.md', import.meta.url)),
-      'utf8',
-    );
+});
+
+describe('the reference of codes', () => {
+  const page = readFileSync(new URL('../../../docs/codes.md', import.meta.url), 'utf8');
+  const allCodes = Object.keys(codes) as Code[];
+  const entryOf = (code: Code): string =>
+    `### ${code}\n\n*${catalogue.describeSeverity(code)}* · ${catalogue.markdownOfCode(code)}`;
+
+  it('is up to date', () => {
     expect(page).to.equal(codesPage(codes, catalogue), 'run `npm run docs`');
+  });
+
+  it('has a link to each code, and its entry with its severity', () => {
+    const incomplete = allCodes.filter(
+      (code) => !page.includes(entryOf(code)) || !page.includes(`](#${catalogue.anchorOfCode(code)})`),
+    );
+    expect(incomplete).to.deep.equal([]);
+  });
+
+  it('describes each code only in its entry', () => {
+    const rest = allCodes.reduce((text, code) => text.replace(entryOf(code), ''), page);
+    expect(allCodes.filter((code) => rest.includes(catalogue.summarizeCode(code)))).to.deep.equal([]);
   });
 });
