@@ -179,7 +179,10 @@ function commonTables({ commands, help, surroundings }) {
     ),
     table(
       'exit code',
-      surroundings.exitCodes.map(({ code, description }) => ({ term: String(code), text: description })),
+      surroundings.exitCodes.map(({ code, description }) => ({
+        term: String(code),
+        text: description,
+      })),
     ),
   ].join('\n');
 }

@@ -15,7 +15,8 @@
  */
 export function listSharedFlags(manual) {
   const entries = manual.commands.flatMap((command) => listFlags(command, manual));
-  const countUses = ({ term, text }) => entries.filter((other) => other.term === term && other.text === text).length;
+  const countUses = ({ term, text }) =>
+    entries.filter((other) => other.term === term && other.text === text).length;
   const repeated = entries
     .filter((entry) => countUses(entry) > 1)
     .sort((first, second) => countUses(second) - countUses(first));

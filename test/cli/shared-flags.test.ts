@@ -14,13 +14,17 @@ interface Section {
 /** Sections by the name of their command. `shared` and `all` hold the shared flags and the common ones. */
 type Page = ReadonlyMap<string, Section>;
 
-const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const read = (path: string): string =>
+  readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
 function parseSection(text: string, row: RegExp, sharedList: RegExp): Section {
-  const rows = Array.from(text.matchAll(row), ([, name = '', description = '']): [string, string] => [
-    name,
-    description.replaceAll('\n', ' ').replaceAll('\\&', ''),
-  ]);
+  const rows = Array.from(
+    text.matchAll(row),
+    ([, name = '', description = '']): [string, string] => [
+      name,
+      description.replaceAll('\n', ' ').replaceAll('\\&', ''),
+    ],
+  );
   return {
     descriptions: new Map(rows),
     sharedNames: sharedList.exec(text)?.[0].match(/(?<=--)[\w-]+/g) ?? [],
@@ -31,10 +35,10 @@ function parseReference(): Page {
   const text = read('docs/commands.md').replaceAll('\\|', '|');
   const row = /^\| `(?:-\w, )?--([\w-]+)[^`]*` \| (.*) \|$/gm;
   return new Map(
-    Array.from(text.matchAll(/<!-- usage: ?(\w*) -->([^]*?)<!-- end -->/g), ([, name = '', body = '']) => [
-      name,
-      parseSection(body, row, /^\[Shared flags\].*/m),
-    ]),
+    Array.from(
+      text.matchAll(/<!-- usage: ?(\w*) -->([^]*?)<!-- end -->/g),
+      ([, name = '', body = '']) => [name, parseSection(body, row, /^\[Shared flags\].*/m)],
+    ),
   );
 }
 
@@ -63,9 +67,13 @@ function lookUp(page: Page, commandName: string, flagName: string): string | und
   const section = page.get(commandName);
   const description = section?.descriptions.get(flagName);
   if (description === undefined)
-    return page.get(section?.sharedNames.includes(flagName) ? 'shared' : 'all')?.descriptions.get(flagName);
+    return page
+      .get(section?.sharedNames.includes(flagName) ? 'shared' : 'all')
+      ?.descriptions.get(flagName);
   const [, otherCommand] = referencePattern.exec(description) ?? [];
-  return otherCommand === undefined ? description : page.get(otherCommand)?.descriptions.get(flagName);
+  return otherCommand === undefined
+    ? description
+    : page.get(otherCommand)?.descriptions.get(flagName);
 }
 
 for (const [title, page] of [
@@ -85,8 +93,11 @@ for (const [title, page] of [
     for (const command of commands)
       it(`are those of ${command.name || 'the program'}, with the descriptions of its help`, () => {
         for (const [name, flag] of flagsOf(command))
-          expect(lookUp(page, command.name, name), name).to.equal(flagEntry(name, flag, command).text);
-        const { descriptions = new Map<string, string>(), sharedNames = [] } = page.get(command.name) ?? {};
+          expect(lookUp(page, command.name, name), name).to.equal(
+            flagEntry(name, flag, command).text,
+          );
+        const { descriptions = new Map<string, string>(), sharedNames = [] } =
+          page.get(command.name) ?? {};
         const names = [...descriptions.keys(), ...sharedNames];
         expect(names).to.include.members(ownFlags(command).map(([name]) => name));
         expect([...flagsOf(command).keys()]).to.include.members(names);

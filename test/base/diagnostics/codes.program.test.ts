@@ -60,13 +60,16 @@ describe('the reference of codes', () => {
 
   it('has a link to each code, and its entry with its severity', () => {
     const incomplete = allCodes.filter(
-      (code) => !page.includes(entryOf(code)) || !page.includes(`](#${catalogue.anchorOfCode(code)})`),
+      (code) =>
+        !page.includes(entryOf(code)) || !page.includes(`](#${catalogue.anchorOfCode(code)})`),
     );
     expect(incomplete).to.deep.equal([]);
   });
 
   it('describes each code only in its entry', () => {
     const rest = allCodes.reduce((text, code) => text.replace(entryOf(code), ''), page);
-    expect(allCodes.filter((code) => rest.includes(catalogue.summarizeCode(code)))).to.deep.equal([]);
+    expect(allCodes.filter((code) => rest.includes(catalogue.summarizeCode(code)))).to.deep.equal(
+      [],
+    );
   });
 });
