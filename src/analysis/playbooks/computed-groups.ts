@@ -1,39 +1,47 @@
 /**
- * The groups that plays may read without spelling out their names, as in `groups['cache_' ~ site]` or
+ * The groups that plays may read, also without spelling out their names, as in `groups['cache_' ~ site]` or
  * `hosts: "cache_{{ site }}"`. It may find too many, but only the fixed text of a name rules a group out.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import type { Source, Span } from '../../base/source/source.js';
+import type { Source, Span, Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
-import { scanJinja, type JinjaToken } from '../../formats/jinja/scan-jinja.js';
-import {
-  patternOfArgument,
-  patternsOfExpression,
-  split,
-  textOf,
-} from '../templates/lookup-reads.js';
+import { scanJinja, type JinjaForm, type JinjaToken } from '../../formats/jinja/scan-jinja.js';
+import { patternOfArgument, textOf } from '../templates/lookup-reads.js';
 import { listProjectFiles } from './all-files.js';
 import { itemsOf, stringsIn } from './fields.js';
-import { visitCodeOfFile } from './file-reads.js';
+import { listInventoryExpressions, visitCodeOfFile } from './file-reads.js';
+import {
+  anyName,
+  findGroupOperands,
+  listBranches,
+  type Operand,
+  type Tokens,
+} from './group-operands.js';
 import type { Project } from './model.js';
 import { isTemplated, replaceTemplates, wildcard, type NamePattern } from './name-pattern.js';
 import { listFilesOfPlays } from './reads.js';
+import { findKind } from '../../ansible/files/file-kind.js';
 import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
 
 export interface GroupRead {
   readonly pattern: NamePattern;
   readonly span: Span;
+  /** What gives the name. Undefined if the read takes all groups, or those that a regular expression selects. */
+  readonly name?: Expression | Node | undefined;
 }
 
-type Tokens = readonly JinjaToken[];
-
-const anyName: NamePattern = ['', ''];
-/** A longer expression may give any name. This keeps the work linear. */
-const maxTokens = 200;
+/** Some tokens of a text with Jinja in it. */
+export interface Expression {
+  readonly kind: 'expression';
+  readonly tokens: Tokens;
+  readonly code: Spanned<string>;
+  /** The tokens of each `{{ }}` and `{% %}` of that text. */
+  readonly all: readonly Tokens[];
+}
 
 /** Also searches `others`, such as the files of an inventory. */
 export function listGroupReads(project: Project, others: readonly Source[]): readonly GroupRead[] {
@@ -42,7 +50,7 @@ export function listGroupReads(project: Project, others: readonly Source[]): rea
 }
 
 function mayReadGroups(text: string): boolean {
-  return /\bgroup(?:s|_names)\b|inventory_hostnames/.test(text);
+  return /\bgroup(?:s|_names)\b|inventory_(?:hostnames|tags)/.test(text);
 }
 
 const listInProject = oncePerObject((project: Project): readonly GroupRead[] => {
@@ -65,12 +73,23 @@ function listInFile({ files, root: folder }: Project, source: Source): readonly 
     : files.all.parse(source);
   const root = parsed?.ok === true ? parsed.value : undefined;
   const reads: GroupRead[] = [];
-  visitCodeOfFile(source, root, (code, form) => {
-    for (const tokens of splitExpressions(code.value, scanJinja(code.value, form)))
+  const visit = (code: Spanned<string>, form: JinjaForm): void => {
+    const all = splitExpressions(code.value, form);
+    for (const tokens of all)
       for (const [index, token] of tokens.entries())
-        for (const pattern of readAt(token, index, tokens))
-          reads.push({ pattern, span: wordSpan(code, token) });
-  });
+        for (const operand of findGroupOperands(tokens, index)) {
+          const span = wordSpan(code, token);
+          const name: GroupRead['name'] =
+            'tokens' in operand
+              ? { kind: 'expression', tokens: operand.tokens, code, all }
+              : undefined;
+          for (const pattern of listPatterns(operand)) reads.push({ pattern, span, name });
+        }
+  };
+  visitCodeOfFile(source, root, visit);
+  if (root !== undefined && ['typed', 'dynamic'].includes(findKind(source)))
+    for (const span of listInventoryExpressions(root))
+      if (span.kind === 'string') visit({ value: span.value, span }, 'expression');
   if (root !== undefined)
     walkNodes(root, (node, entry) => {
       if (/^with_[\w.]*inventory_hostnames$/.test(entry?.key ?? ''))
@@ -80,7 +99,8 @@ function listInFile({ files, root: folder }: Project, source: Source): readonly 
 }
 
 /** The tokens of each `{{ }}` and `{% %}`. */
-function splitExpressions(text: string, tokens: Tokens): readonly Tokens[] {
+export function splitExpressions(text: string, form: JinjaForm): readonly Tokens[] {
+  const tokens = scanJinja(text, form);
   const expressions: JinjaToken[][] = [];
   for (const [index, token] of tokens.entries()) {
     const gap = text.slice(tokens[index - 1]?.end ?? 0, token.start);
@@ -90,73 +110,12 @@ function splitExpressions(text: string, tokens: Tokens): readonly Tokens[] {
   return expressions;
 }
 
-function readAt(token: JinjaToken, index: number, tokens: Tokens): readonly NamePattern[] {
-  const { kind, text, keys } = token;
-  const after = (offset: number): Tokens => tokens.slice(index + offset, index + maxTokens);
-  if (kind === 'string' && /^["'][\w.]*inventory_hostnames["']$/.test(text))
-    return split(after(2), /^,$/)
-      .parts.filter((term) => term[1]?.text !== '=')
-      .flatMap((term) => splitHostPattern(describeHostPattern(term)));
-  // These keys also stand for `vars['groups']`, `lookup('vars', 'groups')` and `hostvars[host].groups`.
-  const name = keys?.length === 1 && kind !== 'operator' ? keys[0] : undefined;
-  if (name !== 'groups' && name !== 'group_names') return [];
-  const named =
-    readTested(tokens.slice(Math.max(0, index - maxTokens), index)) ??
-    readSelected(after(kind === 'string' ? 2 : 1));
-  // A host's own list of groups has no group without hosts.
-  if (name === 'group_names') return named ?? [];
-  return named ?? readKey(after(kind === 'string' ? 2 : 1)) ?? [anyName];
-}
-
-/** The left side of `NAME in groups`. `before` ends before the word `groups`. */
-function readTested(before: Tokens): readonly NamePattern[] | undefined {
-  if (before.at(-1)?.text !== 'in') return undefined;
-  const operand = before.slice(0, before.at(-2)?.text === 'not' ? -2 : -1);
-  let depth = 0;
-  const start = operand.findLastIndex(({ kind, text }) => {
-    if (/^[)\]}]$/.test(text)) depth++;
-    if (/^[([{]$/.test(text)) return depth-- === 0;
-    return depth === 0 && (kind === 'keyword' || /^[,=]$/.test(text));
-  });
-  if (operand[start]?.text === 'for') return undefined;
-  return describeNames(operand.slice(start + 1));
-}
-
-/** What `| select('match', EXPRESSION)` lets through. */
-function readSelected(following: Tokens): readonly NamePattern[] | undefined {
-  const start = following.findIndex(({ text }) => text === ',') + 1;
-  const call = textOf(following.slice(0, start));
-  if (!/^(?:\.keys\(\))?(?:\|list|\|sort)*\|select\(["'](?:match|search|regex)["'],$/.test(call))
-    return undefined;
-  const [expression = [], ...options] = split(following.slice(start), /^,$/).parts;
-  return options.length > 0 ? [anyName] : patternsOfExpression(patternOfArgument(expression));
-}
-
-/** The key in `[KEY]`, `.get(KEY)` or `.KEY`. */
-function readKey(following: Tokens): readonly NamePattern[] | undefined {
-  const [first, second] = following;
-  if (first?.text === '.' && second?.kind === 'property') return [[second.text]];
-  const start = [1, 3].find((end) => /^(?:\[|\.get\()$/.test(textOf(following.slice(0, end))));
-  if (start === undefined) return undefined;
-  const { parts, isClosed } = split(following.slice(start), /^,$/);
-  return isClosed ? describeNames(parts[0] ?? []) : undefined;
-}
-
-function describeNames(expression: Tokens): readonly NamePattern[] {
-  return listBranches(expression).map(patternOfArgument);
-}
-
-/** The expressions that `A if CONDITION else B` and `A or B` choose from, without outer parentheses. */
-function listBranches(expression: Tokens): readonly Tokens[] {
-  return split(unwrap(expression), /^else$/)
-    .parts.flatMap((branch) => split(split(branch, /^if$/).parts[0] ?? [], /^or$/).parts)
-    .map(unwrap);
-}
-
-function unwrap(expression: Tokens): Tokens {
-  const inside =
-    expression[0]?.text === '(' ? split(expression.slice(1), /^$/).parts[0] : undefined;
-  return inside?.length === expression.length - 2 ? inside : expression;
+function listPatterns(operand: Operand): readonly NamePattern[] {
+  if (operand.kind === 'selection') return operand.patterns;
+  if (operand.kind === 'hosts') return splitHostPattern(describeHostPattern(operand.tokens));
+  const [first] = operand.tokens;
+  if (first?.kind === 'property') return [[first.text]];
+  return listBranches(operand.tokens).map(patternOfArgument);
 }
 
 function listInPatterns(patterns: Node): readonly GroupRead[] {
@@ -169,7 +128,7 @@ function listInPatterns(patterns: Node): readonly GroupRead[] {
       }),
     )
     .flatMap(splitHostPattern)
-    .map((pattern) => ({ pattern, span: patterns }));
+    .map((pattern) => ({ pattern, span: patterns, name: patterns }));
 }
 
 /** The pattern of hosts that an expression gives, with `wildcard` for what is computed. */

@@ -3,6 +3,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { constructedGroup } from '../../inventory/model/safe-name.js';
 import { renamesGroups } from '../../ansible/vars-files/play-settings.js';
 import { itemsOf, stringsIn } from './fields.js';
@@ -113,17 +114,23 @@ export function splitNames(text: string): readonly string[] {
 }
 
 export function readCreated(play: Play, task: Task): readonly Created[] {
-  const read = (kind: Created['kind'], keys: readonly string[]): readonly Created[] =>
-    keys
-      .flatMap((key) => stringsIn(itemsOf(nodeAt(task.args, key))))
+  const read = (kind: Created['kind']): readonly Created[] =>
+    stringsIn(listCreatedNames(task, kind))
       .flatMap(splitNames)
       .map((text) => describeCreated(play, task, kind, text));
-  return task.action === 'group_by'
-    ? read('group', ['key', 'parents'])
-    : [
-        ...read('host', ['name', 'host', 'hostname']),
-        ...read('group', ['groups', 'group', 'groupname']),
-      ];
+  return [...read('host'), ...read('group')];
+}
+
+const nameArguments: Readonly<Record<Created['how'], Record<Created['kind'], readonly string[]>>> =
+  {
+    group_by: { host: [], group: ['key', 'parents'] },
+    add_host: { host: ['name', 'host', 'hostname'], group: ['groups', 'group', 'groupname'] },
+  };
+
+/** The values in the arguments of `group_by` or `add_host` that name hosts, or groups. */
+export function listCreatedNames({ action, args }: Task, kind: Created['kind']): readonly Node[] {
+  const keys = nameArguments[action === 'group_by' ? action : 'add_host'][kind];
+  return keys.flatMap((key) => itemsOf(nodeAt(args, key)));
 }
 
 /** For each play, its position in each run that has it. Named playbooks run one after the other. */

@@ -25,7 +25,7 @@ export const explainCommand = defineCommand({
   name: 'explain',
   workload: 'analysis',
   summary:
-    'show where a value comes from, why hosts are in a group, or what a diagnostic code means',
+    'show where a value comes from, what depends on a group, or what a diagnostic code means',
   operands: {
     HOST: {
       description:
@@ -49,7 +49,7 @@ export const explainCommand = defineCommand({
     group: {
       kind: 'text',
       value: 'NAME',
-      description: 'show which hosts are in this group, and why',
+      description: 'show why hosts are in this group, and what depends on it',
       offers: 'groups',
     },
     at: {
@@ -87,7 +87,7 @@ export const explainCommand = defineCommand({
     if (group !== undefined) {
       if (all || (position ?? host) !== undefined)
         throw new Misuse('--group cannot be combined with HOST, PATH, --all or --at');
-      return runExplainGroup(context, group, json);
+      return runExplainGroup(context, group, json, play);
     }
     if (all) {
       if (host === undefined || (position ?? path) !== undefined)

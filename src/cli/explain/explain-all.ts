@@ -7,7 +7,7 @@ import { findOrigins, type OpenInventory } from '../../ansible/layers/open-inven
 import { readBack } from '../../ansible/output/read-back.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
-import { explainGroup } from '../../query/explain/explain-group.js';
+import { listMembers, membersData, membersText } from '../../query/explain/explain-group.js';
 import {
   alikeHostsBrief,
   alikeHostsJson,
@@ -34,6 +34,7 @@ import { everything } from '../../inventory/resolve/select.js';
 import { type PlaybookOptions, viewAsNamed } from '../../analysis/questions/plays/named-plays.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import { explainGroupUses } from './explain-group-uses.js';
 import { explainInProject } from './explain-in-project.js';
 import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 
@@ -98,26 +99,44 @@ function describeNoHosts(
   return `${escapeControls(answer)}; no host has it ${where}\n`;
 }
 
-/** `explain --group NAME`. The name of a tag or service is accepted for its group. */
+/**
+ * `explain --group NAME`. The name of a tag or service is accepted for its group. A group that the inventory lacks is
+ * an error, but what still names it is shown. Without `play`, nothing is decrypted.
+ */
 export function runExplainGroup(
   context: Context,
   name: string,
   json: boolean,
+  play?: PlaybookOptions,
 ): Promise<CommandResult> {
-  return withResolvedInventory(context.system, context, everything, (resolution) => {
-    const { resolved } = resolution;
+  return withResolvedInventory(context.system, context, everything, async (resolution) => {
+    const { inventory, resolved } = resolution;
     const read = readBack(resolved);
-    const group = [name, tagGroup(name, resolved.inventory.ansible), serviceGroup(name)].find(
+    const known = [name, tagGroup(name, resolved.inventory.ansible), serviceGroup(name)].find(
       (candidate) => read.groups.has(candidate),
     );
-    const answer =
-      group === undefined
-        ? notFound(
-            `unknown group \`${name}\``,
-            helpForPattern(name) ?? suggestion(name, read.groups.keys()),
-          )
-        : explainGroup(resolved, read, group, json);
-    return conclude(context, resolution, listUnmerged(resolution.inventory), answer);
+    const group = known ?? name;
+    const verbose = isVerbose(context.system);
+    const uses = await explainGroupUses(inventory, resolved, group, { ...play, verbose });
+    const members = known === undefined ? [] : listMembers(resolved, read, known);
+    const data = { group, in_inventory: known !== undefined, members: membersData(members) };
+    const heading =
+      known === undefined
+        ? `${escapeControls(group)}: not in the inventory, but still named\n`
+        : membersText(group, members, verbose);
+    const answer = json
+      ? `${JSON.stringify({ ...data, ...uses.data }, undefined, 2)}\n`
+      : heading + uses.text;
+    const unread = listUnmerged(inventory);
+    if (known !== undefined) return conclude(context, resolution, unread, answer);
+    const help = helpForPattern(name) ?? suggestion(name, read.groups.keys());
+    const result = conclude(
+      context,
+      resolution,
+      unread,
+      notFound(`unknown group \`${name}\``, help),
+    );
+    return uses.isNamed ? { ...result, stdout: answer } : result;
   });
 }
 

@@ -1,9 +1,9 @@
 /** An INI or YAML file as it is written, for the rules about what Ansible drops or misreads. */
 import { startOf, type Source } from '../../base/source/source.js';
 import { createItem, type ScannedFile } from '../../formats/inventory-text/item.js';
-import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { scanYaml } from '../../formats/inventory-text/scan-yaml.js';
 import { Outline } from '../../ansible/ask/outline/outline.js';
+import { scanSource } from '../../ansible/ask/outline/scan-source.js';
 import { allVarsFiles } from '../../ansible/ask/source-files.js';
 import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
 import type { Files } from '../../ansible/files/files.js';
@@ -24,10 +24,7 @@ export interface LintedFile extends ScannedFile {
 
 /** The files of an ordinary inventory. */
 export function scanInventories(inventory: OpenInventory): readonly LintedFile[] {
-  return listOrdinaryFiles(inventory).flatMap((source) => {
-    const content = classify(source);
-    return (content && scanFile(source, content)) ?? [];
-  });
+  return listOrdinaryFiles(inventory).flatMap((source) => scanSource(source) ?? []);
 }
 
 /** Where the inventories among `scanned` name each group and host. */
@@ -112,16 +109,9 @@ function scanVarsFile(files: Files, source: Source): LintedFile | undefined {
   return hasNothing ? withoutItems(source, 'vars') : scanFile(source, 'vars');
 }
 
-/** Like Ansible, this takes a file for INI unless it is a YAML map. Undefined for a script or TOML. */
-function classify({ path, text }: Source): 'ini' | 'yaml' | undefined {
-  if (/^#!|^\x7fELF/.test(text) || path.endsWith('.toml')) return undefined;
-  const first = /^(?!---)[ \t]*([^\s#;].*)/m.exec(text)?.[1] ?? '';
-  return /^\{|^[^\s=]+:(?:\s|$)/.test(first) ? 'yaml' : 'ini';
-}
-
 /** Undefined for an encrypted file and for invalid YAML. */
-function scanFile(source: Source, content: LintedFile['content']): LintedFile | undefined {
+function scanFile(source: Source, content: 'vars' | 'tasks'): LintedFile | undefined {
   if (isVaultText(source.text)) return undefined;
-  const scanned = content === 'ini' ? scanIni(source) : scanYaml(source);
+  const scanned = scanYaml(source);
   return scanned && { ...scanned, content };
 }

@@ -8,9 +8,11 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { formatLocation, positionAt } from '../../base/source/position.js';
+import { formatLocation } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import type { PlaceJson } from './explain-json.js';
+import { locationData } from './explain-text.js';
 import { describeAssigner, describeListing, membershipsOf } from './membership.js';
 
 /** Why a host is in a group, and where that is written. */
@@ -19,16 +21,17 @@ interface GroupReason {
   readonly span: Span;
 }
 
-/**
- * Lists the hosts of a group and its children, grouped by the reason for their membership. The
- * group must exist. JSON: `{group, members: [{hosts, reason, place}]}`.
- */
-export function explainGroup(
+/** The hosts that are in a group for one reason. */
+export interface Members extends GroupReason {
+  readonly hosts: readonly string[];
+}
+
+/** Lists the hosts of a group and its children, grouped by the reason for their membership. The group must exist. */
+export function listMembers(
   resolved: ResolvedInventory,
   read: ReadInventory,
   group: string,
-  asJson: boolean,
-): string {
+): readonly Members[] {
   const names = new Set(read.membersOf(group));
   const { typed, whole } = resolved.merged ?? {};
   const typedMembers = new Set(typed && readBack(typed).membersOf(group));
@@ -43,23 +46,52 @@ export function explainGroup(
   const reasons = resolved.hosts
     .filter(({ host }) => names.has(host.name))
     .map((host) => ({ name: host.host.name, ...findReason(host) }));
-  const members = [
+  return [
     ...groupedBy(reasons, ({ text, span }) => `${text} ${formatLocation(span)}`).values(),
   ].map((sameReason) => ({ ...sameReason[0], hosts: sameReason.map(({ name }) => name) }));
-  if (asJson) {
-    const data = members.map(({ hosts, text, span: { source, start } }) => ({
-      hosts,
-      reason: text,
-      place: { file: source.path, ...positionAt(source, start) },
-    }));
-    return `${JSON.stringify({ group, members: data }, undefined, 2)}\n`;
-  }
-  const lines = members.map(
-    ({ hosts, text, span }) => `  ${namesText(hosts, Infinity)}  ${formatLocation(span)}  ${text}`,
-  );
-  return [`${group}: ${counted(names.size, 'host')}`, ...lines]
+}
+
+export interface MembersJson {
+  readonly hosts: readonly string[];
+  readonly reason: string;
+  readonly place: PlaceJson;
+}
+
+export function membersData(members: readonly Members[]): readonly MembersJson[] {
+  return members.map(({ hosts, text, span }) => ({
+    hosts,
+    reason: text,
+    place: locationData(span),
+  }));
+}
+
+const maxRows = 8;
+
+export function membersText(
+  group: string,
+  members: readonly Members[],
+  isVerbose: boolean,
+): string {
+  const count = members.reduce((sum, { hosts }) => sum + hosts.length, 0);
+  const rows =
+    isVerbose || members.length <= maxRows
+      ? members.map((sameReason) => describeRow(sameReason, Infinity))
+      : foldRows(members);
+  return [`${group}: ${counted(count, 'host')}`, ...rows]
     .map((line) => `${escapeControls(line)}\n`)
     .join('');
+}
+
+function describeRow({ hosts, text, span }: Members, maxNames: number): string {
+  return `  ${namesText(hosts, maxNames)}  ${formatLocation(span)}  ${text}`;
+}
+
+/** The hosts with one reason share a row, which has the place of the first. */
+function foldRows(members: readonly Members[]): readonly string[] {
+  const rows = [...groupedBy(members, ({ text }) => text).values()]
+    .slice(0, maxRows)
+    .map((alike) => describeRow({ ...alike[0], hosts: alike.flatMap(({ hosts }) => hosts) }, 2));
+  return [...rows, '  --verbose lists all hosts, each with its line'];
 }
 
 function reasonOf(
