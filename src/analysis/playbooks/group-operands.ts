@@ -35,29 +35,35 @@ const holdsNames = /^(?:groups|group_names|inventory_tags)$/;
 export function findGroupOperands(tokens: Tokens, index: number): readonly Operand[] {
   const { kind, text = '', keys = [] } = tokens[index] ?? {};
   const after = (offset: number): Tokens => tokens.slice(index + offset, index + maxTokens);
-  const asNames = (operand: Tokens | undefined): readonly Operand[] | undefined =>
-    operand && [{ kind: 'names', tokens: operand }];
   if (kind === 'string' && /^["'][\w.]*inventory_hostnames["']$/.test(text))
     return split(after(2), /^,$/)
       .parts.filter((term) => term[1]?.text !== '=')
       .map((term) => ({ kind: 'hosts', tokens: term }));
   if (kind === 'string' && /["'.]group_names["']$/.test(text) && tokens[index + 1]?.text === ',')
-    return asNames(findArgument(after(1), /^,["'](?:contains|superset)["'],$/)) ?? [];
+    return asNames(findArgument(after(1), /^,["'](?:contains|superset)["'],$/));
   // These keys also stand for `vars['groups']`, `lookup('vars', 'groups')` and `hostvars[host].groups`.
   const [name, ...rest] = keys;
-  if (kind === 'operator' || !holdsNames.test(name ?? '')) return [];
+  if (kind === 'operator' || !holdsNames.test(String(name))) return [];
+  if (rest.length === 0) {
+    const before = tokens.slice(Math.max(0, index - maxTokens), index);
+    return readAround(String(name), before, after(kind === 'string' ? 2 : 1));
+  }
   // The item of `{% for name in group_names %}`.
-  if (kind === 'local' && rest.length === 1 && rest[0] === null)
-    return asNames(findArgument(after(1), /^(?:[=!]=|(?:not)?in)$/)) ?? [];
-  if (rest.length > 0) return [];
-  const following = after(kind === 'string' ? 2 : 1);
-  const key = name === 'groups' ? findKey(following) : undefined;
-  const before = tokens.slice(Math.max(0, index - maxTokens), index);
-  const named =
-    asNames(key ?? findLeft(withoutOwner(before)) ?? findRight(following)) ??
-    readSelected(following);
+  const isItem = kind === 'local' && rest.length === 1 && rest[0] === null;
+  return isItem ? asNames(findArgument(after(1), /^(?:[=!]=|(?:not)?in)$/)) : [];
+}
+
+function asNames(tokens: Tokens | undefined): readonly Operand[] {
+  return tokens === undefined ? [] : [{ kind: 'names', tokens }];
+}
+
+function readAround(variable: string, before: Tokens, following: Tokens): readonly Operand[] {
+  const key = variable === 'groups' ? findKey(following) : undefined;
+  const operand = key ?? findLeft(withoutOwner(before)) ?? findRight(following);
+  if (operand !== undefined) return asNames(operand);
   // A host's own list of groups has no group without hosts.
-  return named ?? (name === 'groups' ? [{ kind: 'selection', patterns: [anyName] }] : []);
+  const whole: readonly Operand[] = variable === 'groups' ? [{ kind: 'selection', patterns: [anyName] }] : [];
+  return readSelected(following) ?? whole;
 }
 
 /** The key in `[KEY]`, `.get(KEY)` or `.KEY`. */

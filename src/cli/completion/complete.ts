@@ -13,7 +13,7 @@ import type { CommandUsage, Flag, Offer as Offered } from '../arguments/define-c
 import { flagsOf, knownFlags } from '../arguments/known-flags.js';
 import { usages as allUsages } from '../usage.js';
 import { revisionsAround } from './revisions.js';
-import { loadNames, type InventoryNames } from './load-names.js';
+import { loadNames, loadOrdinaryGroups, type InventoryNames } from './load-names.js';
 import { isUnsafe } from '../../base/text/terminal.js';
 import { listTaskTags } from './task-tags.js';
 
@@ -218,7 +218,7 @@ function offerValue(
         prefix,
       );
     case 'groups':
-      return offerWords(groupsOf(namesFor(context)), current, prefix);
+      return offerWords(groupsFor(context), current, prefix);
     case 'pattern': {
       const names = namesFor(context);
       const lead = /^(?:.*[,:])?[&!]?/.exec(current)?.[0] ?? '';
@@ -273,9 +273,19 @@ function operandAt(
 
 const noNames: InventoryNames = { hosts: [], tags: [], services: [], exports: [] };
 
-function namesFor({ system, file, scriptPath }: ShellContext): InventoryNames {
-  const home = system.env.HOME ?? '';
-  const located = findInventory(system, { file: file?.replace(/^~(?=\/)/, home), scriptPath });
+function groupsFor(context: ShellContext): readonly string[] {
+  const file = expandFile(context);
+  const ordinary = loadOrdinaryGroups(context.system, file === undefined ? [] : [file], context.scriptPath);
+  return ordinary ? [...groupsOf(noNames), ...ordinary] : groupsOf(namesFor(context));
+}
+
+function expandFile({ system, file }: ShellContext): string | undefined {
+  return file?.replace(/^~(?=\/)/, system.env.HOME ?? '');
+}
+
+function namesFor(context: ShellContext): InventoryNames {
+  const { system, scriptPath } = context;
+  const located = findInventory(system, { file: expandFile(context), scriptPath });
   return 'path' in located ? loadNames(system, resolve(system.cwd, located.path)) : noNames;
 }
 

@@ -2,6 +2,12 @@
  * Finds the hosts, tags, services and exports of an inventory, for completion.
  * Loads late: the completion of commands and flags needs no loader.
  */
+import { scanSource } from '../../ansible/ask/outline/scan-source.js';
+import { findOrdinarySources } from '../../ansible/environments/find-environment.js';
+import { listSourceFiles } from '../../ansible/environments/source-folders.js';
+import { readLeniently } from '../../ansible/environments/source-format.js';
+import { findKindOfSource } from '../../ansible/files/file-kind.js';
+import type { Item } from '../../formats/inventory-text/item.js';
 import { expandRange } from '../../inventory/model/host-range.js';
 import { loadWorkspace } from '../../inventory/load/load.js';
 import type { System } from '../../base/platform/system.js';
@@ -37,4 +43,22 @@ export function loadNames(system: System, path: string): InventoryNames {
     exports: files.flatMap((file) => file.exports.map((exported) => exported.name)),
     ...(sources.length > 0 && { sources }),
   };
+}
+
+/** The groups that the files of an ordinary inventory name. Undefined for a typed one. Ansible is not asked. */
+export function loadOrdinaryGroups(system: System, files: readonly string[], scriptPath: string): readonly string[] | undefined {
+  const ordinary = findOrdinarySources(system, { files, scriptPath, isRecursive: false });
+  if (ordinary === undefined) return undefined;
+  const scanned = listSourceFiles(system, ordinary.sources)
+    .map((path) => ({ ...readLeniently(system, path), name: path }))
+    .flatMap((source) => (findKindOfSource(source) === 'static' ? (scanSource(source) ?? []) : []));
+  return scanned.flatMap(({ root }) => listGroupNames(root));
+}
+
+/** The names in the headings of INI, and the keys of YAML, with their children. */
+function listGroupNames({ children }: Item): readonly string[] {
+  return children.flatMap(({ key = '', children: sections }) => [
+    key.replace(/:\w+$/, ''),
+    ...sections.filter((section) => section.key === 'children').flatMap(listGroupNames),
+  ]);
 }

@@ -112,23 +112,23 @@ export function runExplainGroup(
   return withResolvedInventory(context.system, context, everything, async (resolution) => {
     const { inventory, resolved } = resolution;
     const read = readBack(resolved);
-    const known = [name, tagGroup(name, resolved.inventory.ansible), serviceGroup(name)].find(
+    const existing = [name, tagGroup(name, resolved.inventory.ansible), serviceGroup(name)].find(
       (candidate) => read.groups.has(candidate),
     );
-    const group = known ?? name;
+    const group = existing ?? name;
     const verbose = isVerbose(context.system);
     const uses = await explainGroupUses(inventory, resolved, group, { ...play, verbose });
-    const members = known === undefined ? [] : listMembers(resolved, read, known);
-    const data = { group, in_inventory: known !== undefined, members: membersData(members) };
+    const members = existing === undefined ? [] : listMembers(resolved, read, existing);
+    const data = { group, in_inventory: existing !== undefined, members: membersData(members) };
     const heading =
-      known === undefined
+      existing === undefined
         ? `${escapeControls(group)}: not in the inventory, but still named\n`
         : membersText(group, members, verbose);
     const answer = json
       ? `${JSON.stringify({ ...data, ...uses.data }, undefined, 2)}\n`
       : heading + uses.text;
     const unread = listUnmerged(inventory);
-    if (known !== undefined) return conclude(context, resolution, unread, answer);
+    if (existing !== undefined) return conclude(context, resolution, unread, answer);
     const help = helpForPattern(name) ?? suggestion(name, read.groups.keys());
     const result = conclude(
       context,

@@ -4,6 +4,7 @@
  */
 import { gapsData } from '../../analysis/playbooks/gap-messages.js';
 import { findGroupUses, listGroupGaps } from '../../analysis/questions/groups/group-uses.js';
+import { isOfInventory } from '../../analysis/questions/groups/model.js';
 import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import { openProjectOf } from '../../analysis/questions/plays/open-plays.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
@@ -35,8 +36,10 @@ export async function explainGroupUses(
   while (openKeyring !== undefined && (await project.files.decrypt(openKeyring)));
   const uses = findGroupUses(project, inventory, resolved, group);
   const { no_playbooks } = describeNoPlaybooks(project, inventory).data;
+  const isUnused = project.plays.length > 0 && uses.every(isOfInventory);
   const lines = [
     ...groupUsesLines(uses, gaps, verbose),
+    ...(isUnused ? [`no play ${gaps.length > 0 ? 'visibly ' : ''}names it`] : []),
     ...(no_playbooks ? ['no playbook was found'] : []),
   ];
   return {

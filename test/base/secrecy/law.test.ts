@@ -154,6 +154,8 @@ const commandLines = [
     'explain web1 v',
     'explain web1 --json',
     'explain --at web/inventory.yaml:2',
+    'explain --group a',
+    'explain --group b --json',
     'graph --vars',
     'get web1 v',
     'get web1 w --json',

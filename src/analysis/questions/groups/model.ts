@@ -31,3 +31,9 @@ export interface GroupUse {
   /** The other group of a `parent`, `child` or `match`, or the name of a `variable`. */
   readonly name?: string | undefined;
 }
+
+const inventoryKinds: readonly GroupUseKind[] = ['definition', 'parent', 'child', 'match', 'constructed', 'vars_file'];
+
+export function isOfInventory({ kind }: GroupUse): boolean {
+  return inventoryKinds.includes(kind);
+}

@@ -10,7 +10,7 @@ import { patternOfArgument, split, textOf } from '../../templates/lookup-reads.j
 
 export type NameSource =
   | { readonly kind: 'string'; readonly token: JinjaToken; readonly text: string }
-  | { readonly kind: 'variable'; readonly token: JinjaToken; readonly keys: ValueKeys }
+  | { readonly kind: 'variable'; readonly token: JinjaToken; readonly name: string; readonly keys: ValueKeys }
   | { readonly kind: 'computed'; readonly pattern: NamePattern };
 
 const unknown: NameSource = { kind: 'computed', pattern: anyName };
@@ -41,7 +41,7 @@ export function listNameSources(expression: Tokens, keys: ValueKeys): readonly N
 function readPipeline(term: Tokens, keys: ValueKeys): readonly NameSource[] {
   const { parts } = split(term, /^\|$/);
   const filter = parts.at(-1) ?? [];
-  if (parts.length === 1) return readAccess(term, keys);
+  if (parts.length === 1) return readInput(term, keys);
   const input = term.slice(0, -filter.length - 1);
   const name = filter.findLast(({ kind }, index) => kind === 'filter' && index < 5)?.text ?? '';
   const opening = filter.findIndex(({ text }) => text === '(');
@@ -55,44 +55,56 @@ function readPipeline(term: Tokens, keys: ValueKeys): readonly NameSource[] {
   return keepsInput.test(name) ? listNameSources(input, keys) : [unknown];
 }
 
-/** Reads a variable with its keys, as in `services[name].group`. */
-function readAccess(term: Tokens, wanted: ValueKeys): readonly NameSource[] {
+/** Reads what stands before the first filter. */
+function readInput(term: Tokens, keys: ValueKeys): readonly NameSource[] {
   const [token] = term;
-  if (token === undefined || token.kind === 'keyword' || token.kind === 'number') return [];
-  const [branch = []] = listBranches(term);
-  if (branch.length < term.length || token.kind === 'string')
-    return term.length === 1 || branch.length < term.length
-      ? listNameSources(term, wanted)
-      : [unknown];
-  if (token.kind !== 'variable' && token.kind !== 'local') return [unknown];
-  const steps: { key: string | null; token: JinjaToken }[] = [{ key: token.text, token }];
-  const fallbacks: NameSource[] = [];
-  for (let index = 1; index < term.length;) {
-    const [mark, word = token] = term.slice(index);
-    const lead = ['[', '.get('].find((text) =>
-      textOf(term.slice(index, index + 3)).startsWith(text),
-    );
-    if (lead !== undefined) {
-      const start = index + (lead === '[' ? 1 : 3);
-      const inside = split(term.slice(start), /^$/).parts[0] ?? [];
-      const [key = [], fallback] = split(inside, /^,$/).parts;
-      const pattern = patternOfArgument(key);
-      steps.push({ key: pattern.length === 1 ? pattern.join('') : null, token: key[0] ?? token });
-      if (fallback !== undefined) fallbacks.push(...listNameSources(fallback, wanted));
-      index = start + inside.length + 1;
-    } else if (mark?.text === '.' && word.kind === 'property') {
-      steps.push({ key: word.text, token: word });
-      index += 2;
-    } else if (/^\.(?:keys|values|items|split)\(/.test(textOf(term.slice(index)))) {
-      if (word.text === 'values') steps.push({ key: null, token: word });
-      break;
-    } else return [unknown];
+  if (token === undefined || /^(?:keyword|number)$/.test(token.kind) || textOf(term) === '{}') return [];
+  if (token.kind === 'variable' || token.kind === 'local') return readAccess(token, term, keys);
+  const isInBrackets = (listBranches(term)[0]?.length ?? 0) < term.length;
+  const isString = token.kind === 'string' && term.length === 1;
+  return isInBrackets || isString ? listNameSources(term, keys) : [unknown];
+}
+
+/** Reads a variable with its keys, as in `services[name].group`. */
+function readAccess(root: JinjaToken, term: Tokens, wanted: ValueKeys): readonly NameSource[] {
+  const path: (string | null)[] = [root.text];
+  const fallbacks: Tokens[] = [];
+  for (let rest = term.slice(1); rest.length > 0; ) {
+    const step = readStep(rest);
+    if (step === undefined) return [unknown];
+    if (step.key !== undefined) path.push(step.key);
+    if (step.fallback !== undefined) fallbacks.push(step.fallback);
+    rest = rest.slice(step.length);
   }
-  const [variable, ...rest] = steps.slice({ vars: 1, hostvars: 2 }[token.text] ?? 0);
-  if (variable?.key == null) return [unknown];
-  const keys = [...rest.map(({ key }) => key), ...wanted];
+  const [name, ...keys] = path.slice(ownerLengths.get(root.text) ?? 0);
+  if (typeof name !== 'string') return [unknown];
   return [
-    { kind: 'variable', token: { ...variable.token, text: variable.key }, keys },
-    ...fallbacks,
+    { kind: 'variable', token: root, name, keys: [...keys, ...wanted] },
+    ...fallbacks.flatMap((fallback) => listNameSources(fallback, wanted)),
   ];
+}
+
+/** The steps before the variable in `vars.name` and `hostvars[host].name`. */
+const ownerLengths: ReadonlyMap<string, number> = new Map([['vars', 1], ['hostvars', 2]]);
+
+interface Step {
+  /** Null stands for any key. Undefined if the step keeps the value, as `.items()` does. */
+  readonly key?: string | null | undefined;
+  readonly fallback?: Tokens | undefined;
+  /** The number of its tokens. */
+  readonly length: number;
+}
+
+function readStep(tokens: Tokens): Step | undefined {
+  const [mark, word] = tokens;
+  if (mark?.text === '.' && word?.kind === 'property') return { key: word.text, length: 2 };
+  const isMethod = /^\.(?:get|keys|values|items|split)\($/.test(textOf(tokens.slice(0, 3)));
+  if (!isMethod && mark?.text !== '[') return undefined;
+  const start = isMethod ? 3 : 1;
+  const [inside = []] = split(tokens.slice(start), /^$/).parts;
+  const length = start + inside.length + 1;
+  if (isMethod && word?.text !== 'get') return word?.text === 'values' ? { key: null, length } : { length };
+  const [key = [], fallback] = split(inside, /^,$/).parts;
+  const pattern = patternOfArgument(key);
+  return { key: pattern.length === 1 ? pattern.join('') : null, fallback, length };
 }

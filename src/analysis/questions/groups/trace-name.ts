@@ -23,7 +23,7 @@ import {
   replaceTemplates,
   wildcard,
 } from '../../playbooks/name-pattern.js';
-import { split } from '../../templates/lookup-reads.js';
+import { listBindings } from './local-bindings.js';
 import { listNameSources } from './name-sources.js';
 import { matchTerms, splitTerms } from './terms.js';
 import type { ValueFinder } from './variable-values.js';
@@ -44,8 +44,8 @@ export type Tracer = (name: Expression | Node) => readonly Finding[];
 interface Search {
   readonly names: readonly string[];
   readonly findValues: ValueFinder;
-  /** What each value has given for some keys. It is empty while that value is being traced, which ends cycles. */
-  readonly traced: Map<Node, Map<string, readonly Finding[]>>;
+  /** What each value or local name has given for some keys. It is empty while that is being traced, which ends cycles. */
+  readonly traced: Map<object, Map<string, readonly Finding[]>>;
 }
 
 /** A variable that refers to a part of itself would add keys without end. */
@@ -59,12 +59,16 @@ export function openTracer(names: readonly string[], findValues: ValueFinder): T
 }
 
 function traceValue(search: Search, value: Node, keys: ValueKeys): readonly Finding[] {
-  if (isRedacted(value) || keys.length > maxKeys) return ['open'];
-  const byKeys = memo(search.traced, value, () => new Map<string, readonly Finding[]>());
+  return isRedacted(value) ? ['open'] : traceOnce(search, value, keys, () => traceParts(search, value, keys));
+}
+
+function traceOnce(search: Search, subject: object, keys: ValueKeys, trace: () => readonly Finding[]): readonly Finding[] {
+  if (keys.length > maxKeys) return ['open'];
+  const byKeys = memo(search.traced, subject, () => new Map<string, readonly Finding[]>());
   const id = JSON.stringify(keys);
   return memo(byKeys, id, () => {
     byKeys.set(id, []);
-    return distinct(traceParts(search, value, keys));
+    return distinct(trace());
   });
 }
 
@@ -128,7 +132,7 @@ function traceExpression(
         ...origin,
         span,
       }));
-    const variable = source.token.text;
+    const variable = source.name;
     // The members of a group are hosts.
     if (variable === 'groups') return source.keys.length > 0 ? [] : ['open'];
     const findings =
@@ -141,23 +145,12 @@ function traceExpression(
   });
 }
 
-/** Follows a name to the last `for` or `set` before it that binds it. */
-function traceLocal(
-  search: Search,
-  expression: Expression,
-  local: JinjaToken,
-  keys: ValueKeys,
-): readonly Finding[] {
-  for (const [keyword, ...statement] of expression.all.toReversed()) {
-    if (!/^(?:for|set)$/.test(keyword?.text ?? '')) continue;
-    const [targets = []] = split(statement, /^(?:in|=)$/).parts;
-    const value = statement.slice(targets.length + 1);
-    const position = targets.findIndex(({ text }) => text === local.text);
-    const [tokens = []] = keyword?.text === 'for' ? split(value, /^if$/).parts : [value];
-    if (position < 0 || (tokens.at(-1)?.end ?? Infinity) > local.start) continue;
-    // `{% for name, value in map.items() %}`
-    const part = targets.length === 1 ? [] : [position === 0 ? 'key' : 'value'];
-    return traceExpression(search, { ...expression, tokens }, [...part, ...keys]);
-  }
-  return ['open'];
+function traceLocal(search: Search, expression: Expression, local: JinjaToken, keys: ValueKeys): readonly Finding[] {
+  return traceOnce(search, local, keys, () => {
+    const bindings = listBindings(expression.all, local);
+    if (bindings.length === 0) return ['open'];
+    return bindings.flatMap(({ tokens, part }) =>
+      traceExpression(search, { ...expression, tokens }, [...part, ...keys]),
+    );
+  });
 }

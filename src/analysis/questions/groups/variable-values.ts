@@ -12,6 +12,7 @@ import { mapsOf, textOf } from '../../playbooks/fields.js';
 import type { Project } from '../../playbooks/model.js';
 import { unquote } from '../../playbooks/split-arguments.js';
 import { findDefinitions, type Definition } from '../definitions.js';
+import { listEntrances } from '../names/read-surroundings.js';
 
 /** An undefined item stands for a value that is not written down, such as a fact or one of `-e`. */
 export type ValueFinder = (variable: string, place: Span) => readonly (Node | undefined)[];
@@ -21,9 +22,9 @@ export function openValueFinder(project: Project, inventory: OpenInventory): Val
   const ordinary = listOrdinaryFiles(inventory);
   const isUsable = ({ kind, span }: Definition): boolean =>
     kind === 'inventory' ? ordinary.includes(span.source) : kind !== 'file';
-  const known = new Map<string, readonly { span: Span; value: Node | undefined }[]>();
+  const byVariable = new Map<string, readonly { span: Span; value: Node | undefined }[]>();
   const listWritten = (variable: string) =>
-    memo(known, variable, () => [
+    memo(byVariable, variable, () => [
       ...typed
         .flatMap((map) => nodeAt(map, variable) ?? [])
         .map((value) => ({ span: value, value })),
@@ -35,6 +36,8 @@ export function openValueFinder(project: Project, inventory: OpenInventory): Val
   return (variable, place) => {
     const around = findAround(project, variable, place);
     if (around !== undefined) return [around];
+    const loops = variable === 'item' ? listOuterLoops(project, place) : [];
+    if (loops.length > 0) return loops;
     // Many roles use names such as `service`, so a role that sets one does not get it from another role.
     const all = listWritten(variable);
     const role = roleOf(place);
@@ -64,6 +67,13 @@ function findAround(project: Project, variable: string, place: Span): Node | und
     .flatMap(({ key, node }) => (typeof key === 'number' && node.kind === 'map' ? node : []))
     .map((task) => findLoopOf(task, variable) ?? nodeAt(task, 'vars', variable))
     .findLast((value) => value !== undefined);
+}
+
+/** The loops of the tasks that render or include the file of a place. */
+function listOuterLoops(project: Project, { source }: Span): readonly (Node | undefined)[] {
+  return listEntrances(project, source.path)
+    .flat()
+    .map((task) => (task.kind === 'map' ? findLoopOf(task, 'item') : undefined));
 }
 
 function findLoopOf(task: MapNode, variable: string): Node | undefined {

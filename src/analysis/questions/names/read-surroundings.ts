@@ -34,7 +34,7 @@ export function isTestedAround(project: Project, file: string, tested: string): 
 const answersOf = oncePerObject((_project: Project) => new Map<string, Map<string, boolean>>());
 
 /** The ways into a file, each with the tasks or entries whose conditions apply. */
-function listEntrances(project: Project, file: string): readonly (readonly Node[])[] {
+export function listEntrances(project: Project, file: string): readonly (readonly Node[])[] {
   const { system } = project.files;
   const path = system.realPath(file);
   const imports = indexImports(project).get(path);
