@@ -37,7 +37,9 @@ async function listUses(files: Texts, group = 'web'): Promise<readonly string[]>
   return (JSON.parse(stdout) as { uses: Use[] }).uses
     .filter(({ kind }) => kind !== 'definition')
     .map(({ kind, how, name, place: { file, line } }) =>
-      [kind, how, name, `${file.replace(/^\/p\/(?:roles\/app\/)?/, '')}:${line}`].filter(Boolean).join(' '),
+      [kind, how, name, `${file.replace(/^\/p\/(?:roles\/app\/)?/, '')}:${line}`]
+        .filter(Boolean)
+        .join(' '),
     );
 }
 
@@ -69,7 +71,9 @@ describe('explain --group', () => {
     `lookup('file', "{{ groups['web'][0] }}.pem")`,
   ])
     it(`finds the name in ${code}`, async () => {
-      expect(await listUses(template(`x\n{{ ${code} }}`))).to.deep.equal(['template name templates/a.j2:2']);
+      expect(await listUses(template(`x\n{{ ${code} }}`))).to.deep.equal([
+        'template name templates/a.j2:2',
+      ]);
     });
 
   for (const text of [
@@ -86,14 +90,20 @@ describe('explain --group', () => {
   const rows: readonly (readonly [title: string, files: Texts, ...uses: string[]])[] = [
     [
       'the variables files beside the inventory and a playbook',
-      { 'group_vars/web/a.yml': 'a: 1', 'plays/group_vars/web.yml': 'a: 2', 'plays/a.yml': '- hosts: db', 'group_vars/db.yml': 'a: 3' },
+      {
+        'group_vars/web/a.yml': 'a: 1',
+        'plays/group_vars/web.yml': 'a: 2',
+        'plays/a.yml': '- hosts: db',
+        'group_vars/db.yml': 'a: 3',
+      },
       'vars_file name group_vars/web/a.yml:1',
       'vars_file name plays/group_vars/web.yml:1',
     ],
     [
       'the patterns of plays, also in tests',
       {
-        'site.yml': '- hosts: db:!web\n- hosts:\n  - db\n  - web[0]\n- hosts: w*\n- hosts: ~w.b\n- hosts: "*"\n- hosts: webs',
+        'site.yml':
+          '- hosts: db:!web\n- hosts:\n  - db\n  - web[0]\n- hosts: w*\n- hosts: ~w.b\n- hosts: "*"\n- hosts: webs',
         'tests/a.yml': `- hosts: "{{ target | default('web') }}"\n- hosts: "web:&{{ site }}"`,
       },
       'play name site.yml:1',
@@ -142,13 +152,20 @@ hosts: [{name: web1, tags: [web]}]`,
     ],
     [
       'a variable that holds the name for another',
-      { ...defaults('peers: "{{ front }}"\nowner: web'), 'group_vars/all.yml': 'front: web', ...template('{{ groups[peers] }}') },
+      {
+        ...defaults('peers: "{{ front }}"\nowner: web'),
+        'group_vars/all.yml': 'front: web',
+        ...template('{{ groups[peers] }}'),
+      },
       'template variable templates/a.j2:1',
       'variable name front group_vars/all.yml:1',
     ],
     [
       'a default of a tag that holds the name',
-      { 'inventory.yaml': 'tags:\n  web: {defaults: {peers: web}}\nhosts: []', 'site.yml': '- hosts: "{{ peers }}"' },
+      {
+        'inventory.yaml': 'tags:\n  web: {defaults: {peers: web}}\nhosts: []',
+        'site.yml': '- hosts: "{{ peers }}"',
+      },
       'play variable site.yml:1',
       'variable name peers inventory.yaml:2',
     ],
@@ -156,7 +173,9 @@ hosts: [{name: web1, tags: [web]}]`,
       'a key in the items of a loop',
       {
         ...defaults('services:\n  web: {group: db, owner: web}\n  api: {group: web}'),
-        ...tasks('- ping:\n  when: inventory_hostname in groups[item.value.group]\n  with_dict: "{{ services }}"'),
+        ...tasks(
+          '- ping:\n  when: inventory_hostname in groups[item.value.group]\n  with_dict: "{{ services }}"',
+        ),
       },
       'condition variable tasks/main.yml:2',
       'variable name services defaults/main.yml:3',
@@ -177,7 +196,10 @@ hosts: [{name: web1, tags: [web]}]`,
     ],
     [
       'the loop of the task that renders a template',
-      { ...tasks('- template: {src: a.j2, dest: /a}\n  loop: [db, web]'), ...template('{{ groups[item] }}') },
+      {
+        ...tasks('- template: {src: a.j2, dest: /a}\n  loop: [db, web]'),
+        ...template('{{ groups[item] }}'),
+      },
       'template variable templates/a.j2:1',
       'variable name item tasks/main.yml:2',
     ],
@@ -211,8 +233,14 @@ hosts: [{name: web1, tags: [web]}]`,
     });
 
   it('finds both names of a tag', async () => {
-    const files = { 'inventory.yaml': 'tags: {web-eu: {}}\nhosts: []', 'site.yml': '- hosts: web-eu\n- hosts: web_eu' };
-    expect(await listUses(files, 'web-eu')).to.deep.equal(['play name site.yml:1', 'play name site.yml:2']);
+    const files = {
+      'inventory.yaml': 'tags: {web-eu: {}}\nhosts: []',
+      'site.yml': '- hosts: web-eu\n- hosts: web_eu',
+    };
+    expect(await listUses(files, 'web-eu')).to.deep.equal([
+      'play name site.yml:1',
+      'play name site.yml:2',
+    ]);
   });
 
   it('prints a row for each file, and what it cannot know', async () => {
@@ -238,7 +266,9 @@ hosts: [{name: web1, tags: [web]}]`,
     const renamed = await explain(files, 'webs');
     expect(renamed.exitCode).to.equal(1);
     expect(renamed.stderr).to.include('unknown group `webs`').and.include('did you mean `web`?');
-    expect(renamed.stdout).to.include('webs: not in the inventory, but still named\nplays        site.yml:1\n');
+    expect(renamed.stdout).to.include(
+      'webs: not in the inventory, but still named\nplays        site.yml:1\n',
+    );
     expect(await explain(files, 'wbe')).to.include({ exitCode: 1, stdout: '' });
   });
 
@@ -264,7 +294,10 @@ hosts: [{name: web1, tags: [web]}]`,
 
   for (const [file, text] of [
     ['hosts.ini', '[web-eu]\nweb1\n[west:children]\nweb-eu\n'],
-    ['hosts.yml', 'all:\n  children:\n    west:\n      children:\n        web-eu: {hosts: {web1: }}\n'],
+    [
+      'hosts.yml',
+      'all:\n  children:\n    west:\n      children:\n        web-eu: {hosts: {web1: }}\n',
+    ],
   ] as const)
     it(`completes the groups of ${file}`, () => {
       const words = ['inventory-script', 'explain', '-i', file, '--group', 'we'];

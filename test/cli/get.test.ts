@@ -112,16 +112,20 @@ describe('explain for all hosts', () => {
       'base: 4 hosts',
       '  web[1:3]  inventory.yaml:4:31  tag base from tag web',
       '  db1  inventory.yaml:10:12  tag base from the host itself',
+      'defined in   inventory.yaml:3',
+      'parent of    inventory.yaml:4  web',
     ],
     [
       'explain --group nginx',
       'service_nginx: 3 hosts',
       '  web[1:3]  inventory.yaml:4:49  service nginx (present) from tag web',
+      'defined in   inventory.yaml:5',
     ],
     [
       'explain --group slow',
       'slow: 3 hosts',
       '  web[1:3]  inventory.yaml:6:26  ansible.groups: ntp.poll > 7',
+      'defined in   inventory.yaml:6',
     ],
     [
       'explain --group ungrouped',

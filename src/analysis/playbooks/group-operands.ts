@@ -62,7 +62,8 @@ function readAround(variable: string, before: Tokens, following: Tokens): readon
   const operand = key ?? findLeft(withoutOwner(before)) ?? findRight(following);
   if (operand !== undefined) return asNames(operand);
   // A host's own list of groups has no group without hosts.
-  const whole: readonly Operand[] = variable === 'groups' ? [{ kind: 'selection', patterns: [anyName] }] : [];
+  const whole: readonly Operand[] =
+    variable === 'groups' ? [{ kind: 'selection', patterns: [anyName] }] : [];
   return readSelected(following) ?? whole;
 }
 

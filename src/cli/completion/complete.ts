@@ -275,7 +275,11 @@ const noNames: InventoryNames = { hosts: [], tags: [], services: [], exports: []
 
 function groupsFor(context: ShellContext): readonly string[] {
   const file = expandFile(context);
-  const ordinary = loadOrdinaryGroups(context.system, file === undefined ? [] : [file], context.scriptPath);
+  const ordinary = loadOrdinaryGroups(
+    context.system,
+    file === undefined ? [] : [file],
+    context.scriptPath,
+  );
   return ordinary ? [...groupsOf(noNames), ...ordinary] : groupsOf(namesFor(context));
 }
 

@@ -46,7 +46,11 @@ export function loadNames(system: System, path: string): InventoryNames {
 }
 
 /** The groups that the files of an ordinary inventory name. Undefined for a typed one. Ansible is not asked. */
-export function loadOrdinaryGroups(system: System, files: readonly string[], scriptPath: string): readonly string[] | undefined {
+export function loadOrdinaryGroups(
+  system: System,
+  files: readonly string[],
+  scriptPath: string,
+): readonly string[] | undefined {
   const ordinary = findOrdinarySources(system, { files, scriptPath, isRecursive: false });
   if (ordinary === undefined) return undefined;
   const scanned = listSourceFiles(system, ordinary.sources)

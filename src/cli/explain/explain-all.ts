@@ -120,9 +120,11 @@ export function runExplainGroup(
     const uses = await explainGroupUses(inventory, resolved, group, { ...play, verbose });
     const members = existing === undefined ? [] : listMembers(resolved, read, existing);
     const data = { group, in_inventory: existing !== undefined, members: membersData(members) };
+    const searched =
+      inventory.unreadSources.length > 0 ? 'the sources that were read' : 'the inventory';
     const heading =
       existing === undefined
-        ? `${escapeControls(group)}: not in the inventory, but still named\n`
+        ? `${escapeControls(group)}: not in ${searched}, but still named\n`
         : membersText(group, members, verbose);
     const answer = json
       ? `${JSON.stringify({ ...data, ...uses.data }, undefined, 2)}\n`

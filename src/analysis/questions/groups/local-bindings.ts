@@ -17,9 +17,13 @@ export function listBindings(all: readonly Tokens[], local: JinjaToken): readonl
   const bindings: Binding[] = [];
   for (const [keyword, ...statement] of all.toReversed()) {
     if (keyword === undefined || keyword.start > local.start) continue;
-    const ofMacro = keyword.text === 'macro' ? listArguments(all, statement, local.text) : undefined;
-    if (ofMacro !== undefined) return [...bindings, ...ofMacro.map((tokens) => ({ tokens, part: [] }))];
-    const binding = /^(?:for|set)$/.test(keyword.text) ? readBinding(keyword.text, statement, local) : undefined;
+    const ofMacro =
+      keyword.text === 'macro' ? listArguments(all, statement, local.text) : undefined;
+    if (ofMacro !== undefined)
+      return [...bindings, ...ofMacro.map((tokens) => ({ tokens, part: [] }))];
+    const binding = /^(?:for|set)$/.test(keyword.text)
+      ? readBinding(keyword.text, statement, local)
+      : undefined;
     if (binding === undefined) continue;
     bindings.push(binding);
     if (keyword.text === 'for') break;
@@ -37,14 +41,20 @@ function readBinding(keyword: string, statement: Tokens, local: JinjaToken): Bin
 }
 
 /** The default of a parameter, and what the calls in the same text pass for it. Undefined if the macro has no such parameter. */
-function listArguments(all: readonly Tokens[], header: Tokens, parameter: string): readonly Tokens[] | undefined {
+function listArguments(
+  all: readonly Tokens[],
+  header: Tokens,
+  parameter: string,
+): readonly Tokens[] | undefined {
   const [macro] = header;
   const parameters = split(header.slice(2), /^,$/).parts;
   const position = parameters.findIndex(([name]) => name?.text === parameter);
   if (position < 0) return undefined;
   const calls = all.flatMap((tokens) =>
     tokens.flatMap((token, index) =>
-      token !== macro && token.text === macro?.text ? [split(tokens.slice(index + 2), /^,$/).parts] : [],
+      token !== macro && token.text === macro?.text
+        ? [split(tokens.slice(index + 2), /^,$/).parts]
+        : [],
     ),
   );
   const passed = calls.flatMap((args) =>

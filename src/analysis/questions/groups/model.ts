@@ -32,7 +32,14 @@ export interface GroupUse {
   readonly name?: string | undefined;
 }
 
-const inventoryKinds: readonly GroupUseKind[] = ['definition', 'parent', 'child', 'match', 'constructed', 'vars_file'];
+const inventoryKinds: readonly GroupUseKind[] = [
+  'definition',
+  'parent',
+  'child',
+  'match',
+  'constructed',
+  'vars_file',
+];
 
 export function isOfInventory({ kind }: GroupUse): boolean {
   return inventoryKinds.includes(kind);

@@ -10,7 +10,12 @@ import { patternOfArgument, split, textOf } from '../../templates/lookup-reads.j
 
 export type NameSource =
   | { readonly kind: 'string'; readonly token: JinjaToken; readonly text: string }
-  | { readonly kind: 'variable'; readonly token: JinjaToken; readonly name: string; readonly keys: ValueKeys }
+  | {
+      readonly kind: 'variable';
+      readonly token: JinjaToken;
+      readonly name: string;
+      readonly keys: ValueKeys;
+    }
   | { readonly kind: 'computed'; readonly pattern: NamePattern };
 
 const unknown: NameSource = { kind: 'computed', pattern: anyName };
@@ -58,7 +63,8 @@ function readPipeline(term: Tokens, keys: ValueKeys): readonly NameSource[] {
 /** Reads what stands before the first filter. */
 function readInput(term: Tokens, keys: ValueKeys): readonly NameSource[] {
   const [token] = term;
-  if (token === undefined || /^(?:keyword|number)$/.test(token.kind) || textOf(term) === '{}') return [];
+  if (token === undefined || /^(?:keyword|number)$/.test(token.kind) || textOf(term) === '{}')
+    return [];
   if (token.kind === 'variable' || token.kind === 'local') return readAccess(token, term, keys);
   const isInBrackets = (listBranches(term)[0]?.length ?? 0) < term.length;
   const isString = token.kind === 'string' && term.length === 1;
@@ -69,7 +75,7 @@ function readInput(term: Tokens, keys: ValueKeys): readonly NameSource[] {
 function readAccess(root: JinjaToken, term: Tokens, wanted: ValueKeys): readonly NameSource[] {
   const path: (string | null)[] = [root.text];
   const fallbacks: Tokens[] = [];
-  for (let rest = term.slice(1); rest.length > 0; ) {
+  for (let rest = term.slice(1); rest.length > 0;) {
     const step = readStep(rest);
     if (step === undefined) return [unknown];
     if (step.key !== undefined) path.push(step.key);
@@ -85,7 +91,10 @@ function readAccess(root: JinjaToken, term: Tokens, wanted: ValueKeys): readonly
 }
 
 /** The steps before the variable in `vars.name` and `hostvars[host].name`. */
-const ownerLengths: ReadonlyMap<string, number> = new Map([['vars', 1], ['hostvars', 2]]);
+const ownerLengths: ReadonlyMap<string, number> = new Map([
+  ['vars', 1],
+  ['hostvars', 2],
+]);
 
 interface Step {
   /** Null stands for any key. Undefined if the step keeps the value, as `.items()` does. */
@@ -103,7 +112,8 @@ function readStep(tokens: Tokens): Step | undefined {
   const start = isMethod ? 3 : 1;
   const [inside = []] = split(tokens.slice(start), /^$/).parts;
   const length = start + inside.length + 1;
-  if (isMethod && word?.text !== 'get') return word?.text === 'values' ? { key: null, length } : { length };
+  if (isMethod && word?.text !== 'get')
+    return word?.text === 'values' ? { key: null, length } : { length };
   const [key = [], fallback] = split(inside, /^,$/).parts;
   const pattern = patternOfArgument(key);
   return { key: pattern.length === 1 ? pattern.join('') : null, fallback, length };

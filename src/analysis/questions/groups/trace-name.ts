@@ -59,10 +59,17 @@ export function openTracer(names: readonly string[], findValues: ValueFinder): T
 }
 
 function traceValue(search: Search, value: Node, keys: ValueKeys): readonly Finding[] {
-  return isRedacted(value) ? ['open'] : traceOnce(search, value, keys, () => traceParts(search, value, keys));
+  return isRedacted(value)
+    ? ['open']
+    : traceOnce(search, value, keys, () => traceParts(search, value, keys));
 }
 
-function traceOnce(search: Search, subject: object, keys: ValueKeys, trace: () => readonly Finding[]): readonly Finding[] {
+function traceOnce(
+  search: Search,
+  subject: object,
+  keys: ValueKeys,
+  trace: () => readonly Finding[],
+): readonly Finding[] {
   if (keys.length > maxKeys) return ['open'];
   const byKeys = memo(search.traced, subject, () => new Map<string, readonly Finding[]>());
   const id = JSON.stringify(keys);
@@ -145,7 +152,12 @@ function traceExpression(
   });
 }
 
-function traceLocal(search: Search, expression: Expression, local: JinjaToken, keys: ValueKeys): readonly Finding[] {
+function traceLocal(
+  search: Search,
+  expression: Expression,
+  local: JinjaToken,
+  keys: ValueKeys,
+): readonly Finding[] {
   return traceOnce(search, local, keys, () => {
     const bindings = listBindings(expression.all, local);
     if (bindings.length === 0) return ['open'];
