@@ -226,6 +226,14 @@ hosts: [{name: web1, tags: [web]}]`,
       { ...defaults('a: "{{ b.x }}"\nb: "{{ a }}"'), ...template('{{ groups[a] }}') },
       'template computed templates/a.j2:1',
     ],
+    [
+      'the end of an expression with thousands of parentheses',
+      {
+        ...defaults(`a: "{{ ${'('.repeat(5000)}b${')'.repeat(5000)} }}"`),
+        ...template('{{ groups[a] }}'),
+      },
+      'template computed templates/a.j2:1',
+    ],
   ];
   for (const [title, files, ...uses] of rows)
     it(`finds ${title}`, async () => {

@@ -77,7 +77,10 @@ describe('an ordinary inventory', function () {
     ['hosts --where db_password=="hunter2"', 'web1\n'],
     ['graph prod', '@prod:\n  |--@web:\n  |  |--web1\n  |  |--web2\n'],
     ['hosts web2 --format table', 'HOST  ADDRESS  GROUPS\nweb2           prod,web\n'],
-    ['explain --group prod', 'prod: 2 hosts\n  web[1:2]  hosts.ini:10:1  through group web\n'],
+    [
+      'explain --group prod',
+      'prod: 2 hosts\n  web[1:2]  hosts.ini:10:1  through group web\ndefined in   hosts.ini:9\nparent of    hosts.ini:10  web\nno playbook was found\n',
+    ],
     [
       'explain web2 group_names',
       'prod (depth 1)  hosts.ini:10:1  through group web\nweb (depth 2)  hosts.ini:2:1  listed in the group\n',

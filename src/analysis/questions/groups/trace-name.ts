@@ -46,14 +46,19 @@ interface Search {
   readonly findValues: ValueFinder;
   /** What each value or local name has given for some keys. It is empty while that is being traced, which ends cycles. */
   readonly traced: Map<object, Map<string, readonly Finding[]>>;
+  /** The number of values that are being traced. */
+  depth: number;
 }
 
 /** A variable that refers to a part of itself would add keys without end. */
 const maxKeys = 8;
+/** A longer chain of variables, and a longer expression, may give any name. This bounds the stack. */
+const maxDepth = 100;
+const maxTokens = 500;
 
 /** `names` are the names of one group. */
 export function openTracer(names: readonly string[], findValues: ValueFinder): Tracer {
-  const search: Search = { names, findValues, traced: new Map() };
+  const search: Search = { names, findValues, traced: new Map(), depth: 0 };
   return (name) =>
     name.kind === 'expression' ? traceExpression(search, name, []) : traceValue(search, name, []);
 }
@@ -70,12 +75,15 @@ function traceOnce(
   keys: ValueKeys,
   trace: () => readonly Finding[],
 ): readonly Finding[] {
-  if (keys.length > maxKeys) return ['open'];
+  if (keys.length > maxKeys || search.depth > maxDepth) return ['open'];
   const byKeys = memo(search.traced, subject, () => new Map<string, readonly Finding[]>());
   const id = JSON.stringify(keys);
   return memo(byKeys, id, () => {
     byKeys.set(id, []);
-    return distinct(trace());
+    search.depth++;
+    const findings = distinct(trace());
+    search.depth--;
+    return findings;
   });
 }
 
@@ -130,6 +138,7 @@ function traceExpression(
   keys: ValueKeys,
 ): readonly Finding[] {
   const { code } = expression;
+  if (expression.tokens.length > maxTokens) return ['open'];
   return listNameSources(expression.tokens, keys).flatMap((source): readonly Finding[] => {
     if (source.kind === 'computed')
       return search.names.some((name) => fitsPattern(source.pattern, name)) ? ['open'] : [];
