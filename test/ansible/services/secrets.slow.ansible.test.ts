@@ -1,5 +1,6 @@
 /** Which files count as secret if their variables come from files that are encrypted as a whole. Each row is one file. */
 import { expect } from 'chai';
+import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
@@ -8,7 +9,11 @@ import { write, writeProject } from '../../support/services.js';
 
 type Modes = readonly [folder: number, file: number];
 
-const rows: readonly (readonly [template: string, isRefused: boolean, existing?: Modes])[] = [
+const rows: readonly (readonly [
+  template: string | object,
+  isRefused: boolean,
+  existing?: Modes,
+])[] = [
   ['{{ token }}', true],
   ['{{ token | b64encode }}', true],
   ['{{ alias }}', true],
@@ -26,6 +31,13 @@ const rows: readonly (readonly [template: string, isRefused: boolean, existing?:
   ['{{ from_play }}', true],
   ['{{ from_task }}', true],
   ['{{ from_option }}', true],
+  ['{{ unlocked }}', true],
+  ['{{ unlocked_pin }}', true],
+  ["{{ lookup('file', 'crypt.txt') }}", true],
+  ["{{ lookup('template', 'crypt.txt') }}", true],
+  ["{% include 'crypt.txt' %}", true],
+  [{ template: { file: 'crypt.txt' } }, true],
+  [{ copy: { file: 'crypt.txt' } }, true],
   ['{{ hostvars.c.plain }}', false],
   ['{{ plain }}', false],
   ['{{ overridden }}', false],
@@ -48,6 +60,9 @@ const encrypted = {
 
 const files = {
   ...encrypted,
+  '.gitattributes': 'crypt.* filter=git-crypt\n',
+  'group_vars/all/crypt.yml': '{unlocked: s3cret, unlocked_pin: 4712}',
+  'crypt.txt': 's3cret',
   password: 'open-sesame',
   'part.j2': '{{ token }}',
   'group_vars/all/plain.yml':
@@ -63,7 +78,7 @@ const files = {
 
 const configs = rows.map(([inline], index) => [
   `f${index}`,
-  { path: `/${index}/file`, template: { inline } },
+  { path: `/${index}/file`, ...(typeof inline === 'string' ? { template: { inline } } : inline) },
 ]);
 const inventory = `#!/usr/bin/env inventory-script\n${JSON.stringify({
   plugin: 'inventory-script',
@@ -75,6 +90,7 @@ const inventory = `#!/usr/bin/env inventory-script\n${JSON.stringify({
 for (const ansible of await ansibleVersions())
   it(`refuses or hides exactly the files that read a variable of an encrypted file, with ${ansible.label}`, async () => {
     const [cwd, root] = [writeProject(inventory, files), temporaryFolder('root')];
+    execFileSync('git', ['init', '-q'], { cwd });
     const password = '--vault-password-file=password';
     await ansible.run('ansible-vault', ['encrypt', password, ...Object.keys(encrypted)], { cwd });
     for (const [index, [, , modes]] of rows.entries()) {

@@ -1,6 +1,6 @@
-"""Tells whether a variable comes from a file that Ansible Vault or SOPS has encrypted.
+"""Tells whether a variable comes from a file that Ansible Vault, SOPS or git-crypt has encrypted.
 
-Ansible decrypts such a file when it loads it, and does not mark its values.
+Ansible gets the plain text of such a file when it loads it, and does not mark its values.
 """
 
 from __future__ import annotations
@@ -17,6 +17,7 @@ from typing import Any
 from ansible.release import __version__ as core_version
 
 from ..secret_source import VAULT_HEADER
+from .git_crypt import is_of_git_crypt
 
 HAS_DATA_TAGS = tuple(map(int, core_version.split(".")[:2])) >= (2, 19)
 
@@ -76,4 +77,8 @@ def is_encrypted(path: str) -> bool:
     if not os.path.isfile(path):
         return False
     data = Path(path).read_bytes()
-    return data.startswith(VAULT_HEADER) or SOPS_CHECKSUM.search(data) is not None
+    return (
+        data.startswith(VAULT_HEADER)
+        or SOPS_CHECKSUM.search(data) is not None
+        or is_of_git_crypt(path)
+    )

@@ -1,23 +1,27 @@
-"""Notices whether a template reads a secret: through our lookup, or from Ansible Vault or SOPS."""
+"""Notices whether a template reads a secret: through our lookup, or from what is encrypted."""
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from importlib import import_module
 from typing import Any
 
 from ansible.parsing import vault
+from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import lookup_loader
 from ansible.plugins.lookup import LookupBase
 from ansible.template import Templar
 from ansible.vars.hostvars import HostVarsVars
 from ansible.vars.manager import VariableManager
+from jinja2 import Environment
 from jinja2.runtime import Context
 
 from ..secret_source import keys_read
 from .encrypted_variables import HAS_DATA_TAGS, is_from_encrypted_file
+from .git_crypt import is_of_git_crypt
 
 LONE_VARIABLE = re.compile(r"\{\{\s*(\w+)\s*\}\}")
 SOPS_LOOKUP = "ansible_collections.community.sops.plugins.lookup.sops"
@@ -57,6 +61,16 @@ class Reads:
     def note_decryption(self, *_arguments: object) -> Iterator[None]:
         self.has_decrypted = True
         yield
+
+    @contextmanager
+    def note_file(self, _loader: object, path: object = None, *_rest: object) -> Iterator[None]:
+        """Ansible reads a file of git-crypt as plain text, so no decryption shows it."""
+        self.has_decrypted |= isinstance(path, (str, bytes)) and is_of_git_crypt(os.fsdecode(path))
+        yield
+
+    def note_include(self, jinja: object, *arguments: object) -> AbstractContextManager[None]:
+        """Jinja reads included files itself, and compiles each with its text, name and path."""
+        return self.note_file(jinja, *arguments[2:])
 
     @contextmanager
     def note_search(self, lookup: object, *_rest: object) -> Iterator[None]:
@@ -117,6 +131,9 @@ def watch_secrets(loader: Any, variables: Mapping[str, Any]) -> Iterator[Callabl
     reads = Reads(loader, variables)
     methods: list[tuple[Any, str, Callable[..., Any]]] = [
         (vault.VaultLib, "decrypt_and_get_vault_id", reads.note_decryption),
+        (DataLoader, "_get_file_contents", reads.note_file),
+        (DataLoader, "get_real_file", reads.note_file),
+        (Environment, "compile", reads.note_include),
         (LookupBase, "find_file_in_search_path", reads.note_search),
         (VariableManager, "get_vars", reads.note_loading),
         (Context, "resolve_or_missing", reads.note_name),

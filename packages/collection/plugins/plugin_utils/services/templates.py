@@ -17,6 +17,7 @@ from ansible.errors import AnsibleError
 from ..secret_source import SECRET_ERROR, VAULT_HEADER, SourceError, open_vault
 from .components import File
 from .failure import ServiceError
+from .git_crypt import is_of_git_crypt
 from .modules import Modules
 from .secret_reads import watch_secrets
 
@@ -40,7 +41,8 @@ def render(modules: Modules, file: File) -> Content:
             data = read_copy(modules, file.copy_file)
         else:
             data = render_text(modules, file, has_read_secret).encode("utf-8", "surrogateescape")
-        return Content(data, file.sensitive or has_read_secret())
+        is_protected = file.copy_file is not None and is_of_git_crypt(file.copy_file)
+        return Content(data, file.sensitive or is_protected or has_read_secret())
 
 
 def read_copy(modules: Modules, path: str) -> bytes:
