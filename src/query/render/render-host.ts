@@ -104,6 +104,14 @@ export async function renderHost(plays: Plays, request: RenderRequest): Promise<
 
 const sensitive: Part = { kind: 'hole', written: 'sensitive', cause: 'secret' };
 const secret: Part = { ...sensitive, written: 'secret' };
+const unlogged: Part = { ...sensitive, written: 'no_log' };
+
+/** The hole that stands for all the content of a file, if none of it may be shown. */
+function findCover({ path, isSensitive, isUnlogged }: FileWrite): Part | undefined {
+  if (isSensitive === true) return sensitive;
+  if (isSecretFile(path)) return secret;
+  return isUnlogged === true ? unlogged : undefined;
+}
 
 function describe(
   from: Viewpoint,
@@ -112,7 +120,7 @@ function describe(
 ): Omit<ShownFile, 'playbooks'> {
   const { path, source, content, conditions, attributes, notifies, span } = write;
   const shown = 'segments' in content ? toParts(content.segments, reveals) : [];
-  const hidden = write.isSensitive === true ? sensitive : isSecretFile(path) && secret;
+  const hidden = findCover(write);
   const parts = hidden && !reveals ? [hidden] : shown;
   const common = {
     path,
