@@ -9,6 +9,7 @@ import { createRecord, type Answer, type TextFault } from './answer.js';
 import { writeKeyPath } from './key-path.js';
 import { keyField, listEntries, listItems, valueField } from './list-records.js';
 import { compileReader } from './pick-fields.js';
+import { markSensitiveOutputs } from './state-secrets.js';
 
 /** `picker` is the option `records`: an expression that gives the list or map of records. */
 export function readJsonRecords(
@@ -18,7 +19,8 @@ export function readJsonRecords(
   const source = whollySecret(file);
   const documents = readDocuments(source);
   if (!documents.ok) return documents;
-  const { value: roots } = documents;
+  const mayBeMarked = source.text.includes('"sensitive"');
+  const roots = mayBeMarked ? documents.value.map(markSensitiveOutputs) : documents.value;
   const collections: Node[] = [];
   for (const root of roots) {
     const picked = picker === undefined ? ok(root) : pickCollection(root, picker);
@@ -70,6 +72,12 @@ function pickCollection(root: Node, picker: Spanned<string>): Result<Node, TextF
   const reader = compileReader(picker);
   const read = reader.read(root.kind === 'map' ? document : { ...document, whole: root });
   if (read.ok && (read.value.kind === 'list' || read.value.kind === 'map')) return read;
+  if (!read.ok && read.error.kind === 'sensitive')
+    return fail({
+      span: picker.span,
+      message: '`records` reads an output that is marked as sensitive',
+      help: 'add an output without the secrets; a snapshot is not encrypted',
+    });
   const reason =
     !read.ok && read.error.kind === 'failed'
       ? `cannot be evaluated: ${read.error.message}`

@@ -88,6 +88,15 @@ export function isSensitiveOutput(output: Node): boolean {
   return flag !== undefined && flag.kind !== 'null' && boolOf(flag) !== false;
 }
 
+/** Marks the value of each sensitive output in any JSON, such as that of `terraform output -json` or `show -json`. */
+export function markSensitiveOutputs(node: Node): Node {
+  const isMarked = node.kind === 'map' && boolOf(findEntry(node, 'sensitive')?.value) === true;
+  const value = isMarked ? findEntry(node, 'value')?.value : undefined;
+  return mapParts(node, (part) =>
+    part === value ? asSensitive(part) : markSensitiveOutputs(part),
+  );
+}
+
 /** The attributes of an instance. Within it, even a short copy of a marked string is marked. */
 export function readAttributes(instance: MapNode, holdsSecret: HoldsSecret): Node {
   const attributes = unwrapAttributes(instance);
