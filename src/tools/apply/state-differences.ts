@@ -5,6 +5,7 @@ import { textValue } from '../../diff/inventory/compared-values.js';
 import { isSameValue, type ExportChange as StateChange } from '../../inventory/state/changes.js';
 import type { ExportContent } from '../../inventory/state/envelope.js';
 import { withoutUnsafe } from '../../inventory/state/nodes.js';
+import { asSensitive, holdsRedacted } from '../../base/secrecy/secrecy.js';
 import { nowhere, type Span } from '../../base/source/source.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 
@@ -23,7 +24,7 @@ export function stateDifferences(
   changes: readonly StateChange[],
   { declared, uses }: ExportComparison,
 ): readonly Change[] {
-  return changes.flatMap((change) => {
+  return hideReplaced(changes).flatMap((change) => {
     const { name, before, after } = change;
     const declaration = declared.find((candidate) => candidate.name === name);
     const [old, current] = [before, after].map((content) => ({
@@ -50,6 +51,18 @@ export function stateDifferences(
       consumers,
     }));
   });
+}
+
+/** A new secret may be the value of a removed export, under another name. */
+function hideReplaced(changes: readonly StateChange[]): readonly StateChange[] {
+  const isSecret = (content: ExportContent | undefined): boolean =>
+    content !== undefined && holdsRedacted(content.value);
+  if (!changes.some(({ before, after }) => isSecret(after) && !isSecret(before))) return changes;
+  return changes.map(({ name, before, after }) => ({
+    name,
+    before: before && !after ? { ...before, value: asSensitive(before.value) } : before,
+    after,
+  }));
 }
 
 function asExport(
