@@ -32,6 +32,7 @@ import { writeOutput } from '../files/write-output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { disabledFlag, flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import type { Selection } from '../../inventory/resolve/select.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { originOf } from '../files/derived-file.js';
 import {
   listUnmerged,
@@ -128,14 +129,11 @@ async function runGraph(
     if (typeof drawing !== 'string')
       return 'exitCode' in drawing ? drawing : failure(system, [drawing], request.colour);
     const { inventory, resolved } = resolution;
-    const showsFiles =
-      options.variables && (inventory.format === 'ansible' || inventory.merged !== undefined);
-    const unread = showsFiles ? viewAsPlay(inventory, resolved).diagnostics : undefined;
-    const stderr = notAppliedText(
-      system,
-      unread ?? [...resolution.diagnostics, ...listUnmerged(inventory)],
-      request.colour,
-    );
+    const unread = variables
+      ? viewAsPlay(inventory, resolved).diagnostics
+      : listUnmerged(inventory);
+    const warnings = [...new Set([...resolution.diagnostics, ...unread])];
+    const stderr = notAppliedText(system, warnings, request.colour);
     return await writeOutput(
       system,
       {
@@ -181,9 +179,12 @@ async function draw(
     const colour =
       output === undefined &&
       decideColour({ flag: request.colour, env: system.env, isTerminal: isTerminal('stdout') });
+    const hasFiles = inventory.format === 'ansible' || inventory.merged !== undefined;
+    const withFiles = (): ResolvedInventory =>
+      hasFiles ? ansibleView : viewAsPlay(inventory, ansibleView).value;
     return graphText(read, {
       group,
-      variables: variables ? ansibleView : undefined,
+      variables: variables ? withFiles() : undefined,
       only,
       paint: colour ? painted : (_, text) => text,
       isForTerminal: output === undefined && isTerminal('stdout'),

@@ -3,6 +3,8 @@
  * with its `--vars`, but secret values are `<redacted>`.
  * Loads late: only `graph` needs it.
  */
+import { foldBelow } from '../../ansible/layers/fold.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ReadGroup, ReadInventory } from '../../ansible/output/read-back.js';
 import { pythonText, pythonTextOfData } from '../../ansible/output/python-text.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
@@ -170,7 +172,8 @@ interface VariableLines {
 /** `{name = value}` for each variable, by name. Hosts include the variables of their groups. */
 function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): VariableLines {
   const hosts = new Map(resolved.hosts.map((host) => [host.host.name, host]));
-  const carried = findInlineVariables(resolved);
+  const carried = findInlineVariables(resolved.listed ?? resolved);
+  const ofFiles = foldGroupFiles(resolved.hosts);
   const variablesByGroup = new Map(
     [...inventory.groups.values()].map(({ name, vars }) => [
       name,
@@ -199,7 +202,7 @@ function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): V
       .map(([key, text]) => `{${key} = ${text}}`);
   const linesByHost = new Map<string, readonly string[]>();
   return {
-    group: (name) => linesOf(variablesByGroup.get(name) ?? []),
+    group: (name) => linesOf(new Map([...(variablesByGroup.get(name) ?? []), ...ofFiles(name)])),
     host: (name) => {
       let lines = linesByHost.get(name);
       const host = hosts.get(name);
@@ -215,6 +218,29 @@ function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): V
         );
       return lines;
     },
+  };
+}
+
+/** Returns a function that gives the variables which the `group_vars` of a group set, as its hosts have read them. */
+function foldGroupFiles(
+  hosts: readonly ResolvedHost[],
+): (group: string) => readonly (readonly [string, string])[] {
+  const byGroup = new Map<string | undefined, readonly Layer[]>();
+  for (const sources of new Set(hosts.map(({ files }) => files?.sources ?? []))) {
+    const layers = sources.filter((source) => typeof source !== 'string');
+    for (const { name } of layers.filter(({ kind }) => kind === 'group_vars'))
+      memo(byGroup, name, () => layers.filter((layer) => layer.name === name));
+  }
+  return (group) => {
+    const layers = byGroup.get(group) ?? [];
+    return layers
+      .filter(({ kind }) => kind === 'group_vars')
+      .flatMap((layer) =>
+        layer.vars.entries.map(
+          (entry) =>
+            [entry.key, pythonText(foldBelow(layers, layer, entry) ?? entry.value)] as const,
+        ),
+      );
   };
 }
 

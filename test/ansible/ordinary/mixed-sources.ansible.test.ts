@@ -73,7 +73,7 @@ describe('a typed inventory beside other sources', function () {
     ['explain old1', /^zone = "b" +group_vars\/old.yml:1:7.*\nno playbook was found .*\n$/],
     ['explain --group prod', /web\[1:2] .* tag prod from tag web\n +old2 +legacy.ini:5:1/],
     ['explain --at inventory.yaml:6:45', /web1 +db +lost +legacy.ini:2:9/],
-    ['graph old --vars', /--old1\n.*\{zone = b}\n$/],
+    ['graph old --vars', /--old1\n.*\{zone = b}\n {2}\|--\{zone = b}\n$/],
     ['report -o - --host old1', /legacy.ini/],
   ] as const)
     it(`merges them for \`${line}\``, async () => {
