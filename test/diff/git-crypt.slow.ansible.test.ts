@@ -90,6 +90,34 @@ describe('with git-crypt,', () => {
     expect(await answer(repository, 'explain web1', 0)).to.include('of_group = "<redacted>"');
   });
 
+  it('the commands hide the variables in a protected file of a typed inventory', async () => {
+    const secret = (word: string): string =>
+      `vars: {licence: ${word}, tier: 2}\ntags: {web: {defaults: {deep: {key: [${word}]}}}}\n`;
+    const repository = testRepository({
+      '.gitattributes': 'secret.* filter=git-crypt\n',
+      'inventory.yaml': `plugin: inventory-script
+include: [secret.yaml]
+hosts: [{name: web1, tags: [web], vars: {port: 80}}]
+ansible: {compose: {copy: licence ~ '!', next: port + 1}, groups: {paid: tier > 1}}
+`,
+      'secret.yaml': secret('plum-1'),
+    });
+    repository.write({ 'secret.yaml': secret('plum-2') });
+    for (const line of ['diff --format markdown', 'diff --json'])
+      expect(await answer(repository, line, 1)).to.include('licence');
+    for (const line of ['explain web1 licence', 'show', 'graph --vars', 'report -o -'])
+      expect(await answer(repository, line, 0)).to.include('licence');
+    expect(await answer(repository, 'get web1 next', 0)).to.equal('81\n');
+    const run = async (line: string): Promise<string> =>
+      (await runCommandLine(server.systemIn(repository.root), line.split(' '))).stdout;
+    expect(await run('get web1 copy --reveal')).to.equal('plum-2!\n');
+    expect(await run('--list'))
+      .to.include('plum-2!')
+      .and.include('paid');
+    repository.write({ 'secret.yaml': 'vars: {licence: [plum-3}\n' });
+    expect(await answer(repository, 'validate', 1)).to.include('secret.yaml');
+  });
+
   it('the commands read a locked clone', async () => {
     const repository = testRepository();
     repository.git('pull', '--quiet', createProject().root, 'main');

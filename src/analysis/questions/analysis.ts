@@ -6,6 +6,7 @@
  */
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
+import { createFileStore } from '../../inventory/load/file-store.js';
 import { loadApplied } from '../../inventory/pipeline.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import { findEnvironments } from '../../ansible/environments/find-environments.js';
@@ -80,7 +81,9 @@ export function createAnalysis(
     openTyped: (path) =>
       files.keep(openTyped, path, async () => {
         const states = files.revision?.withUntracked ?? machine;
-        const options = { parse: files.texts.parseTyped, states };
+        const { isProtected } = files.store();
+        const store = { ...createFileStore(files.system, files.texts.parseTyped), isProtected };
+        const options = { store, states };
         const { value, diagnostics } = await loadApplied(files.system, path, machine, options);
         return { value: openTyped(files, value), diagnostics };
       }),

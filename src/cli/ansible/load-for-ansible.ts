@@ -5,6 +5,7 @@
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
+import { createFileStore } from '../../inventory/load/file-store.js';
 import { loadApplied, type LoadedInventory } from '../../inventory/pipeline.js';
 import { planCache } from '../../ansible/cache/cache.js';
 import type { Disk } from '../../ansible/cache/disk.js';
@@ -86,7 +87,10 @@ async function load(
   const observer = mayCache ? observe(system) : undefined;
   // What is read through `system` itself, such as a remote state, is not recorded for the cache.
   const snapshots = { liveFolder, outside: system };
-  const loaded = await loadApplied(observer?.system ?? system, path, system, {
+  const files = observer?.system ?? system;
+  const loaded = await loadApplied(files, path, system, {
+    // Ansible gets every value as it is written, so Git need not be asked.
+    store: { ...createFileStore(files), isProtected: () => false },
     snapshots,
     includeDisabled,
   });

@@ -12,6 +12,7 @@ import { refuseUnparsed, weighDefinitions } from '../model/excess-hosts.js';
 import { refuseMore, refuseTooLarge, startTally } from '../../formats/yaml/read/too-large.js';
 import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
+import { createGitCryptTest } from '../../base/git/unlocked-files.js';
 import { memo } from '../../base/data/memo.js';
 import type { Source, Spanned } from '../../base/source/source.js';
 import { concealSyntaxErrors } from './conceal-syntax-errors.js';
@@ -28,6 +29,8 @@ export interface FileStore {
    * text.
    */
   readonly open: (path: string) => Outcome<Document | undefined>;
+  /** Whether git-crypt protects the file, so that its variables are secrets. */
+  readonly isProtected: (path: string) => boolean;
   /** Returns the sorted absolute paths of the files that match an `include` glob. */
   readonly expand: (glob: Spanned<string>) => readonly string[];
   /**
@@ -71,6 +74,7 @@ export function createFileStore(system: System, parse: ParseText = parseDocument
   return {
     system,
     realPath,
+    isProtected: createGitCryptTest(system),
     derived: {
       faults: {
         inventory: new WeakMap(),

@@ -45,6 +45,7 @@ import { isGlob } from './paths.js';
 import { readDeclarations, peerReader } from './read-declarations.js';
 import type { SnapshotOptions } from '../model/host-source.js';
 import { withPlaceholders } from './record-placeholders.js';
+import { markVariables, withProtectedFiles } from './protected-values.js';
 import { checkGlob } from './check-glob.js';
 
 /** All files of one inventory. */
@@ -188,10 +189,12 @@ function loadFiles(
   checkHostsPresent(loading);
   const { files, inclusions, documents, complete, diagnostics, kinds } = loading;
   const members: Workspace['members'] = (sketch) => membersOf(store, kinds, sketch);
-  const secrets = withTemplates(
+  const declared = withTemplates(
     upstreams?.secrets() ?? { spans: secretSpansOf(files), texts: new Set<string>() },
     documents,
   );
+  const hidden = documents.filter(({ source }) => store.isProtected(source.path));
+  const secrets = hidden.length === 0 ? declared : withProtectedFiles(declared, hidden);
   return {
     value: { path, files, inclusions, documents, complete, upstreams, members, secrets },
     diagnostics,
@@ -239,7 +242,9 @@ function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: Pendi
   if (!hasAllDefinitions(root, kind)) loading.complete = false;
   if (kind === 'inventory') checkPlugin(loading, root);
   const definitions = memo(loading.store.derived.definitions, root, () =>
-    buildDefinitions(path, root),
+    loading.store.isProtected(path)
+      ? { ...buildDefinitions(path, markVariables(root)), isProtected: true }
+      : buildDefinitions(path, root),
   );
   const services = definitions.services.map((service) => withFile(loading, service));
   loading.files.push({ ...definitions, services });

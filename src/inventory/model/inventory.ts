@@ -300,6 +300,8 @@ export interface CacheOptions {
 
 /** The definitions of one file. */
 export interface FileDefinitions {
+  /** True if git-crypt protects the file. Its variables are then sensitive. */
+  readonly isProtected?: boolean;
   readonly path: string;
   /** The span of the `hosts` key; undefined if the file has none. */
   readonly hostsKey: Span | undefined;

@@ -80,17 +80,20 @@ export function construct(options: ConstructOptions): Construction {
     omitsDisabled ? inventory.hosts.filter(isDisabled).map(({ name }) => name) : [],
   );
   const faults = faultCollector(strict, mayFollow, isStatic, (host) => leftOut.has(host));
-  const { scopeOf, diagnostics: listDoubts } = openScopes(options);
+  const hidden = new Set(
+    options.files.flatMap(({ path, isProtected }) => (isProtected ? path : [])),
+  );
+  const { scopeOf, diagnostics: listDoubts } = openScopes(options, hidden.size > 0);
   const groups = new Map<string, ConstructedGroup>();
   const context: GroupContext = { inventory, groups, ownerOf: nameOwners(inventory), faults };
   const composed = new Map<string, readonly ComposedVariable[]>();
   const isCopy = copyFinder(inventory, names);
-  const composeOn = composer(compose, faults, isCopy);
+  const composeOn = composer(compose, faults, hidden.size > 0 ? () => true : isCopy);
   const addConditional = conditionalGroups(conditions, context);
   const addKeyed = keyedGroups.map((keyed) => keyedGroupMaker(keyed, context, isCopy));
   const findSensitiveReads =
-    inventory.upstreams.length === 0 ? undefined : sensitiveReadFinder(inventory.ansible);
-  const mayHoldSecrets = inventory.upstreams.length > 0 || isCopy !== undefined;
+    inventory.upstreams.length === 0 ? undefined : sensitiveReadFinder(inventory.ansible, hidden);
+  const mayHoldSecrets = inventory.upstreams.length > 0 || isCopy !== undefined || hidden.size > 0;
   for (let host of hosts) {
     const sensitiveReads = findSensitiveReads?.(host) ?? [];
     for (const fault of sensitiveReads) faults.add(fault, host.host.name);
@@ -106,7 +109,7 @@ export function construct(options: ConstructOptions): Construction {
       if (variables.length > 0) {
         composed.set(host.host.name, variables);
         composition = values;
-        if (isCopy !== undefined) host = { ...host, composed: variables };
+        if (isCopy !== undefined || hidden.size > 0) host = { ...host, composed: variables };
         scope = scopeOf(host, composition);
       }
     }
@@ -122,8 +125,11 @@ export function construct(options: ConstructOptions): Construction {
 }
 
 /** The files of the groups that expressions create do not count, because they depend on the result. */
-function openScopes({ inventory, names, hosts, beside }: ConstructOptions): WiderScopes {
-  const scopeOf = scopeMaker(inventory, names);
+function openScopes(
+  { inventory, names, hosts, beside }: ConstructOptions,
+  hasSecrets: boolean,
+): WiderScopes {
+  const scopeOf = scopeMaker(inventory, names, { hasSecrets });
   if (beside === undefined) return { scopeOf, diagnostics: () => [] };
   const before = { inventory, names, hosts, groups: new Map(), effective: new Set<Node>() };
   return widenScopes(scopeOf, beside.view(before));

@@ -43,12 +43,12 @@ export function composedOf({ composed }: Pick<ResolvedHost, 'composed'>): Compos
 
 /**
  * Returns a function that creates the scope of a host. `names` lists all merged variables. With
- * `isPublic`, the templates of sensitive files are redacted.
+ * `isPublic`, the templates of sensitive files are redacted. `hasSecrets` says that git-crypt protects some variables.
  */
 export function scopeMaker(
   inventory: Inventory,
   names: readonly string[],
-  isPublic = false,
+  { isPublic = false, hasSecrets = false } = {},
 ): ScopeOf {
   const toolValue = toolValues(inventory, isPublic);
   const secretDefinitions = findSecretDefinitions(inventory);
@@ -57,7 +57,10 @@ export function scopeMaker(
   const work = sharedWork();
   return (host, composed) => {
     const mayHoldSecrets =
-      inventory.upstreams.length > 0 || host.files !== undefined || secretDefinitions.size > 0;
+      hasSecrets ||
+      inventory.upstreams.length > 0 ||
+      host.files !== undefined ||
+      secretDefinitions.size > 0;
     let variables: readonly Variable[] | undefined;
     // Each value must map to a single object, because recursive templates are detected by identity.
     let ownValues: Map<string, Raw | undefined> | undefined;

@@ -24,9 +24,10 @@ import type { ExpressionFault } from './expression-faults.js';
 import { valuesByAnsibleName } from './received-values.js';
 import type { ResolvedHost } from './resolved-host.js';
 
-/** A function that returns the faults on a host: at most one for each expression. */
+/** A function that returns the faults on a host: at most one for each expression. The values in `unlocked`, the files of git-crypt, may be read. */
 export function sensitiveReadFinder(
   ansible: Inventory['ansible'],
+  unlocked: ReadonlySet<string>,
 ): (host: ResolvedHost) => readonly ExpressionFault[] {
   const { compose, groups, keyedGroups } = ansible;
   const parse = (text: Spanned<string>, parser: typeof expressionAt): ReadingExpression => {
@@ -46,7 +47,7 @@ export function sensitiveReadFinder(
     const values = valuesByAnsibleName(host, ansible);
     return readers.flatMap(({ text, reads }) => {
       for (const read of reads) {
-        const secret = findSecret(read, values, contents);
+        const secret = findSecret(read, values, contents, unlocked);
         if (secret !== undefined) return [faultOf(text, read, secret)];
       }
       return [];
@@ -66,9 +67,11 @@ function findSecret(
   first: VariableRead,
   values: ReadonlyMap<string, Node>,
   contents: WeakMap<Node, Content>,
+  unlocked: ReadonlySet<string>,
 ): Node | undefined {
   const reached = new Set<Content[number]>([first]);
   for (const step of reached) {
+    if ('kind' in step && unlocked.has(step.source.path)) continue;
     if ('kind' in step) return step;
     const part = partAt(values.get(step.name), step.keys);
     if (part !== undefined) for (const next of memo(contents, part, contentOf)) reached.add(next);

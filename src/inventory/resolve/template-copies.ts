@@ -19,7 +19,7 @@ export type IsCopy = (text: Spanned<string>, host: ResolvedHost, value: Node) =>
 /** Returns undefined if the inventory has no such template. */
 export function copyFinder(inventory: Inventory, names: readonly string[]): IsCopy | undefined {
   if (findSecretDefinitions(inventory).size === 0) return undefined;
-  const publicScope = scopeMaker(inventory, names, true);
+  const publicScope = scopeMaker(inventory, names, { isPublic: true });
   const expressions = new Map<Spanned<string>, Expression | undefined>();
   return (text, host, value) => {
     const expression = memo(expressions, text, () => {
