@@ -85,8 +85,8 @@ export interface DriverReading {
 export interface LayersRequest {
   /** Unlike `--playbook-dir`, this does not load the plugins in the folder. */
   readonly playbook_dir: string;
-  /** The only host whose variables are needed. An unknown name stands for all. */
-  readonly only_host: string;
+  /** The hosts whose variables are needed. If no name is that of a host, all are. */
+  readonly only_hosts: readonly string[];
   /** What precedes the absolute path of each file in a copy. The answer names the originals. */
   readonly copy_root: string;
   /** How much CPU time the driver may spend on `spare`. */

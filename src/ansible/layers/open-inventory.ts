@@ -66,7 +66,7 @@ export interface OpenInventory {
   /** The variables files that have been read so far, by path. */
   readonly varsFiles: Map<string, VarsFile>;
   /**
-   * Present if Ansible has confirmed the values of one host only. Those of the others lack what is
+   * Present if Ansible has confirmed the values of some hosts only. Those of the others lack what is
    * in a file that Ansible can read and we cannot.
    */
   readonly loadWhole?: (() => Promise<OpenInventory>) | undefined;

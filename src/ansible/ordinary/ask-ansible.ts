@@ -54,8 +54,8 @@ export interface OrdinaryRequest {
   readonly vault: readonly string[];
   /** Allows scripts, plugins and everything else that `ansible.cfg` names. */
   readonly runsSources: boolean;
-  /** If set, Ansible confirms the values of this host only, which saves most of the time. */
-  readonly host?: string | undefined;
+  /** If set, Ansible confirms the values of these hosts only, which saves most of the time. */
+  readonly hosts?: readonly string[] | undefined;
   /** Makes a source that is not read an error also beside a typed inventory, where it is otherwise a warning. */
   readonly needsAllSources?: boolean;
   /** What Ansible gets in place of some files, by path. */
@@ -242,7 +242,7 @@ async function ask(
 }
 
 function readLayers(
-  { request: { sources, runsSources, vault, host }, play, spareSeconds }: Setup,
+  { request: { sources, runsSources, vault, hosts = [] }, play, spareSeconds }: Setup,
   session: LayersSession,
   { prefix, standIns }: { prefix: string; standIns: ReadonlyMap<string, StandIn> },
 ): Promise<DriverAnswer<DriverReading>> {
@@ -255,7 +255,7 @@ function readLayers(
     ],
     {
       playbook_dir: playbookDir,
-      only_host: host ?? '',
+      only_hosts: hosts,
       copy_root: prefix,
       spare_seconds: spareSeconds,
       ...(standIns.size > 0 && { stand_ins: Object.fromEntries(standIns) }),

@@ -14,7 +14,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { isWithin } from '../../base/source/relative-path.js';
 
 export interface Inputs {
-  /** Covers the files, the settings and the request, except its host and passwords. */
+  /** Covers the files, the settings and the request, except its hosts and passwords. */
   readonly digest: string;
   /** The files whose content can reach the reply, with their links resolved. */
   readonly readFiles: readonly string[];

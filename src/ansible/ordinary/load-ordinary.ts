@@ -42,7 +42,7 @@ export async function loadOrdinary(
         written,
       );
   const loadWhole = once(
-    async () => (await loadOrdinary(files, { ...request, host: undefined }, kept)).value,
+    async () => (await loadOrdinary(files, { ...request, hosts: undefined }, kept)).value,
   );
   const inventory: OpenInventory = {
     ...written,

@@ -21,7 +21,7 @@ const latest = oncePerObject(
 
 /** `request` must have no password, and run no sources. */
 export function askOrReplay(files: Files, request: OrdinaryRequest, inputs: Inputs): Asked {
-  const key = JSON.stringify([request.sources, request.host]);
+  const key = JSON.stringify([request.sources, request.hosts]);
   const earlier = latest(files.texts).get(key);
   const asked =
     earlier?.digest === inputs.digest
@@ -35,11 +35,12 @@ async function askUnlessStored(files: Files, request: OrdinaryRequest, inputs: I
   const store = await openReplyStore(files.machine);
   const installation = store && digestInstallation(store.system);
   if (store === undefined || installation === undefined) return await askAnsible(files, request);
-  const { host = '' } = request;
-  const keyOf = (own: string): string => JSON.stringify([installation, inputs.digest, own]);
-  for (const key of new Set([keyOf(''), keyOf(host)])) {
+  const { hosts: asked = [] } = request;
+  const keyOf = (names: readonly string[]): string =>
+    JSON.stringify([installation, inputs.digest, names]);
+  for (const key of new Set([keyOf([]), keyOf(asked)])) {
     const text = store.read(key);
-    const reply = text === undefined ? undefined : narrow(JSON.parse(text) as Reply, host);
+    const reply = text === undefined ? undefined : narrow(JSON.parse(text) as Reply, asked);
     if (reply !== undefined) return await askAnsible(files, request, { reply });
   }
   const answer = await askAnsible(files, request, { spareSeconds });
@@ -47,19 +48,19 @@ async function askUnlessStored(files: Files, request: OrdinaryRequest, inputs: I
   if (reply !== undefined && mayStore(store, files, request, inputs)) {
     const { spare, hosts } = reply.result;
     const servesOthers = spare !== undefined || hosts.every(([, json]) => json !== null);
-    store.write(keyOf(servesOthers ? '' : host), JSON.stringify(reply));
+    store.write(keyOf(servesOthers ? [] : asked), JSON.stringify(reply));
   }
   return answer;
 }
 
-/** The reply to a question about `host`, if this one holds it. A name that is no host stands for all. */
-function narrow(reply: Reply, host: string): Reply | undefined {
+/** The reply to a question about some hosts, if this one holds it. If no name is a host, the question is about all. */
+function narrow(reply: Reply, asked: readonly string[]): Reply | undefined {
   const { hosts, spare = [] } = reply.result;
-  const isListed = hosts.some(([name]) => name === host);
-  const isNeeded = (name: string): boolean => !isListed || name === host;
+  const listed = hosts.filter(([name]) => asked.includes(name));
+  const isNeeded = (name: string): boolean => listed.length === 0 || asked.includes(name);
   if (hosts.every(([name, json]) => isNeeded(name) === (json !== null))) return reply;
   const finals = spare.filter(([name]) => isNeeded(name));
-  if (finals.length < (isListed ? 1 : hosts.length)) return undefined;
+  if (finals.length < (listed.length > 0 ? listed : hosts).length) return undefined;
   const jsonOf = new Map(finals.map(([name, json]) => [name, json]));
   const result = {
     ...reply.result,

@@ -270,13 +270,13 @@ const membershipKinds: readonly MembershipKind[] = ['tags', 'services'];
  * Splits a variable path into keys, dropping a leading `vars`. Returns undefined if the path is
  * invalid.
  */
-function keysOf(layers: readonly Layer[], path: string): readonly string[] | undefined {
+export function keysOf(layers: readonly Layer[], path: string): readonly string[] | undefined {
   const keys = parsePath(path);
   const isPrefixed = keys?.[0] === 'vars' && !spelledKeys(layers, []).includes('vars');
   return isPrefixed ? keys.slice(1) : keys;
 }
 
-function unknownPath(host: string, path: string, layers: readonly Layer[]): Diagnostic {
+export function unknownPath(host: string, path: string, layers: readonly Layer[]): Diagnostic {
   const keys = keysOf(layers, path);
   const alternatives = findMissingKey(layers, keys ?? []);
   return diagnostic(

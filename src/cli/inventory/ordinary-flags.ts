@@ -125,17 +125,17 @@ export function readOpenOptions(system: System, options: OrdinaryFlagValues): Op
 }
 
 /**
- * For a command that shows the values of one host. With `--run-sources`, plugins may give other
+ * For a command that shows the values of one or two hosts. With `--run-sources`, plugins may give other
  * hosts values that only Ansible knows, and a prompt must not be repeated, so all are read at once.
  */
-export function narrowToHost(context: Context, host: string): Context {
+export function narrowToHost(context: Context, ...hosts: readonly string[]): Context {
   const { ordinary, mixed } = context;
   const options = ordinary ?? mixed;
   if (options === undefined || options.runsSources) return context;
   if (options.vault.some((option) => /^--ask-|[=@]prompt$/.test(option))) return context;
   return ordinary === undefined
-    ? { ...context, mixed: { ...options, host } }
-    : { ...context, ordinary: { ...ordinary, host } };
+    ? { ...context, mixed: { ...options, hosts } }
+    : { ...context, ordinary: { ...ordinary, hosts } };
 }
 
 function listVaultOptions(options: OrdinaryFlagValues): readonly string[] {

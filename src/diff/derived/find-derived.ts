@@ -4,7 +4,8 @@
  * is listed if it reads a change, and is never compared: that would reveal something about the secret.
  * Loads late: only inventories with templates need it.
  */
-import { containsTemplate, type Path } from '../../analysis/templates/convert-value.js';
+import { compareResults, visitTemplatePairs } from '../../analysis/templates/compare-results.js';
+import type { Path } from '../../analysis/templates/convert-value.js';
 import { createEvaluator } from '../../analysis/templates/evaluator.js';
 import type { ParsedTemplates } from '../../analysis/templates/parse-template.js';
 import {
@@ -13,16 +14,13 @@ import {
 } from '../../analysis/templates/resolved-variables.js';
 import type { TemplateScope } from '../../analysis/templates/scopes.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
-import type { Evaluation } from '../../analysis/templates/template-inventory.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { createFileInterpreter, type FileInterpreter } from '../../formats/jinja/template-files.js';
 import { variableName } from '../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { HostPair } from '../inventory/match-hosts.js';
 import type { Change, Side, SideKey } from '../model/model.js';
-import { sameValue } from '../inventory/node-differences.js';
 import { createCauseFinder } from './causes.js';
 import { findChangeAt, indexChanges } from './change-index.js';
 import type { ChangeIndex } from '../model/model.js';
@@ -106,7 +104,9 @@ export function withDerivedValues(
       const onlyCause =
         hasStructure || request.viewAll || ofOthers.has(name) ? undefined : (own ?? undefined);
       const [before, after] = [scopes.old.variables.get(name), scopes.new.variables.get(name)];
-      compareValues({ run, pair, scopes, onlyCause }, [name], before, after);
+      visitTemplatePairs([name], before, after, (path, oldPart, newPart) => {
+        collectIfChanged({ run, pair, scopes, onlyCause }, path, oldPart, newPart);
+      });
     }
   }
   return changes.map(collector.attach);
@@ -170,30 +170,14 @@ interface HostRun {
   readonly onlyCause: Change | undefined;
 }
 
-/** Compares maps key by key, and everything else as a whole. */
-function compareValues(
-  host: HostRun,
-  path: Path,
-  old: Node | undefined,
-  current: Node | undefined,
-): void {
-  if (old === undefined || current === undefined) return;
-  if (!containsTemplate(current) && !containsTemplate(old)) return;
-  const isOpen = !isSensitive(old) && !isSensitive(current);
-  if (old.kind !== 'map' || current.kind !== 'map' || !isOpen)
-    compareResults(host, path, old, current);
-  else
-    for (const { key, value } of current.entries)
-      compareValues(host, [...path, key], findEntry(old, key)?.value, value);
-}
-
-function compareResults(host: HostRun, path: Path, old: Node, current: Node): void {
+function collectIfChanged(host: HostRun, path: Path, old: Node, current: Node): void {
   const { run, pair, scopes, onlyCause } = host;
   const { sides, index, findCause } = run;
   const before = sides.old.evaluator.evaluate(scopes.old, old, path);
   const after = sides.new.evaluator.evaluate(scopes.new, current, path);
-  const isCertain = isPublicResult(before) && isPublicResult(after);
-  if (isCertain && isSameResult(before, after)) return;
+  const verdict = compareResults(before, after);
+  if (verdict === 'same') return;
+  const isCertain = verdict === 'different';
   const edit = findChangeAt(index, scopes.new.host, path);
   // An edited template is listed already, so only a result adds something.
   if (edit !== undefined && !isCertain) return;
@@ -208,14 +192,4 @@ function compareResults(host: HostRun, path: Path, old: Node, current: Node): vo
     old: { pair, path, node: old, evaluation: before },
     new: { pair, path, node: current, evaluation: after },
   });
-}
-
-function isPublicResult({ kind, isSecret }: Evaluation): boolean {
-  return kind !== 'unknown' && !isSecret;
-}
-
-function isSameResult(old: Evaluation, current: Evaluation): boolean {
-  return old.kind === 'value' && current.kind === 'value'
-    ? sameValue(old.value, current.value)
-    : old.kind === current.kind;
 }

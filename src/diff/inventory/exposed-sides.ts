@@ -15,7 +15,7 @@ import { memo, oncePerObject } from '../../base/data/memo.js';
 import { mapBoth, otherOf } from '../model/both.js';
 import type { Diff, Side, SideKey } from '../model/model.js';
 import { findReplacedValues } from './replaced-values.js';
-import type { Difference } from './node-differences.js';
+import type { Difference } from '../../inventory/resolve/node-differences.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { listTagEntries } from '../../inventory/model/tag-entries.js';

@@ -13,7 +13,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { jsonValue, nodeValue } from './compared-values.js';
 import type { TagRenames } from './match-tags.js';
 import { actionOf, type Change, type Side } from '../model/model.js';
-import { differences } from './node-differences.js';
+import { differences } from '../../inventory/resolve/node-differences.js';
 import { hasDefaults } from '../../inventory/model/has-defaults.js';
 import { listAllDefaults, listDefaults } from '../../inventory/resolve/defaults.js';
 

@@ -6,7 +6,7 @@ import { textsIn } from '../../base/secrecy/redact-text.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { otherOf, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
-import type { Difference } from './node-differences.js';
+import type { Difference } from '../../inventory/resolve/node-differences.js';
 
 export interface WrittenVariables {
   /** The variables of each layer, in written order. */

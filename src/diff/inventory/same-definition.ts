@@ -6,7 +6,7 @@ import { definitionVariable } from '../../inventory/model/definition-variable.js
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Side } from '../model/model.js';
-import { differences, type Difference } from './node-differences.js';
+import { differences, type Difference } from '../../inventory/resolve/node-differences.js';
 import { mapParts } from '../../formats/yaml/walk.js';
 
 /** Returns a function that checks whether two values differ only in generated definition names. */

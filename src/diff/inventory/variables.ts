@@ -19,7 +19,7 @@ import { memoizePairs, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { actionOf, type Cause, type Change, type Side } from '../model/model.js';
-import { nameOfDifference, type Difference } from './node-differences.js';
+import { nameOfDifference, type Difference } from '../../inventory/resolve/node-differences.js';
 import { compareValues } from './key-order.js';
 import { originFinder, type Origin } from './origins.js';
 import { definitionComparer } from './same-definition.js';

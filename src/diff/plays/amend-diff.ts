@@ -5,7 +5,7 @@ import { findExposure } from '../inventory/exposed-sides.js';
 import { keyOfCompared } from '../inventory/compared-values.js';
 import { splitReorders } from '../inventory/key-order.js';
 import type { Change, Diff, Side } from '../model/model.js';
-import type { Difference } from '../inventory/node-differences.js';
+import type { Difference } from '../../inventory/resolve/node-differences.js';
 import type { Both } from '../model/both.js';
 
 interface Additions {

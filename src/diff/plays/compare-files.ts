@@ -15,7 +15,7 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { nodeValue, secretValue } from '../inventory/compared-values.js';
 import { actionOf, type Cause, type Change } from '../model/model.js';
 import { compareValues } from '../inventory/key-order.js';
-import { nameOfDifference, type Difference } from '../inventory/node-differences.js';
+import { nameOfDifference, type Difference } from '../../inventory/resolve/node-differences.js';
 import { haveSameText } from './changed-folders.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';

@@ -13,7 +13,7 @@ import { addDerivedValues } from '../derived/add-derived.js';
 import type { Allowance } from '../derived/allowance.js';
 import type { HostPair } from '../inventory/match-hosts.js';
 import type { TagRenames } from '../inventory/match-tags.js';
-import type { Difference } from '../inventory/node-differences.js';
+import type { Difference } from '../../inventory/resolve/node-differences.js';
 import { compareUnreadFiles } from '../inventory/unread-files.js';
 import { compareVariables } from '../inventory/variables.js';
 import type { Change, Side, SideKey } from '../model/model.js';

@@ -10,7 +10,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { wordsOf, type DisplayValue } from './display.js';
 import { contentOf } from './mirror-secrets.js';
 import type { ItemChange, ItemChanges } from '../model/review.js';
-import { differences, nameOfDifference } from '../inventory/node-differences.js';
+import { differences, nameOfDifference } from '../../inventory/resolve/node-differences.js';
 
 interface Item {
   readonly index: number;

@@ -12,7 +12,7 @@ import { asSensitive, isRedacted } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Node, type StringNode } from '../../formats/yaml/node.js';
 import { collectFromNodes, listParts, mapParts } from '../../formats/yaml/walk.js';
 import { displayNode } from './display.js';
-import { sameValue } from '../inventory/node-differences.js';
+import { sameValue } from '../../inventory/resolve/node-differences.js';
 import { maxShortChange } from '../model/change-line.js';
 import { partDifference } from './part-differences.js';
 import type { SecretTest } from '../model/secret-paths.js';

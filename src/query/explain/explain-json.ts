@@ -162,8 +162,37 @@ export interface ProjectJson extends Pick<PlaysJson, 'no_playbooks' | 'unread'> 
   }[];
 }
 
+/** `explain HOST [PATH] --against OTHER`. Each `hosts` and `sides` has HOST first. */
+export interface ComparisonJson extends PlaysJson {
+  readonly hosts: readonly {
+    readonly name: string;
+    readonly environment: string | undefined;
+    readonly groups: readonly string[];
+    readonly plays: readonly RunJson[];
+    readonly roles: readonly RunJson[];
+    readonly unread_files: readonly string[];
+  }[];
+  readonly variables: readonly {
+    readonly path: string;
+    readonly status: string;
+    readonly sides: readonly ComparedJson[];
+    readonly causes: readonly string[] | undefined;
+  }[];
+}
+
+export interface RunJson extends PlayJson {
+  readonly certain: boolean;
+  readonly other_may_run: boolean;
+}
+
+export type ComparedJson = Pick<LeafJson, 'value' | 'winners' | 'remover'> & {
+  readonly certain: boolean;
+  readonly evaluation?: EvaluationJson;
+};
+
 /** `explain HOST [PATH]`, or `explain PATH --all`. */
 export type ExplainJson =
+  | ComparisonJson
   | (LeavesJson & PlaysJson)
   | (ProjectJson & { readonly path: string; readonly sets: readonly LeavesJson[] });
 

@@ -36,6 +36,11 @@ interface PlayView extends Outcome<ResolvedInventory> {
   readonly hidden: readonly string[];
 }
 
+interface NamedView extends Outcome<ResolvedInventory> {
+  /** The variables that some host lacks here, because its plays disagree about them. */
+  readonly disputed?: ReadonlySet<string>;
+}
+
 /** The named playbooks, or without any the whole project with its services. */
 export function openExplainedProject(
   inventory: OpenInventory,
@@ -74,7 +79,7 @@ export async function viewAsNamed(
   resolved: ResolvedInventory,
   options: PlaybookOptions,
   used: UsedVariables = { isUsed: () => true },
-): Promise<Outcome<ResolvedInventory>> {
+): Promise<NamedView> {
   if (options.playbooks.length === 0)
     return await viewAsPlayDecrypted(inventory, resolved, options);
   const plays = asAgreeing(openNamedPlays(inventory, resolved, options));
@@ -114,6 +119,7 @@ export async function viewAsNamed(
   );
   return {
     value,
+    disputed,
     diagnostics: [
       ...unread.values(),
       ...notes,

@@ -3,8 +3,8 @@
  * order. Lists and scalars are compared as a whole; `1`, `1.0` and `"1"` all differ, also as keys. Identical nodes are
  * skipped at no cost.
  */
-import { keyIndexer } from '../../inventory/resolve/overlay.js';
-import { identical } from '../../inventory/resolve/unify.js';
+import { keyIndexer } from './overlay.js';
+import { identical } from './unify.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { pathText } from '../../base/text/path-text.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';

@@ -1,0 +1,39 @@
+/** Compares the results of the templates in two values: of one host on both sides of `diff`, or of two hosts. */
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { sameValue } from '../../inventory/resolve/node-differences.js';
+import { containsTemplate, type Path } from './convert-value.js';
+import type { Evaluation } from './template-inventory.js';
+
+/** Visits each part that both values have, if either has a template in it. Only public maps are split into their keys. */
+export function visitTemplatePairs(
+  path: Path,
+  left: Node | undefined,
+  right: Node | undefined,
+  visit: (path: Path, left: Node, right: Node) => void,
+): void {
+  if (left === undefined || right === undefined) return;
+  if (!containsTemplate(right) && !containsTemplate(left)) return;
+  const isOpen = !isSensitive(left) && !isSensitive(right);
+  if (left.kind !== 'map' || right.kind !== 'map' || !isOpen) visit(path, left, right);
+  else
+    for (const { key, value } of right.entries)
+      visitTemplatePairs([...path, key], findEntry(left, key)?.value, value, visit);
+}
+
+/** A secret result is never compared, since that would reveal something about the secret. */
+export function compareResults(
+  left: Evaluation,
+  right: Evaluation,
+): 'same' | 'different' | 'unknown' {
+  if (!isPublicResult(left) || !isPublicResult(right)) return 'unknown';
+  const isSame =
+    left.kind === 'value' && right.kind === 'value'
+      ? sameValue(left.value, right.value)
+      : left.kind === right.kind;
+  return isSame ? 'same' : 'different';
+}
+
+export function isPublicResult({ kind, isSecret }: Evaluation): boolean {
+  return kind !== 'unknown' && !isSecret;
+}

@@ -1,0 +1,145 @@
+/**
+ * The text of `explain --against`. `<` marks what HOST has, and `>` what OTHER has:
+ *
+ *   < web1  > web2
+ *   groups that only one has
+ *     < canary
+ *   variables that differ
+ *     http_port  < 8080  group_vars/canary.yml:1:12
+ *                > 80    group_vars/all.yml:1:12
+ *
+ * In a pipe, no value is cut, and each line of a variable has its name, so that `grep` works.
+ */
+import { lineOf } from '../../analysis/playbooks/model.js';
+import { maxOf } from '../../base/data/arrays.js';
+import { textWidth } from '../../base/text/columns.js';
+import { counted } from '../../base/text/counted.js';
+import { pathText } from '../../base/text/path-text.js';
+import type { Style } from '../../base/text/styled-terminal.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { wrap } from '../../base/text/wrap.js';
+import type { ListingLayout } from '../explain/host-listing.js';
+import type { ComparisonSide, HostComparison, LoneRun, VariableDifference } from './model.js';
+import { signs, variableLines } from './variable-lines.js';
+
+type Section = readonly [title: string, lines: readonly string[]];
+
+/** In a terminal, a list of folded names ends after this many. */
+const maxFoldedNames = 12;
+
+export function comparisonText(comparison: HostComparison, layout: ListingLayout): string {
+  const { sides, variables, focus } = comparison;
+  const paint = (style: Style, text: string): string => layout.terminal?.paint(style, text) ?? text;
+  const folds = !layout.isVerbose && (focus.kind !== 'variables' || focus.keys.length === 0);
+  const withStatus = (status: VariableDifference['status']): readonly VariableDifference[] =>
+    variables.filter((variable) => variable.status === status);
+  const listOrFold = (status: 'derived' | 'unknown', reason: string): readonly string[] => {
+    const folded = new Set(folds ? withStatus(status).filter(isFoldable) : []);
+    const listed = withStatus(status).filter((variable) => !folded.has(variable));
+    return [...variableLines(listed, layout), ...foldedLines([...folded], reason, layout)];
+  };
+  const sections: readonly Section[] = [
+    ['groups that only one has', sideLines(sides, ({ groups }) => groups, layout)],
+    ['variables that differ', variableLines(withStatus('different'), layout)],
+    [
+      'equal templates with different results',
+      listOrFold('derived', "from the host's name or a difference above"),
+    ],
+    ['secret or not known, so not compared', listOrFold('unknown', 'written alike for both')],
+    ['plays that only one runs', playLines(sides)],
+    ['roles that only one runs', sideLines(sides, ({ roles }) => roles.map(roleText), layout)],
+  ];
+  const body = sections.flatMap(([title, lines]) =>
+    lines.length === 0 ? [] : [paint('title', title), ...lines],
+  );
+  const legend = sides.map((side, index) => `${signs[index] ?? ''} ${describeHost(side)}`);
+  return [
+    escapeControls(legend.join('  ')),
+    ...(body.length > 0 ? body : [escapeControls(describeSameness(comparison))]),
+    ...unreadLines(comparison).map((line) => paint('doubt', line)),
+  ]
+    .map((line) => `${line}\n`)
+    .join('');
+}
+
+function describeHost({ name, environment }: ComparisonSide): string {
+  return environment === undefined ? name : `${name} in ${environment}`;
+}
+
+function describeSameness({ focus, sides }: HostComparison): string {
+  const isSure = sides.every(({ unreadFiles }) => unreadFiles.length === 0);
+  const start = isSure ? 'no difference' : 'no known difference';
+  if (focus.kind !== 'variables')
+    return focus.kind === 'all' ? 'no known difference' : 'no difference in their groups';
+  return `${start} in ${focus.keys.length > 0 ? pathText(focus.keys) : 'their variables'}`;
+}
+
+/** Whether its two lines would add nothing to its name. */
+function isFoldable({ status, sides, causes }: VariableDifference): boolean {
+  if (status === 'derived') return causes?.areOfHosts === true;
+  const [first, second] = sides.map(({ result, origins }) => {
+    const kinds = result?.obstacles.map(({ kind }) => kind).join();
+    if (causes !== undefined) return `${result?.value?.kind === 'null'} ${kinds}`;
+    return origins.map(({ span }) => `${span.source.path}:${span.start}`).join();
+  });
+  return first === second;
+}
+
+function foldedLines(
+  folded: readonly VariableDifference[],
+  reason: string,
+  layout: ListingLayout,
+): readonly string[] {
+  if (folded.length === 0) return [];
+  const names = folded.map(({ path }) => path);
+  const shown = layout.terminal ? names.slice(0, maxFoldedNames) : names;
+  const end = shown.length < names.length ? ', …' : '';
+  return [wrapped(`${names.length} ${reason} (-v shows them): ${shown.join(', ')}${end}`, layout)];
+}
+
+function wrapped(text: string, { terminal }: ListingLayout): string {
+  return wrap(escapeControls(text), terminal?.width ?? Infinity, '    ', '  ');
+}
+
+function sideLines(
+  sides: HostComparison['sides'],
+  listNames: (side: ComparisonSide) => readonly string[],
+  layout: ListingLayout,
+): readonly string[] {
+  return sides.flatMap((side, index) => {
+    const names = listNames(side);
+    return names.length === 0 ? [] : wrapped(`${signs[index] ?? ''} ${names.join(', ')}`, layout);
+  });
+}
+
+function playLines(sides: HostComparison['sides']): readonly string[] {
+  const places = sides.flatMap(({ plays }) => plays.map(({ span }) => textWidth(lineOf(span))));
+  const width = maxOf(places, 0);
+  return sides.flatMap(({ plays }, index) =>
+    plays.map((play) => {
+      const cells = `${lineOf(play.span).padEnd(width)}  ${play.name ?? ''}`.trimEnd();
+      return escapeControls(`  ${signs[index] ?? ''} ${cells}${describeDoubt(play)}`);
+    }),
+  );
+}
+
+function roleText(role: LoneRun): string {
+  return `${role.name ?? ''}${describeDoubt(role)}`;
+}
+
+function describeDoubt({ isCertain, mayOtherRun }: LoneRun): string {
+  if (mayOtherRun) return ' (the other may too)';
+  return isCertain ? '' : ' (may run)';
+}
+
+/** The warnings name the files. This line says what they mean for the comparison. */
+function unreadLines({ sides: [first, second] }: HostComparison): readonly string[] {
+  const files = new Set([...first.unreadFiles, ...second.unreadFiles]);
+  if (files.size === 0) return [];
+  const ofBoth = first.unreadFiles.filter((file) => second.unreadFiles.includes(file));
+  const lone = files.size - new Set(ofBoth).size;
+  const owners = lone === 0 ? 'of both hosts' : `${lone} of only one host`;
+  return [
+    `not compared: ${counted(files.size, 'unread file')} (${owners}), which may also override a value with (?)`,
+  ];
+}
