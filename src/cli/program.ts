@@ -234,6 +234,7 @@ function readCommon(
     files,
     file: files[0],
     canRecurse: command.flags.recursive !== undefined,
+    mergesInventories: command.mergesInventories,
     takesOrdinary: command.flags['run-sources'] !== undefined,
     takesHosts: command.name !== '' && command.flags.host !== undefined,
     colour: colourOf(parsed),

@@ -18,6 +18,8 @@ export interface FindRequest {
   readonly scriptPath: string;
   /** True if the command has `--recursive`, which a message can then suggest. */
   readonly canRecurse?: boolean;
+  /** True if several `-i` are one environment although the command has `--recursive`. */
+  readonly mergesInventories?: true | undefined;
   /** True if the command also reads ordinary inventories. */
   readonly takesOrdinary?: boolean;
   /** True if the command has `--host`. A FILE that does not exist may then be a host name. */

@@ -4,6 +4,8 @@ import type { OpenOptions } from '../../analysis/questions/analysis.js';
 import type { Environment } from '../../ansible/environments/environment.js';
 import type { OrdinarySources } from '../../ansible/environments/find-environment.js';
 import type { FoundProject } from '../../ansible/environments/find-project.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { OrdinaryRequest } from '../../ansible/ordinary/ask-ansible.js';
 
 /** Options common to all commands: the inventory, and the format of messages. */
@@ -34,6 +36,8 @@ export interface CommandRequest {
   readonly mixed?: OpenOptions | undefined;
   /** Set by `detectOrdinary` for an ordinary inventory. */
   readonly ordinary?: OrdinaryRequest & OrdinarySources;
+  /** Set for one of the environments of `--recursive`, which is open already. */
+  readonly opened?: Outcome<OpenInventory>;
 }
 
 /** The context that a command runs in. */
@@ -41,6 +45,8 @@ export interface Context extends CommandRequest {
   readonly system: System;
   /** True if the command has `--recursive`. */
   readonly canRecurse: boolean;
+  /** As in the definition of the command. */
+  readonly mergesInventories?: true | undefined;
   /** Every FILE and `-i FILE`. Only commands with `--recursive` or `--run-sources` accept more than one. */
   readonly files: readonly string[];
   /** The help of a command, or of the program for ''; undefined if there is no such command. */

@@ -136,6 +136,8 @@ export interface CommandUsage<F extends Flags = Flags, O extends Operands = Oper
   readonly prints: Prints;
   /** False if the command does not use an inventory, except as an operand. */
   readonly isAboutInventory?: false;
+  /** True if several `-i` are one environment although the command has `--recursive`, unless that is given. */
+  readonly mergesInventories?: true;
   /** Set if the command needs more memory than the inventory itself, and so has lower limits. */
   readonly workload?: Workload;
   /** True for commands that finish quickly and do not show progress. */

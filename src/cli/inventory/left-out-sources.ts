@@ -55,16 +55,16 @@ function listSourcesBeside(system: System, typed: string): readonly string[] {
   );
 }
 
-/** A command with `--recursive` takes each `-i` for an inventory of its own, and merges only what Ansible's setting names. */
+/** Most commands with `--recursive` take each `-i` for an inventory of its own, and merge only what Ansible's setting names. */
 function adviseMerging(
   system: System,
   sources: readonly string[],
   folder: string,
-  { file, commandLine = '', canRecurse }: FindRequest,
+  { file, commandLine = '', canRecurse, mergesInventories }: FindRequest,
 ): string {
   const words = omitInventory(commandLine, shellWord(file ?? ''));
   const names = sources.map((path) => displayName(system, path));
-  if (canRecurse !== true) return `run \`${commandFor(names)(words)}\``;
+  if (canRecurse !== true || mergesInventories) return `run \`${commandFor(names)(words)}\``;
   const name = fileWord(displayName(system, folder));
   return `set \`inventory = ${name}\` in \`ansible.cfg\`, and do not name the folder here`;
 }

@@ -42,7 +42,7 @@ export interface OrdinaryFlagValues {
 
 /** Sets `environment`, and `ordinary` if it has no typed inventory. Only a command with `--recursive` takes several of ours. */
 export function detectOrdinary(context: Context, options: OrdinaryFlagValues): Context {
-  const { system, files, canRecurse } = context;
+  const { system, files, canRecurse, mergesInventories } = context;
   const vault = listVaultOptions(options);
   let last: readonly [path: string, read: FileRead] | undefined;
   const recording = overlay(system, {
@@ -68,7 +68,7 @@ export function detectOrdinary(context: Context, options: OrdinaryFlagValues): C
     const ordinary = { ...detected, ...readOpenOptions(system, options) };
     return { ...context, environment, ordinary };
   }
-  if (files.length > 1 && !canRecurse) return mergeOrRefuse(context, options);
+  if (files.length > 1 && (!canRecurse || mergesInventories)) return mergeOrRefuse(context, options);
   // The file that was recognized as ours is not read again for loading it.
   const readFile = (path: string, maxBytes?: number): FileRead => {
     if (last?.[0] !== path) return system.readFile(path, maxBytes);
@@ -131,11 +131,16 @@ export function readOpenOptions(system: System, options: OrdinaryFlagValues): Op
 export function narrowToHost(context: Context, host: string): Context {
   const { ordinary, mixed } = context;
   const options = ordinary ?? mixed;
-  if (options === undefined || options.runsSources) return context;
-  if (options.vault.some((option) => /^--ask-|[=@]prompt$/.test(option))) return context;
+  if (options === undefined) return context;
   return ordinary === undefined
-    ? { ...context, mixed: { ...options, host } }
-    : { ...context, ordinary: { ...ordinary, host } };
+    ? { ...context, mixed: narrowOptions(options, host) }
+    : { ...context, ordinary: narrowOptions(ordinary, host) };
+}
+
+/** Returns the same object if all hosts must be read at once. */
+export function narrowOptions<Options extends OpenOptions>(options: Options, host: string): Options {
+  const prompts = options.vault.some((option) => /^--ask-|[=@]prompt$/.test(option));
+  return options.runsSources || prompts ? options : { ...options, host };
 }
 
 function listVaultOptions(options: OrdinaryFlagValues): readonly string[] {

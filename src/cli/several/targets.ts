@@ -32,11 +32,25 @@ export const targetFlags = {
   },
 } as const satisfies Flags;
 
+/** For a command that shows what the environments have. */
+export const acrossFlag = {
+  recursive: {
+    ...targetFlags.recursive,
+    description:
+      'answer for every environment below the working directory, or below the folders of -i',
+  },
+} as const satisfies Flags;
+
 export interface TargetOptions {
   readonly FILE: readonly string[];
   readonly recursive: boolean;
   readonly affected?: string | undefined;
   readonly changed?: boolean;
+}
+
+/** For a command without FILE operands: the values of `-i`, or else the working directory, are searched. */
+export function searchTargets({ files }: Context): Targets {
+  return { operands: files.length === 0 ? ['.'] : files, flagCount: files.length, isRecursive: true };
 }
 
 /** Returns undefined if the command line specifies a single inventory. */

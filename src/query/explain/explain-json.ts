@@ -172,3 +172,13 @@ export interface Addition {
   readonly text: string;
   readonly data: PlaysJson;
 }
+
+/** An environment of `--recursive` that was not read, or only in part. */
+export interface UnreadEnvironment {
+  readonly name: string;
+  readonly reason: string;
+  /** True if some of its sources were read. */
+  readonly partly: boolean;
+  /** True if it does not fail the command. */
+  readonly skipped: boolean;
+}
