@@ -33,6 +33,8 @@ interface Comparison {
   readonly asked: readonly string[];
 }
 
+const disputedValue = unknownAt({ ...nowhere, kind: 'null' }, 'the plays disagree about it');
+
 /** The differences at, above or below `asked`, by the names of their variables. */
 export function compareVariables(
   hosts: Pair<ComparedHost>,
@@ -63,7 +65,7 @@ export function compareVariables(
 function findWritten({ variables, disputed }: ComparedHost, name: string): Node | undefined {
   return (
     variables.get(name) ??
-    (disputed.has(name) ? unknownAt(nowhere as Node, 'the plays disagree about it') : undefined)
+    (disputed.has(name) ? disputedValue : undefined)
   );
 }
 
