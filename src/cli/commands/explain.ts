@@ -19,6 +19,7 @@ import { narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import { runExplain } from '../explain/explain-host.js';
+import { compareWithHost } from '../explain/find-compared-hosts.js';
 import { isSetInProject } from '../explain/explain-in-plays.js';
 
 export const explainCommand = defineCommand({
@@ -58,6 +59,13 @@ export const explainCommand = defineCommand({
       description: 'show which hosts get the value at this position in a file',
       offers: 'files',
     },
+    against: {
+      kind: 'text',
+      value: 'OTHER',
+      description:
+        'show only what differs between HOST and this host; with --recursive, either may be HOST@ENVIRONMENT',
+      offers: 'hosts',
+    },
     ...playbooksFlag,
     ...disabledFlag,
     ...ordinaryFlags,
@@ -69,6 +77,7 @@ export const explainCommand = defineCommand({
   examples: [
     'inventory-script explain web1 nginx.listen',
     'inventory-script explain web1 app_port --playbook site.yml',
+    'inventory-script explain web1 --against web2',
     'inventory-script explain nginx.listen',
     'inventory-script explain --group web',
     'inventory-script explain check/unknown-tag',
@@ -77,6 +86,7 @@ export const explainCommand = defineCommand({
   // A value of several lines is usually the content of a file.
   prose: { keeps: /^\S+ = ".*\\n/ },
   async run(given, options) {
+    if (options.against !== undefined) return compareWithHost(given, options, options.against);
     const context = {
       ...(await detectForHost(given, options, findHost(options))),
       acceptsGaps: true,

@@ -8,7 +8,7 @@ import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import { openHostTemplates } from './host-templates.js';
-import type { ComparedHost, Focus } from './model.js';
+import type { ComparedHost } from './model.js';
 
 const noRuns: HostRuns = { plays: new Map(), roles: new Map() };
 
@@ -16,7 +16,7 @@ const noRuns: HostRuns = { plays: new Map(), roles: new Map() };
 export async function readHosts(
   listed: Subject,
   environment: string | undefined,
-  focus: Focus['kind'],
+  withRuns: boolean,
 ): Promise<Outcome<readonly ComparedHost[]>> {
   const { inventory, play } = listed;
   const view = await viewAsNamed(inventory, listed.shown, play);
@@ -43,7 +43,7 @@ export async function readHosts(
       disputed,
       templates: templates?.get(host),
       runs:
-        focus === 'all'
+        withRuns
           ? await plays.withDecrypted(play.openKeyring, () => listHostRuns(plays, name))
           : noRuns,
       effects:

@@ -1,0 +1,142 @@
+/**
+ * Finds the two hosts of `explain --against`: in one inventory, or with `--recursive` in any environments.
+ * Loads late: only this form of `explain` needs it.
+ */
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { nowhere } from '../../base/source/source.js';
+import { someNames } from '../../base/text/some-names.js';
+import { suggestion } from '../../base/text/suggest.js';
+import { mapPair, type Pair } from '../../query/against/model.js';
+import type { Context } from '../arguments/context.js';
+import { Misuse } from '../arguments/misuse.js';
+import { detectForHost } from '../inventory/inventory-of-host.js';
+import { narrowToHost } from '../inventory/ordinary-flags.js';
+import { readPlayFlags } from '../inventory/play-flags.js';
+import { withOpenInventory } from '../inventory/with-inventory.js';
+import {
+  openEnvironments,
+  type EnvironmentFlagValues,
+  type Environments,
+  type OpenEnvironment,
+} from '../several/open-environments.js';
+import type { CommandResult } from '../terminal/output.js';
+import { diagnosticsText, failure } from '../terminal/report-failure.js';
+import { runExplainAgainst, type AgainstRequest, type NamedHost } from './explain-against.js';
+import { findHostInEnvironments, reportUnknownHost } from './host-in-environments.js';
+
+interface AgainstOptions extends EnvironmentFlagValues {
+  readonly HOST: string | undefined;
+  readonly PATH: string | undefined;
+  readonly all: boolean;
+  readonly group: string | undefined;
+  readonly at: string | undefined;
+  readonly json: boolean;
+}
+
+export async function compareWithHost(
+  given: Context,
+  options: AgainstOptions,
+  other: string,
+): Promise<CommandResult> {
+  const { HOST: host, PATH: path, all, group, at, json } = options;
+  if (all || (group ?? at) !== undefined)
+    throw new Misuse('--against cannot be combined with --all, --group or --at');
+  if (host === undefined)
+    throw new Misuse('--against requires a HOST, as in `explain web1 --against web2`');
+  if (options.recursive === true)
+    return await compareInEnvironments(given, options, [host, other], { path, json });
+  if (host === other) throw sameHost(host);
+  const context = { ...(await detectForHost(given, options, host)), acceptsGaps: true };
+  const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
+  return await withOpenInventory(context.system, narrowToHost(context, host, other), (opened) => {
+    const { value: inventory, diagnostics } = opened;
+    const common = { environment: undefined, inventory, diagnostics, play };
+    const named = mapPair([host, other], (name) => ({ ...common, host: name }));
+    return runExplainAgainst(context, named, { path, json });
+  });
+}
+
+function sameHost(host: string): Misuse {
+  return new Misuse(
+    `--against requires two different hosts; for ${host} in two environments, use \`explain -r ${host}@ONE --against ${host}@OTHER\``,
+  );
+}
+
+async function compareInEnvironments(
+  context: Context,
+  options: AgainstOptions,
+  words: Pair<string>,
+  request: AgainstRequest,
+): Promise<CommandResult> {
+  const { system, colour } = context;
+  const names = words.flatMap((word) => [word, splitWord(word).host]);
+  const environments = await openEnvironments(context, options, [...new Set(names)]);
+  const { read, errors } = environments;
+  if (read.length === 0 && errors.length > 0) return failure(system, errors, colour);
+  const [first, second] = mapPair(words, (word) => findHost(environments, word));
+  if ('code' in first || 'code' in second) {
+    const unfound = [first, second].filter((found) => 'code' in found);
+    return failure(system, [...errors, ...unfound.slice(words[0] === words[1] ? 1 : 0)], colour);
+  }
+  if (first.host === second.host && first.environment === second.environment)
+    throw sameHost(first.host);
+  const result = await runExplainAgainst(context, [first, second], request);
+  const ofOthers = errors.filter(
+    (error) => !first.diagnostics.includes(error) && !second.diagnostics.includes(error),
+  );
+  return ofOthers.length === 0
+    ? result
+    : { ...result, exitCode: 1, stderr: result.stderr + diagnosticsText(system, ofOthers, colour) };
+}
+
+/** Splits `HOST@ENVIRONMENT`. */
+function splitWord(word: string): { readonly host: string; readonly place: string | undefined } {
+  const index = word.lastIndexOf('@');
+  return index <= 0
+    ? { host: word, place: undefined }
+    : { host: word.slice(0, index), place: word.slice(index + 1) };
+}
+
+/** A host whose own name has an `@` wins. */
+function findHost(environments: Environments, word: string): NamedHost | Diagnostic {
+  const isHost = findHostInEnvironments(environments, word).length > 0;
+  const { host, place } = isHost ? { host: word, place: undefined } : splitWord(word);
+  const read = place === undefined ? environments.read : matchEnvironments(environments, place);
+  if (place !== undefined && read.length === 0) return reportUnknownPlace(environments, place);
+  const [only, ...others] = findHostInEnvironments({ ...environments, read }, host);
+  if (only === undefined) return reportUnknownHost({ ...environments, read }, host);
+  if (others.length === 0) return { ...only, host, environment: only.name };
+  const names = [only, ...others].map(({ name }) => name);
+  return diagnostic(
+    'resolve/unknown-selection',
+    nowhere,
+    `the host \`${host}\` is in ${names.length} environments: ${someNames(names)}`,
+    { help: `say which one you mean, as in \`${host}@${only.name}\`` },
+  );
+}
+
+/** `staging` also stands for `inventories/staging/hosts` and `staging.yml`, unless it is a whole name. */
+function matchEnvironments({ read }: Environments, place: string): readonly OpenEnvironment[] {
+  const exact = read.filter(({ name }) => name === place);
+  return exact.length > 0 ? exact : read.filter(({ name }) => partsOf(name).includes(place));
+}
+
+function partsOf(name: string): readonly string[] {
+  return name.split('/').flatMap((part) => [part, part.replace(/\.\w+$/, '')]);
+}
+
+function reportUnknownPlace({ read, unread }: Environments, place: string): Diagnostic {
+  const names = read.map(({ name }) => name);
+  const skipped = unread.find(({ name }) => name === place || partsOf(name).includes(place));
+  return skipped
+    ? diagnostic(
+        'resolve/unknown-selection',
+        nowhere,
+        `the environment \`${skipped.name}\` cannot be read: ${skipped.reason}`,
+      )
+    : diagnostic('resolve/unknown-selection', nowhere, `unknown environment \`${place}\``, {
+        help:
+          suggestion(place, [...names, ...names.flatMap(partsOf)]) ??
+          `the environments are ${someNames(names)}`,
+      });
+}
