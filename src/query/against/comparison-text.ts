@@ -5,13 +5,14 @@
  *   groups that only one has
  *     < canary
  *   variables that differ
- *     http_port  < 8080  group_vars/canary.yml:1:12
- *                > 80    group_vars/all.yml:1:12
+ *     http_port  < 8080  group_vars/canary.yml:1
+ *                > 80    group_vars/all.yml:1
  *
  * In a pipe, no value is cut, and each line of a variable has its name, so that `grep` works.
  */
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { maxOf } from '../../base/data/arrays.js';
+import { holdsRedacted } from '../../base/secrecy/secrecy.js';
 import { textWidth } from '../../base/text/columns.js';
 import { counted } from '../../base/text/counted.js';
 import { pathText } from '../../base/text/path-text.js';
@@ -19,7 +20,7 @@ import type { Style } from '../../base/text/styled-terminal.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { wrap } from '../../base/text/wrap.js';
 import type { ListingLayout } from '../explain/host-listing.js';
-import type { ComparisonSide, HostComparison, LoneRun, VariableDifference } from './model.js';
+import { mapPair, type ComparisonSide, type HostComparison, type LoneRun, type VariableDifference } from './model.js';
 import { signs, variableLines } from './variable-lines.js';
 
 type Section = readonly [title: string, lines: readonly string[]];
@@ -30,17 +31,18 @@ const maxFoldedNames = 12;
 export function comparisonText(comparison: HostComparison, layout: ListingLayout): string {
   const { sides, variables, focus } = comparison;
   const paint = (style: Style, text: string): string => layout.terminal?.paint(style, text) ?? text;
+  const names = mapPair(sides, ({ name }) => name);
   const folds = !layout.isVerbose && (focus.kind !== 'variables' || focus.keys.length === 0);
   const withStatus = (status: VariableDifference['status']): readonly VariableDifference[] =>
     variables.filter((variable) => variable.status === status);
   const listOrFold = (status: 'derived' | 'unknown', reason: string): readonly string[] => {
     const folded = new Set(folds ? withStatus(status).filter(isFoldable) : []);
     const listed = withStatus(status).filter((variable) => !folded.has(variable));
-    return [...variableLines(listed, layout), ...foldedLines([...folded], reason, layout)];
+    return [...variableLines(listed, names, layout), ...foldedLines([...folded], reason, layout)];
   };
   const sections: readonly Section[] = [
     ['groups that only one has', sideLines(sides, ({ groups }) => groups, layout)],
-    ['variables that differ', variableLines(withStatus('different'), layout)],
+    ['variables that differ', variableLines(withStatus('different'), names, layout)],
     [
       'equal templates with different results',
       listOrFold('derived', "from the host's name or a difference above"),
@@ -67,22 +69,26 @@ function describeHost({ name, environment }: ComparisonSide): string {
 }
 
 function describeSameness({ focus, sides }: HostComparison): string {
-  const isSure = sides.every(({ unreadFiles }) => unreadFiles.length === 0);
-  const start = isSure ? 'no difference' : 'no known difference';
   if (focus.kind !== 'variables')
     return focus.kind === 'all' ? 'no known difference' : 'no difference in their groups';
+  const isSure = sides.every(({ unreadFiles }) => unreadFiles.length === 0);
+  const start = isSure ? 'no difference' : 'no known difference';
   return `${start} in ${focus.keys.length > 0 ? pathText(focus.keys) : 'their variables'}`;
 }
 
-/** Whether its two lines would add nothing to its name. */
+/**
+ * Whether its two lines would add little to its name. Of what is not compared, that is a value which both hosts get
+ * from the same line, or an equal template whose results are hidden for the same kind of reason.
+ */
 function isFoldable({ status, sides, causes }: VariableDifference): boolean {
   if (status === 'derived') return causes?.areOfHosts === true;
   const [first, second] = sides.map(({ result, origins }) => {
-    const kinds = result?.obstacles.map(({ kind }) => kind).join();
-    if (causes !== undefined) return `${result?.value?.kind === 'null'} ${kinds}`;
-    return origins.map(({ span }) => `${span.source.path}:${span.start}`).join();
+    if (causes === undefined)
+      return origins.map(({ span }) => `${span.source.path}:${span.start}`).join();
+    const isSecret = result?.value !== undefined && holdsRedacted(result.value);
+    return [isSecret, ...(result?.obstacles ?? []).map(({ kind }) => kind)].join();
   });
-  return first === second;
+  return first === second && first !== '';
 }
 
 function foldedLines(
@@ -138,8 +144,6 @@ function unreadLines({ sides: [first, second] }: HostComparison): readonly strin
   if (files.size === 0) return [];
   const ofBoth = first.unreadFiles.filter((file) => second.unreadFiles.includes(file));
   const lone = files.size - new Set(ofBoth).size;
-  const owners = lone === 0 ? 'of both hosts' : `${lone} of only one host`;
-  return [
-    `not compared: ${counted(files.size, 'unread file')} (${owners}), which may also override a value with (?)`,
-  ];
+  const owners = lone === 0 ? '' : ` (${lone} of only one host)`;
+  return [`the values may differ otherwise, because of ${counted(files.size, 'unread file')}${owners}`];
 }

@@ -14,12 +14,19 @@ export function valueCells({ sides, causes }: VariableDifference, room: number):
     const { written, result } = side;
     if (written === undefined) return 'not set';
     if (result === undefined) return fit(written, findShown(other), room);
-    const describeResult = (columns: number): string =>
-      `→ ${result.value ? fit(result.value, findShown(other), columns - 2) : 'nothing'}`;
-    if (causes !== undefined) return describeResult(room);
-    const resultText = describeResult(room / 2);
-    return `${fit(written, other.written, room - textWidth(resultText) - 1)} ${resultText}`;
+    const resultText = `→ ${result.value ? fit(result.value, findShown(other), room - 2) : '(omitted)'}`;
+    if (causes !== undefined) return resultText;
+    const both = `${escapeControls(wholeText(written))} ${resultText}`;
+    if (textWidth(both) <= room) return both;
+    return isTelling(side, other) ? resultText : fit(written, other.written, room);
   });
+}
+
+/** Whether the result of a template shows how the hosts differ, if there is no room for the template too. */
+function isTelling({ result }: ComparedValue, other: ComparedValue): boolean {
+  const ofOther = findShown(other);
+  if (result?.value === undefined || result.obstacles.length > 0) return false;
+  return !holdsRedacted(result.value) && (!ofOther || wholeText(ofOther) !== wholeText(result.value));
 }
 
 function findShown({ written, result }: ComparedValue): Node | undefined {
