@@ -105,7 +105,7 @@ export function provideCore({ work, env: base, ansibleEnv }, ansible) {
 }
 
 /** Each host is in a role and a site, and every tenth has a file. Returns the path of the INI file. */
-function writeProject(folder, count) {
+export function writeProject(folder, count) {
   const write = (name, text) => {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);

@@ -10,6 +10,7 @@ import { availableParallelism, cpus } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { measureAgainst } from './against.mjs';
 import { measureBeside } from './beside.mjs';
 import { measureBinary } from './binary.mjs';
 import { measureConverted } from './converted.mjs';
@@ -83,6 +84,7 @@ const parts = {
   netbox: () => measureNetbox(bench, rounds),
   ordinary: () => measureOrdinary(bench, rounds),
   playbooks: () => measurePlaybooks(bench, rounds),
+  against: () => measureAgainst(bench, rounds),
   files: () => measureFiles(bench, rounds),
   lint: () => measureLint(bench, rounds),
   scaling: growth,

@@ -89,6 +89,8 @@ for (const [title, files] of Object.entries(sources))
       const outputs = [
         await unlocked('explain', 'web1'),
         await unlocked('explain', 'web1', '--json'),
+        await unlocked('explain', 'web1', '--against', 'web2', '-v'),
+        await unlocked('explain', 'web1', '--against', 'web2', '--json'),
         await unlocked('hosts', '--evaluate', '--format', 'json', '--vars'),
         await unlocked('diff'),
         await unlocked('diff', '--json'),
@@ -135,6 +137,31 @@ for (const [title, files] of Object.entries(sources))
       expect(stderr).to.include('encrypted').and.include('--vault-password-file');
     });
   });
+
+describe('explain --against', () => {
+  it('does not show whether two secrets are equal', async () => {
+    const outputsWith = async (secret: string): Promise<readonly string[]> => {
+      const fileWith = (text: string): string =>
+        vaultText(`secret: ${text}\nlogins: {${text}: [${text}]}\n`, 'pw');
+      const repository = testRepository({
+        'inventory.yaml': inventory(''),
+        'host_vars/web1.yml': fileWith('hunter2'),
+        'host_vars/web2.yml': fileWith(secret),
+        pw: 'pw',
+      });
+      const outputs: string[] = [];
+      for (const flags of [[], ['-v'], ['--json'], ['logins.hunter2']]) {
+        const args = ['explain', 'web1', ...flags, '--against=web2', '--vault-password-file=pw'];
+        const { stdout } = await runCommandLine(repository.system(), args);
+        outputs.push(stdout.replaceAll(repository.system().cwd, ''));
+      }
+      return outputs;
+    };
+    const outputs = await outputsWith('hunter2');
+    for (const output of outputs) expect(output).to.include('logins').and.not.include('hunter2');
+    expect(outputs).to.deep.equal(await outputsWith('another'));
+  });
+});
 
 describe('the limits of a public template', () => {
   const loop = '{{ ([0] * 99000) | list | list | list | length }}';

@@ -1,0 +1,38 @@
+/** In a terminal, `explain --against` cuts long values so that their difference stays visible. */
+import { expect } from 'chai';
+import { withScreen } from '../../../src/cli/terminal/screen.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { memorySystem } from '../../support/memory-system.js';
+
+const packages = Array.from({ length: 20 }, (_, index) => `package${index}`);
+const start = 'a long sentence that both hosts share, '.repeat(3);
+
+const files = {
+  '/p/inventory.yaml': 'hosts: [{name: one.example.org}, {name: two.example.org}]\n',
+  '/p/host_vars/one.example.org.yml': `motd: ${start}until here\npackages: [${packages.join(', ')}, vim]\n`,
+  '/p/host_vars/two.example.org.yml': `motd: ${start}but no further\npackages: [${packages.join(', ')}]\n`,
+};
+
+async function compare(...flags: readonly string[]): Promise<string> {
+  const system = withScreen(memorySystem(files, { cwd: '/p' }), () => 80);
+  const args = ['explain', 'one.example.org', '--against', 'two.example.org', '--no-color'];
+  return (await runCommandLine(system, [...args, ...flags])).stdout;
+}
+
+describe('explain --against in a terminal', () => {
+  it('shows where long texts part, and the items that only one list has', async () => {
+    expect((await compare()).split('\n').slice(2, -1)).to.deep.equal([
+      '  motd      < …th hosts share, until here"      host_vars/….yml:1',
+      '            > …th hosts share, but no further"  host_vars/….yml:1',
+      '  packages  < […, "vim"]  host_vars/….yml:2',
+      '            > […]         host_vars/….yml:2',
+    ]);
+  });
+
+  it('cuts nothing with --verbose', async () => {
+    expect(await compare('-v'))
+      .to.include('"package19", "vim"]')
+      .and.include('host_vars/one.example.org.yml:2')
+      .and.not.include('…');
+  });
+});
