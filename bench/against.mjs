@@ -1,5 +1,5 @@
 /** `explain HOST --against OTHER`, beside `explain HOST`. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { findAnsibles } from '../scripts/tools/ansible-core.mjs';
 import { generate } from './generate.mjs';
@@ -54,9 +54,11 @@ function listCases({ work }, count) {
 }
 
 function addPlays(folder, host) {
-  // Without `.git`, this repository would be taken for the project.
-  for (const name of ['.git', 'group_vars']) mkdirSync(join(folder, name), { recursive: true });
+  mkdirSync(join(folder, 'group_vars'), { recursive: true });
   generateRoles(folder, roleCount);
+  rmSync(join(folder, 'inventory.yaml'));
+  const site = join(folder, 'site.yml');
+  writeFileSync(site, readFileSync(site, 'utf8').replaceAll('hosts: web', 'hosts: all'));
   writeFileSync(join(folder, 'lone.yml'), `- hosts: ${host}\n  roles: [role1]\n`);
   const template = 'banner: "{{ inventory_hostname }} {{ group_names | join }} {{ log_level | default(0) }}"\n';
   writeFileSync(join(folder, 'group_vars', 'all.yml'), template, { flag: 'a' });

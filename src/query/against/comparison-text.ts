@@ -144,6 +144,7 @@ function unreadLines({ sides: [first, second] }: HostComparison): readonly strin
   if (files.size === 0) return [];
   const ofBoth = first.unreadFiles.filter((file) => second.unreadFiles.includes(file));
   const lone = files.size - new Set(ofBoth).size;
-  const owners = lone === 0 ? '' : ` (${lone} of only one host)`;
-  return [`the values may differ otherwise, because of ${counted(files.size, 'unread file')}${owners}`];
+  const share = lone === files.size ? ' of only one host' : `, ${lone} of them of only one host`;
+  const owners = lone === 0 ? '' : share;
+  return [`any value may be overridden by ${counted(files.size, 'unread file')}${owners}`];
 }
