@@ -22,8 +22,8 @@ async function compare(...flags: readonly string[]): Promise<string> {
 describe('explain --against in a terminal', () => {
   it('shows where long texts part, and the items that only one list has', async () => {
     expect((await compare()).split('\n').slice(2, -1)).to.deep.equal([
-      '  motd      < …th hosts share, until here"      host_vars/….yml:1',
-      '            > …th hosts share, but no further"  host_vars/….yml:1',
+      '  motd      < …h hosts share, until here"      host_vars/….yml:1',
+      '            > …h hosts share, but no further"  host_vars/….yml:1',
       '  packages  < […, "vim"]  host_vars/….yml:2',
       '            > […]         host_vars/….yml:2',
     ]);
