@@ -26,6 +26,7 @@ import { drawPlays } from './picture.mjs';
 import { measurePlaybooks } from './playbooks.mjs';
 import { measureProjectEditor } from './project-editor.mjs';
 import { measureReclass } from './reclass.mjs';
+import { measureRecursive } from './recursive.mjs';
 import { measureServices } from './services.mjs';
 import { measureSmallEdit } from './small-edit.mjs';
 import { measureSources } from './sources.mjs';
@@ -85,6 +86,7 @@ const parts = {
   playbooks: () => measurePlaybooks(bench, rounds),
   files: () => measureFiles(bench, rounds),
   lint: () => measureLint(bench, rounds),
+  recursive: () => measureRecursive(bench, rounds),
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,

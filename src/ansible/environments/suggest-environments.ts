@@ -21,7 +21,7 @@ import type { FindRequest } from './find-inventory.js';
 const maxSuggested = 2000;
 const maxShown = 4;
 
-function searchForHint(system: System, folder: string): FoundProject {
+export function searchForHint(system: System, folder: string): FoundProject {
   return searchBelow(system, folder, isVerbose(system) ? undefined : maxSuggested);
 }
 

@@ -36,8 +36,8 @@ export interface CommandRequest {
   readonly mixed?: OpenOptions | undefined;
   /** Set by `detectOrdinary` for an ordinary inventory. */
   readonly ordinary?: OrdinaryRequest & OrdinarySources;
-  /** Set for one of the environments of `--recursive`, which is open already. */
-  readonly opened?: Outcome<OpenInventory>;
+  /** Set for one of the environments of `--recursive`. */
+  readonly alreadyOpen?: Outcome<OpenInventory>;
 }
 
 /** The context that a command runs in. */

@@ -11,6 +11,8 @@ import { detectForHost } from '../inventory/inventory-of-host.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { disabledFlag, flags, printsByJson } from '../flags.js';
 import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
+import { runExplainAcross } from '../explain/explain-across.js';
+import { acrossFlag } from '../several/targets.js';
 import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
@@ -24,6 +26,7 @@ import { isSetInProject } from '../explain/explain-in-plays.js';
 export const explainCommand = defineCommand({
   name: 'explain',
   workload: 'analysis',
+  mergesInventories: true,
   summary:
     'show where a value comes from, why hosts are in a group, or what a diagnostic code means',
   operands: {
@@ -58,6 +61,7 @@ export const explainCommand = defineCommand({
       description: 'show which hosts get the value at this position in a file',
       offers: 'files',
     },
+    ...acrossFlag,
     ...playbooksFlag,
     ...disabledFlag,
     ...ordinaryFlags,
@@ -70,6 +74,7 @@ export const explainCommand = defineCommand({
     'inventory-script explain web1 nginx.listen',
     'inventory-script explain web1 app_port --playbook site.yml',
     'inventory-script explain nginx.listen',
+    'inventory-script explain --recursive nginx.listen',
     'inventory-script explain --group web',
     'inventory-script explain check/unknown-tag',
   ],
@@ -77,9 +82,13 @@ export const explainCommand = defineCommand({
   // A value of several lines is usually the content of a file.
   prose: { keeps: /^\S+ = ".*\\n/ },
   async run(given, options) {
+    const word = options.HOST ?? '';
+    if (options.recursive && !isAboutCode(given.system, word))
+      return runExplainAcross(given, options);
     const context = {
       ...(await detectForHost(given, options, findHost(options))),
       acceptsGaps: true,
+      canRecurse: options.at === undefined,
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
     const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
@@ -104,11 +113,11 @@ export const explainCommand = defineCommand({
       if (path !== undefined) throw new Misuse('a code cannot be combined with PATH');
       return runExplainCode(host, json, screenWidth(context.system, 'stdout'));
     }
-    const request = { ...narrowToHost(context, host ?? ''), json, play };
+    const request = { ...narrowToHost(context, word), json, play };
     return position === undefined
       ? withOpenInventory(context.system, request, (opened) => {
-          if (path === undefined && isVariable(opened.value, host ?? '', play))
-            return runExplainAll(context, host ?? '', json, play);
+          if (path === undefined && isVariable(opened.value, word, play))
+            return runExplainAll(context, word, json, play);
           return mayBeInUnreadSource(opened.value, host)
             ? failure(context.system, opened.diagnostics, request.colour)
             : runExplain(context.system, { ...request, host, path }, opened);

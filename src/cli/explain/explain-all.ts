@@ -35,6 +35,7 @@ import { type PlaybookOptions, viewAsNamed } from '../../analysis/questions/play
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { explainInProject } from './explain-in-project.js';
+import { suggestRecursive } from '../inventory/suggest-recursive.js';
 import { helpForPattern } from '../../inventory/resolve/pattern-help.js';
 
 /** `explain PATH --all`. Throws a `Misuse` if `path` is not a path. */
@@ -123,15 +124,22 @@ export function runExplainGroup(
 
 /** `unread` has the warnings about files that were not read. */
 function conclude(
-  { system, colour }: Context,
+  context: Context,
   { valid, diagnostics: own }: OpenResolution,
   unread: readonly Diagnostic[],
   stdout: string | Diagnostic,
 ): CommandResult {
+  const { system, colour } = context;
   const diagnostics = [...own, ...unread];
   if (typeof stdout !== 'string')
     return valid
-      ? { exitCode: 1, stdout: '', stderr: besideValuesText(system, [...unread, stdout], colour) }
+      ? {
+          exitCode: 1,
+          stdout: '',
+          stderr:
+            besideValuesText(system, [...unread, stdout], colour) +
+            suggestRecursive(system, context),
+        }
       : failure(system, diagnostics, colour);
   return valid
     ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, colour) }
@@ -146,7 +154,7 @@ function notFound(message: string, help: string | undefined): Diagnostic {
  * Suggests a similar path. The first key that no host has is replaced with the closest existing
  * key, and the remaining keys are dropped.
  */
-function similarPath(
+export function similarPath(
   { hosts, inventory }: ResolvedInventory,
   keys: readonly string[],
 ): string | undefined {

@@ -48,6 +48,7 @@ import {
 import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { withHostHelp, withInventoryName } from '../inventory/suggest-host.js';
+import { withRecursiveHint } from '../inventory/suggest-recursive.js';
 import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { answerText, explainInPlays, type PlayAddition } from './explain-in-plays.js';
@@ -87,7 +88,7 @@ export async function runExplain(
   if (!isKnown || resolvedHost === undefined) {
     const variables = path === undefined ? listed.select(everything).value.names : [];
     const errors = withHostHelp(withInventoryName(faults, listed), listed, host, variables);
-    return failure(system, errors, request.colour);
+    return withRecursiveHint(system, request, failure(system, errors, request.colour), errors);
   }
   const layers = layersOf(resolvedHost, resolved.inventory);
   const kind = findMembershipKind(request, layers);

@@ -143,7 +143,7 @@ function describe(system: System, notFound: NotFound, request: FindRequest): Dia
     case 'ambiguous':
       return ambiguous(system, notFound.folder);
     case 'several-configured':
-      return severalConfigured(system, notFound.paths);
+      return severalConfigured(system, notFound.paths, request);
     case 'nothing-named':
       return (
         missingSource(system, request) ??
@@ -205,13 +205,18 @@ function ambiguous(system: System, folder: string): Diagnostic {
   );
 }
 
-function severalConfigured(system: System, paths: readonly string[]): Diagnostic {
+function severalConfigured(
+  system: System,
+  paths: readonly string[],
+  { canRecurse }: FindRequest,
+): Diagnostic {
+  const orAll = canRecurse === true ? '; or use `--recursive` for all of them' : '';
   const flags = paths.map((path) => `\`-i ${shellWord(displayName(system, path))}\``);
   return diagnostic(
     'load/not-found',
     nowhere,
     "no inventory given, and Ansible's `inventory` setting lists several",
-    { help: `specify one of them: ${flags.join(', ')}` },
+    { help: `specify one of them: ${flags.join(', ')}${orAll}` },
   );
 }
 

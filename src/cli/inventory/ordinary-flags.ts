@@ -68,7 +68,8 @@ export function detectOrdinary(context: Context, options: OrdinaryFlagValues): C
     const ordinary = { ...detected, ...readOpenOptions(system, options) };
     return { ...context, environment, ordinary };
   }
-  if (files.length > 1 && (!canRecurse || mergesInventories)) return mergeOrRefuse(context, options);
+  if (files.length > 1 && (!canRecurse || mergesInventories))
+    return mergeOrRefuse(context, options);
   // The file that was recognized as ours is not read again for loading it.
   const readFile = (path: string, maxBytes?: number): FileRead => {
     if (last?.[0] !== path) return system.readFile(path, maxBytes);
@@ -138,7 +139,10 @@ export function narrowToHost(context: Context, host: string): Context {
 }
 
 /** Returns the same object if all hosts must be read at once. */
-export function narrowOptions<Options extends OpenOptions>(options: Options, host: string): Options {
+export function narrowOptions<Options extends OpenOptions>(
+  options: Options,
+  host: string,
+): Options {
   const prompts = options.vault.some((option) => /^--ask-|[=@]prompt$/.test(option));
   return options.runsSources || prompts ? options : { ...options, host };
 }

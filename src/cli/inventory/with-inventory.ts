@@ -51,8 +51,8 @@ export async function withOpenInventory(
       ? failure(system, diagnostics, request.colour)
       : await run({ value, diagnostics });
   };
-  const { ordinary, environment, mixed, opened } = request;
-  if (opened !== undefined) return await runIfRead(opened);
+  const { ordinary, environment, mixed, alreadyOpen } = request;
+  if (alreadyOpen !== undefined) return await runIfRead(alreadyOpen);
   if (ordinary !== undefined) return await runIfRead(await analysis.openOrdinary(ordinary));
   return await withInventoryPath(system, request, async (path) =>
     runIfRead(
@@ -76,7 +76,7 @@ export async function withResolvedInventory(
 ): Promise<CommandResult> {
   const runAndReport = async (resolution: OpenResolution): Promise<CommandResult> =>
     withMistakes(system, await run(resolution), resolution.diagnostics, request.colour);
-  if ((request.opened ?? request.ordinary ?? request.mixed) !== undefined)
+  if ((request.alreadyOpen ?? request.ordinary ?? request.mixed) !== undefined)
     return await withOpenInventory(system, request, (opened) =>
       runAndReport(resolveOrdinary(opened, selection)),
     );

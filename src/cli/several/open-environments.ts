@@ -73,12 +73,12 @@ export async function openEnvironments(
     }));
     const { sources, origin } = environment;
     const ordinary = { ...whole, sources, areConfigured: origin === 'configured' };
-    const opened = { value, diagnostics: own };
+    const alreadyOpen = { value, diagnostics: own };
     return {
       name,
       inventory: value,
       diagnostics: [...value.unreadSources, ...own],
-      context: { ...context, file: name, opened, ...(isOrdinary && { ordinary }) },
+      context: { ...context, file: name, alreadyOpen, ...(isOrdinary && { ordinary }) },
       play,
     };
   };
@@ -123,7 +123,10 @@ function findFault(
   const isError = ({ severity }: Diagnostic): boolean => severity === 'error';
   const ofLoading = sortDiagnostics(inventory, diagnostics).filter(isError);
   const levels = readConfiguredLevels(files.system);
-  const levelled = [...unreadSources.flatMap((gap) => levelUnreadSource(gap, levels)), ...ofLoading];
+  const levelled = [
+    ...unreadSources.flatMap((gap) => levelUnreadSource(gap, levels)),
+    ...ofLoading,
+  ];
   const weighed = skipWithoutAnsible(member, opened)
     ? []
     : weighFindings(member, opened, levelled, false);

@@ -50,7 +50,11 @@ export interface TargetOptions {
 
 /** For a command without FILE operands: the values of `-i`, or else the working directory, are searched. */
 export function searchTargets({ files }: Context): Targets {
-  return { operands: files.length === 0 ? ['.'] : files, flagCount: files.length, isRecursive: true };
+  return {
+    operands: files.length === 0 ? ['.'] : files,
+    flagCount: files.length,
+    isRecursive: true,
+  };
 }
 
 /** Returns undefined if the command line specifies a single inventory. */

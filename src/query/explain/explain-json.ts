@@ -162,8 +162,34 @@ export interface ProjectJson extends Pick<PlaysJson, 'no_playbooks' | 'unread'> 
   }[];
 }
 
-/** `explain HOST [PATH]`, or `explain PATH --all`. */
+/** The hosts of one environment whose values look the same, and come from the same places. */
+export interface ValueSetJson extends LeavesJson {
+  readonly status: 'known' | 'secret' | 'unknown' | 'unset';
+  readonly value?: RawJson;
+  readonly value_id?: number | undefined;
+  readonly certain: boolean;
+}
+
+/** `explain --recursive VARIABLE`. */
+export interface EnvironmentValuesJson extends Pick<ProjectJson, 'definitions'> {
+  readonly path: string;
+  readonly environments: readonly {
+    readonly name: string;
+    readonly sets: readonly ValueSetJson[];
+  }[];
+  readonly unread_environments: readonly UnreadEnvironment[];
+}
+
+/** `explain --recursive` for a host or a group. Each `answer` is the document for one environment. */
+export interface EnvironmentAnswersJson {
+  readonly environments: readonly { readonly name: string; readonly answer: RawJson | null }[];
+  readonly unread_environments: readonly UnreadEnvironment[];
+}
+
+/** `explain HOST [PATH]`, `explain PATH --all`, or a form with `--recursive`. */
 export type ExplainJson =
+  | EnvironmentValuesJson
+  | EnvironmentAnswersJson
   | (LeavesJson & PlaysJson)
   | (ProjectJson & { readonly path: string; readonly sets: readonly LeavesJson[] });
 

@@ -33,8 +33,8 @@ export function projectText(
   const unread = isVerbose ? 'what could not be read:' : summarizeUnread(gaps) + share;
   return [
     // Without hosts, the first line of the answer has the heading.
-    ...definitionLines('also set', certain, limit).slice(hasHosts ? 0 : 1),
-    ...definitionLines('may be set', possible, limit),
+    ...definitionLines('also set', certain, isVerbose).slice(hasHosts ? 0 : 1),
+    ...definitionLines('may be set', possible, isVerbose),
     ...useLines(explanation, hasHosts || certain.length > 0, limit),
     ...(gaps.length === 0 ? [] : [`may be set or read in ${unread}`]),
     ...describeGaps(isVerbose ? gaps : [], 3).map(({ text }) => `  ${shorten(text, maxGapLength)}`),
@@ -52,8 +52,13 @@ export function summarizeDefinitions({ definitions }: ProjectExplanation): strin
 }
 
 /** If not all fit, each kind gets a row before any gets a second. */
-function definitionLines(lead: string, all: readonly Definition[], limit: number): string[] {
+export function definitionLines(
+  lead: string,
+  all: readonly Definition[],
+  isVerbose: boolean,
+): string[] {
   if (all.length === 0) return [];
+  const limit = maxRows[isVerbose ? 'verbose' : 'brief'];
   const turns = [...groupedBy(testsLast(all), ({ kind }) => kind).values()].flatMap((alike) =>
     alike.slice(0, limit).map((definition, turn) => ({ definition, turn })),
   );
@@ -160,13 +165,7 @@ export function projectData({ definitions, ofHosts, uses, gaps }: ProjectExplana
   return {
     definitions: [
       ...ofHosts.map((own) => ({ ...dataOf(own, []), in_sets: true, certain: true })),
-      ...definitions.map(({ kind, owner, span, value, isComputed }) => ({
-        place: locationData(span),
-        layer: { kind: kind.replace(' ', '_'), name: owner },
-        ...(value && { value: rawJson(nodeText(value)) }),
-        in_sets: false,
-        certain: isComputed !== true,
-      })),
+      ...definitions.map(definitionData),
     ],
     reads: uses.map((use) => ({
       place: locationData(use.span),
@@ -174,5 +173,22 @@ export function projectData({ definitions, ofHosts, uses, gaps }: ProjectExplana
       certain: isCertain(use),
     })),
     unread: gapsData(gaps),
+  };
+}
+
+/** A definition that is in no layer of a host. */
+export function definitionData({
+  kind,
+  owner,
+  span,
+  value,
+  isComputed,
+}: Definition): NonNullable<ProjectJson['definitions']>[number] {
+  return {
+    place: locationData(span),
+    layer: { kind: kind.replace(' ', '_'), name: owner },
+    ...(value && { value: rawJson(nodeText(value)) }),
+    in_sets: false,
+    certain: isComputed !== true,
   };
 }

@@ -13,6 +13,8 @@ import { indexSecondNames } from '../../inventory/model/tag-groups.js';
 export interface HostFacts {
   readonly resolved: ResolvedHost;
   readonly name: string;
+  /** Set in a list of several environments. */
+  readonly environment?: string;
   readonly tags: readonly string[];
   /** Services in order. Text output marks absent ones with `!`. */
   readonly services: readonly { readonly name: string; readonly state: string }[];

@@ -7,6 +7,7 @@ import {
   type JsonStyle,
 } from '../../inventory/model/json.js';
 import { disabledFields } from '../../inventory/model/disabled-hosts.js';
+import type { UnreadEnvironment } from '../explain/explain-json.js';
 import { displayValue, type HostFacts } from './host-facts.js';
 import { displayVariables } from '../show/display-variables.js';
 
@@ -15,6 +16,8 @@ const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 /** One item of `hosts`. */
 export interface HostJson {
   readonly name: string;
+  /** Only with `--recursive`. */
+  readonly environment?: string;
   /** Only with `--disabled` or `--include-disabled`. */
   readonly disabled?: true;
   readonly reason?: string;
@@ -33,8 +36,13 @@ export interface HostJson {
 /** A field with its JSON text, in which numbers keep every digit. */
 type Field = readonly [keyof HostJson, string];
 
-/** Prints `{"hosts": [HostJson, …]}`. */
-export function hostsJson(hosts: readonly HostFacts[], withVariables: boolean): string {
+/** Prints `{"hosts": [HostJson, …]}`, and `unread_environments` if `unread` is given. */
+export function hostsJson(
+  hosts: readonly HostFacts[],
+  withVariables: boolean,
+  unread?: readonly UnreadEnvironment[],
+): string {
+  const ofUnread = unread?.map((each) => ({ ...each }));
   return `${jsonObject(
     [
       [
@@ -45,6 +53,7 @@ export function hostsJson(hosts: readonly HostFacts[], withVariables: boolean): 
           '  ',
         ),
       ],
+      ...(ofUnread ? [['unread_environments', dataToJson(ofUnread, style, '  ')] as const] : []),
     ],
     style,
     '',
@@ -76,6 +85,9 @@ function hostJson(host: HostFacts, withVariables: boolean): string {
   );
   const pairs: Field[] = [
     ['name', JSON.stringify(host.name)],
+    ...(host.environment === undefined
+      ? []
+      : [['environment', JSON.stringify(host.environment)] as const]),
     ...Object.entries(disabledFields(host.resolved.host)).map(
       ([key, value]) => [key as keyof HostJson, JSON.stringify(value)] as const,
     ),

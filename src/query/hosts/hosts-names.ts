@@ -11,12 +11,11 @@ export function hostNamesText(hosts: readonly ResolvedHost[]): string {
 
 /** For `--disabled`, each name is followed by the reason and its place. */
 export function disabledHostsText(hosts: readonly ResolvedHost[]): string {
-  const rows = hosts.map(({ host }) => [
-    host.name,
-    findReason(host) ?? '(no reason)',
-    formatLocation(locateDisabling(host).span),
-  ]);
-  return alignColumns(rows, undefined)
+  return alignColumns(hosts.map(disabledRow), undefined)
     .map((line) => `${line}\n`)
     .join('');
+}
+
+export function disabledRow({ host }: ResolvedHost): readonly string[] {
+  return [host.name, findReason(host) ?? '(no reason)', formatLocation(locateDisabling(host).span)];
 }

@@ -1,6 +1,6 @@
 /**
  * Prints hosts as a Prometheus target file (`file_sd_configs`). Each host is one target with the
- * labels `host` and `tags`. Its address is `ansible_host`, or else the host name. Tags are
+ * labels `host` and `tags`, and `environment` if there are several. Its address is `ansible_host`, or else the host name. Tags are
  * surrounded by commas, like lists in other discovery mechanisms.
  */
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
@@ -37,6 +37,7 @@ export function prometheusTargets(hosts: readonly HostFacts[], port: number | un
       });
     const labels = {
       host: host.name,
+      ...(host.environment !== undefined && { environment: host.environment }),
       tags: tags.length === 0 ? '' : `,${tags.join(',')},`,
     };
     return [

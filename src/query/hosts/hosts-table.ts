@@ -25,6 +25,7 @@ const columns = {
   services: (host) =>
     host.services.map(({ name, state }) => (state === 'absent' ? `!${name}` : name)).join(','),
   disabled: ({ resolved: { host } }) => findReason(host) ?? (isDisabled(host) ? 'true' : ''),
+  environment: (host) => host.environment ?? '',
 } as const satisfies Readonly<Record<string, (host: HostFacts) => string>>;
 
 /** The named columns. */
@@ -47,18 +48,28 @@ function variablePath(name: string): string | undefined {
   return name.startsWith('vars[') ? name.slice('vars'.length) : undefined;
 }
 
+/** Puts the `required` columns first, unless they are among `names`. */
+export function withRequired(
+  names: readonly string[],
+  required: readonly string[],
+): readonly string[] {
+  return [...required.filter((name) => !names.includes(name)), ...names];
+}
+
 /** The table, with lines of at most `width` columns. */
 export function hostsTable(
   hosts: readonly HostFacts[],
   requestedColumns: readonly string[],
   width: number | undefined,
+  required: readonly string[] = [],
 ): string {
-  const names =
+  const chosen =
     requestedColumns.length > 0
       ? requestedColumns
       : [...defaultColumns, 'disabled' as const].filter(
           (name) => name === 'host' || hosts.some((host) => columns[name](host) !== ''),
         );
+  const names = withRequired(chosen, required);
   const readers = names.map((name) => columnReader(name) ?? (() => ''));
   const rows = [
     names.map((name) => variablePath(name) ?? name.toUpperCase()),

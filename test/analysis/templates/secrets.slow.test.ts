@@ -96,6 +96,10 @@ for (const [title, files] of Object.entries(sources))
       ];
       for (const name of ['chained', 'in_map', 'other_host', 'failure'])
         outputs.push(await unlocked('explain', 'web1', name));
+      outputs.push(await unlocked('hosts', '-r', '--evaluate', '--format', 'json', '--vars'));
+      for (const name of [...Object.keys(readers), ...Object.keys(failing), 'db'])
+        outputs.push(await unlocked('explain', '-r', name, '--verbose'));
+      outputs.push(await unlocked('explain', '-r', 'in_map', '--json'));
       // `EQUAL` is also the result of a public template, which the outputs list.
       const results = Object.values(readers)
         .map(([, result]) => result)
