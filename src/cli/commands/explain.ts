@@ -11,6 +11,8 @@ import { detectForHost } from '../inventory/inventory-of-host.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { disabledFlag, flags, printsByJson } from '../flags.js';
 import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
+import { runExplainAcross } from '../explain/explain-across.js';
+import { acrossFlag } from '../several/targets.js';
 import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
@@ -25,6 +27,7 @@ import { isSetInProject } from '../explain/explain-in-plays.js';
 export const explainCommand = defineCommand({
   name: 'explain',
   workload: 'analysis',
+  mergesInventories: true,
   summary:
     'show where a value comes from, why hosts are in a group, or what a diagnostic code means',
   operands: {
@@ -66,6 +69,7 @@ export const explainCommand = defineCommand({
         'show only what differs between HOST and this host; with --recursive, either may be HOST@ENVIRONMENT',
       offers: 'hosts',
     },
+    ...acrossFlag,
     ...playbooksFlag,
     ...disabledFlag,
     ...ordinaryFlags,
@@ -79,6 +83,7 @@ export const explainCommand = defineCommand({
     'inventory-script explain web1 app_port --playbook site.yml',
     'inventory-script explain web1 --against web2',
     'inventory-script explain nginx.listen',
+    'inventory-script explain --recursive nginx.listen',
     'inventory-script explain --group web',
     'inventory-script explain check/unknown-tag',
   ],
@@ -87,9 +92,13 @@ export const explainCommand = defineCommand({
   prose: { keeps: /^\S+ = ".*\\n/ },
   async run(given, options) {
     if (options.against !== undefined) return compareWithHost(given, options, options.against);
+    const word = options.HOST ?? '';
+    if (options.recursive && !isAboutCode(given.system, word))
+      return runExplainAcross(given, options);
     const context = {
       ...(await detectForHost(given, options, findHost(options))),
       acceptsGaps: true,
+      canRecurse: options.at === undefined,
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
     const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
@@ -114,11 +123,11 @@ export const explainCommand = defineCommand({
       if (path !== undefined) throw new Misuse('a code cannot be combined with PATH');
       return runExplainCode(host, json, screenWidth(context.system, 'stdout'));
     }
-    const request = { ...narrowToHost(context, host ?? ''), json, play };
+    const request = { ...narrowToHost(context, word), json, play };
     return position === undefined
       ? withOpenInventory(context.system, request, (opened) => {
-          if (path === undefined && isVariable(opened.value, host ?? '', play))
-            return runExplainAll(context, host ?? '', json, play);
+          if (path === undefined && isVariable(opened.value, word, play))
+            return runExplainAll(context, word, json, play);
           return mayBeInUnreadSource(opened.value, host)
             ? failure(context.system, opened.diagnostics, request.colour)
             : runExplain(context.system, { ...request, host, path }, opened);

@@ -102,11 +102,7 @@ function reportIfUnknown({ host, inventory, diagnostics }: NamedHost): readonly 
   // A source that was not read may have the host.
   if (inventory.unreadSources.length > 0) return diagnostics;
   const errors = sortDiagnostics(inventory, [...diagnostics, ...selected.diagnostics]);
-  return withHostHelp(withInventoryName(errors, inventory), inventory, host).map((error) =>
-    error.code === 'resolve/unknown-selection' && error.help === undefined
-      ? { ...error, help: 'add --recursive to compare hosts of two environments' }
-      : error,
-  );
+  return withHostHelp(withInventoryName(errors, inventory), inventory, host);
 }
 
 /** Undefined if neither host has the path. A variable wins over the words for groups. */

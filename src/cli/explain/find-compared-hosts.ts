@@ -2,7 +2,7 @@
  * Finds the two hosts of `explain --against`: in one inventory, or with `--recursive` in any environments.
  * Loads late: only this form of `explain` needs it.
  */
-import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, withoutRepeats, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import { suggestion } from '../../base/text/suggest.js';
@@ -12,7 +12,9 @@ import { Misuse } from '../arguments/misuse.js';
 import { detectForHost } from '../inventory/inventory-of-host.js';
 import { narrowToHost } from '../inventory/ordinary-flags.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
+import { suggestRecursive } from '../inventory/suggest-recursive.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
+import { withUnread } from '../several/across-result.js';
 import {
   openEnvironments,
   type EnvironmentFlagValues,
@@ -20,7 +22,7 @@ import {
   type OpenEnvironment,
 } from '../several/open-environments.js';
 import type { CommandResult } from '../terminal/output.js';
-import { diagnosticsText, failure } from '../terminal/report-failure.js';
+import { failure } from '../terminal/report-failure.js';
 import { runExplainAgainst, type AgainstRequest, type NamedHost } from './explain-against.js';
 import { findHostInEnvironments, reportUnknownHost } from './host-in-environments.js';
 
@@ -48,11 +50,15 @@ export async function compareWithHost(
   if (host === other) throw sameHost(host);
   const context = { ...(await detectForHost(given, options, host)), acceptsGaps: true };
   const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
-  return await withOpenInventory(context.system, narrowToHost(context, host, other), (opened) => {
+  return await withOpenInventory(context.system, narrowToHost(context, host, other), async (opened) => {
     const { value: inventory, diagnostics } = opened;
     const common = { environment: undefined, inventory, diagnostics, play };
     const named = mapPair([host, other], (name) => ({ ...common, host: name }));
-    return runExplainAgainst(context, named, { path, json });
+    const result = await runExplainAgainst(context, named, { path, json });
+    const lacksHost = result.exitCode !== 0 && [host, other].some((name) => !inventory.listHosts().includes(name));
+    return lacksHost
+      ? { ...result, stderr: result.stderr + suggestRecursive(given.system, given) }
+      : result;
   });
 }
 
@@ -68,25 +74,18 @@ async function compareInEnvironments(
   words: Pair<string>,
   request: AgainstRequest,
 ): Promise<CommandResult> {
-  const { system, colour } = context;
   const names = words.flatMap((word) => [word, splitWord(word).host]);
   const environments = await openEnvironments(context, options, [...new Set(names)]);
-  const { read, errors } = environments;
-  if (read.length === 0 && errors.length > 0) return failure(system, errors, colour);
+  const fail = (errors: readonly Diagnostic[]): CommandResult =>
+    withUnread(context, environments, failure(context.system, errors, context.colour));
+  if (environments.read.length === 0) return fail([]);
   const [first, second] = mapPair(words, (word) => findHost(environments, word));
-  if ('code' in first || 'code' in second) {
-    const unfound = [first, second].filter((found) => 'code' in found);
-    return failure(system, [...errors, ...unfound.slice(words[0] === words[1] ? 1 : 0)], colour);
-  }
+  if ('code' in first || 'code' in second)
+    return fail(withoutRepeats([first, second].filter((found) => 'code' in found)));
   if (first.host === second.host && first.environment === second.environment)
     throw sameHost(first.host);
   const result = await runExplainAgainst(context, [first, second], request);
-  const ofOthers = errors.filter(
-    (error) => !first.diagnostics.includes(error) && !second.diagnostics.includes(error),
-  );
-  return ofOthers.length === 0
-    ? result
-    : { ...result, exitCode: 1, stderr: result.stderr + diagnosticsText(system, ofOthers, colour) };
+  return withUnread(context, environments, result);
 }
 
 /** Splits `HOST@ENVIRONMENT`. */
@@ -105,7 +104,9 @@ function findHost(environments: Environments, word: string): NamedHost | Diagnos
   if (place !== undefined && read.length === 0) return reportUnknownPlace(environments, place);
   const [only, ...others] = findHostInEnvironments({ ...environments, read }, host);
   if (only === undefined) return reportUnknownHost({ ...environments, read }, host);
-  if (others.length === 0) return { ...only, host, environment: only.name };
+  // `withUnread` reports the errors of loading.
+  const diagnostics = only.diagnostics.filter(({ severity }) => severity !== 'error');
+  if (others.length === 0) return { ...only, host, environment: only.name, diagnostics };
   const names = [only, ...others].map(({ name }) => name);
   return diagnostic(
     'resolve/unknown-selection',

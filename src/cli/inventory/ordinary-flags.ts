@@ -68,7 +68,8 @@ export function detectOrdinary(context: Context, options: OrdinaryFlagValues): C
     const ordinary = { ...detected, ...readOpenOptions(system, options) };
     return { ...context, environment, ordinary };
   }
-  if (files.length > 1 && (!canRecurse || mergesInventories)) return mergeOrRefuse(context, options);
+  if (files.length > 1 && (!canRecurse || mergesInventories))
+    return mergeOrRefuse(context, options);
   // The file that was recognized as ours is not read again for loading it.
   const readFile = (path: string, maxBytes?: number): FileRead => {
     if (last?.[0] !== path) return system.readFile(path, maxBytes);
