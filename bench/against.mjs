@@ -60,6 +60,7 @@ function addPlays(folder, host) {
   const site = join(folder, 'site.yml');
   writeFileSync(site, readFileSync(site, 'utf8').replaceAll('hosts: web', 'hosts: all'));
   writeFileSync(join(folder, 'lone.yml'), `- hosts: ${host}\n  roles: [role1]\n`);
-  const template = 'banner: "{{ inventory_hostname }} {{ group_names | join }} {{ log_level | default(0) }}"\n';
+  const template =
+    'banner: "{{ inventory_hostname }} {{ group_names | join }} {{ log_level | default(0) }}"\n';
   writeFileSync(join(folder, 'group_vars', 'all.yml'), template, { flag: 'a' });
 }

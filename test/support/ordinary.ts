@@ -113,7 +113,10 @@ const outputFolder = temporaryFolder('output');
 type Values = Record<string, Record<string, unknown> | undefined>;
 
 /** Undefined if Ansible fails, or cannot parse a source. */
-export async function listValues(system: System, args: readonly string[]): Promise<Values | undefined> {
+export async function listValues(
+  system: System,
+  args: readonly string[],
+): Promise<Values | undefined> {
   const { cwd, env } = system;
   // On standard output, the newest core masks the values of encrypted files.
   const path = join(outputFolder, 'list.json');

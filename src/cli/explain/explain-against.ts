@@ -2,11 +2,19 @@
  * `explain HOST [PATH] --against OTHER`. A difference does not change the exit code.
  * Loads late: only this form of `explain` needs it.
  */
-import { openExplainedProject, type PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
+import {
+  openExplainedProject,
+  type PlaybookOptions,
+} from '../../analysis/questions/plays/named-plays.js';
 import { sortDiagnostics, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { hasErrors, withoutRepeats, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import {
+  hasErrors,
+  withoutRepeats,
+  type Diagnostic,
+  type Outcome,
+} from '../../base/diagnostics/diagnostic.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { everything } from '../../inventory/resolve/select.js';
@@ -56,7 +64,11 @@ export async function runExplainAgainst(
   if (focus === undefined) {
     const all = [...diagnostics, reportUnknownPath(hosts, request.path ?? '')];
     const { stderr } = failure(system, all, colour);
-    return { exitCode: 1, stdout: '', stderr: notAppliedText(system, warningsIn(all), colour) + stderr };
+    return {
+      exitCode: 1,
+      stdout: '',
+      stderr: notAppliedText(system, warningsIn(all), colour) + stderr,
+    };
   }
   const stdout = render(context, request, compareHosts(hosts, focus), named[0]);
   const result: CommandResult = hasErrors(diagnostics)
@@ -85,7 +97,10 @@ async function readNamed(
       return { value: undefined, diagnostics: together.flatMap(reportIfUnknown) };
     const read = await readHosts({ inventory, shown, play }, environment, withRuns);
     for (const each of together)
-      compared.set(each, read.value.find(({ name }) => name === each.host));
+      compared.set(
+        each,
+        read.value.find(({ name }) => name === each.host),
+      );
     diagnostics = [
       ...diagnostics,
       ...sortDiagnostics(inventory, [...ofLoading, ...selected.diagnostics]),

@@ -5,7 +5,7 @@
 import { diagnostic, withoutRepeats, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
-import { suggestion } from '../../base/text/suggest.js';
+import { didYouMean, nearest } from '../../base/text/suggest.js';
 import { mapPair, type Pair } from '../../query/against/model.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -50,16 +50,22 @@ export async function compareWithHost(
   if (host === other) throw sameHost(host);
   const context = { ...(await detectForHost(given, options, host)), acceptsGaps: true };
   const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
-  return await withOpenInventory(context.system, narrowToHost(context, host, other), async (opened) => {
-    const { value: inventory, diagnostics } = opened;
-    const common = { environment: undefined, inventory, diagnostics, play };
-    const named = mapPair([host, other], (name) => ({ ...common, host: name }));
-    const result = await runExplainAgainst(context, named, { path, json });
-    const lacksHost = result.exitCode !== 0 && [host, other].some((name) => !inventory.listHosts().includes(name));
-    return lacksHost
-      ? { ...result, stderr: result.stderr + suggestRecursive(given.system, given) }
-      : result;
-  });
+  return await withOpenInventory(
+    context.system,
+    narrowToHost(context, host, other),
+    async (opened) => {
+      const { value: inventory, diagnostics } = opened;
+      const common = { environment: undefined, inventory, diagnostics, play };
+      const named = mapPair([host, other], (name) => ({ ...common, host: name }));
+      const result = await runExplainAgainst(context, named, { path, json });
+      const lacksHost =
+        result.exitCode !== 0 &&
+        [host, other].some((name) => !inventory.listHosts().includes(name));
+      return lacksHost
+        ? { ...result, stderr: result.stderr + suggestRecursive(given.system, given) }
+        : result;
+    },
+  );
 }
 
 function sameHost(host: string): Misuse {
@@ -127,17 +133,14 @@ function partsOf(name: string): readonly string[] {
 }
 
 function reportUnknownPlace({ read, unread }: Environments, place: string): Diagnostic {
-  const names = read.map(({ name }) => name);
   const skipped = unread.find(({ name }) => name === place || partsOf(name).includes(place));
-  return skipped
-    ? diagnostic(
-        'resolve/unknown-selection',
-        nowhere,
-        `the environment \`${skipped.name}\` cannot be read: ${skipped.reason}`,
-      )
-    : diagnostic('resolve/unknown-selection', nowhere, `unknown environment \`${place}\``, {
-        help:
-          suggestion(place, [...names, ...names.flatMap(partsOf)]) ??
-          `the environments are ${someNames(names)}`,
-      });
+  if (skipped !== undefined) {
+    const message = `the environment \`${skipped.name}\` cannot be read`;
+    return diagnostic('resolve/unknown-selection', nowhere, message);
+  }
+  const names = read.map(({ name }) => name);
+  const near = nearest(place, [...names, ...names.flatMap(partsOf)]);
+  return diagnostic('resolve/unknown-selection', nowhere, `unknown environment \`${place}\``, {
+    help: near === undefined ? `the environments are ${someNames(names)}` : didYouMean(near),
+  });
 }

@@ -139,7 +139,10 @@ export function narrowToHost(context: Context, ...hosts: readonly string[]): Con
 }
 
 /** Returns the same object if all hosts must be read at once. */
-export function narrowOptions<Options extends OpenOptions>(options: Options, hosts: readonly string[]): Options {
+export function narrowOptions<Options extends OpenOptions>(
+  options: Options,
+  hosts: readonly string[],
+): Options {
   const prompts = options.vault.some((option) => /^--ask-|[=@]prompt$/.test(option));
   return options.runsSources || prompts ? options : { ...options, hosts };
 }

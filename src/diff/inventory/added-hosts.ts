@@ -20,7 +20,12 @@ import { actionOf, type Change, type Side } from '../model/model.js';
 import { keyOfCompared, nodeValue } from './compared-values.js';
 import type { HostMatches } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import { differences, nameOfDifference, sameValue, type Difference } from '../../inventory/resolve/node-differences.js';
+import {
+  differences,
+  nameOfDifference,
+  sameValue,
+  type Difference,
+} from '../../inventory/resolve/node-differences.js';
 
 /** The kinds of layers that hosts get through their tags or groups, and those of a single host. */
 const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);

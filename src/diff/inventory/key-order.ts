@@ -10,7 +10,11 @@ import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { keyIndexer } from '../../inventory/resolve/overlay.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import type { Change } from '../model/model.js';
-import { differences, sameValue, type Difference } from '../../inventory/resolve/node-differences.js';
+import {
+  differences,
+  sameValue,
+  type Difference,
+} from '../../inventory/resolve/node-differences.js';
 
 /** The differences of two values, followed by the maps that are only in another order. */
 export function compareValues(

@@ -26,7 +26,9 @@ export function compareHosts(hosts: Pair<ComparedHost>, focus: Focus): HostCompa
     sides: mapPair(hosts, ({ name, environment, groups, runs, layers }, other) => ({
       name,
       environment,
-      groups: groups.filter((group) => hasGroups && !other.groups.includes(group)).sort(byCodePoint),
+      groups: groups
+        .filter((group) => hasGroups && !other.groups.includes(group))
+        .sort(byCodePoint),
       plays: listLoneRuns(runs.plays, other.runs.plays),
       roles: listLoneRuns(runs.roles, other.runs.roles),
       unreadFiles: layers.flatMap(({ isUnread, vars }) =>

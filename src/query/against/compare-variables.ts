@@ -63,10 +63,7 @@ export function compareVariables(
 }
 
 function findWritten({ variables, disputed }: ComparedHost, name: string): Node | undefined {
-  return (
-    variables.get(name) ??
-    (disputed.has(name) ? disputedValue : undefined)
-  );
+  return variables.get(name) ?? (disputed.has(name) ? disputedValue : undefined);
 }
 
 function describeWritten(

@@ -20,7 +20,13 @@ import type { Style } from '../../base/text/styled-terminal.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { wrap } from '../../base/text/wrap.js';
 import type { ListingLayout } from '../explain/host-listing.js';
-import { mapPair, type ComparisonSide, type HostComparison, type LoneRun, type VariableDifference } from './model.js';
+import {
+  mapPair,
+  type ComparisonSide,
+  type HostComparison,
+  type LoneRun,
+  type VariableDifference,
+} from './model.js';
 import { signs, variableLines } from './variable-lines.js';
 
 type Section = readonly [title: string, lines: readonly string[]];

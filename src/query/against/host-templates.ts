@@ -80,7 +80,8 @@ function listAllReads({ evaluator, scope }: Task, node: Node, path: Path): reado
   const followed = new Map<TemplateScope, Set<Node>>();
   // Iterating over an array includes the items that are added meanwhile.
   for (const read of reads) {
-    if (read.kind !== 'variable' || isSensitive(read.node) || !containsTemplate(read.node)) continue;
+    if (read.kind !== 'variable' || isSensitive(read.node) || !containsTemplate(read.node))
+      continue;
     const nodes = memo(followed, read.scope, () => new Set<Node>());
     if (nodes.has(read.node)) continue;
     nodes.add(read.node);

@@ -42,10 +42,9 @@ export async function readHosts(
       layers: layersOf(host, shown.inventory),
       disputed,
       templates: templates?.get(host),
-      runs:
-        withRuns
-          ? await plays.withDecrypted(play.openKeyring, () => listHostRuns(plays, name))
-          : noRuns,
+      runs: withRuns
+        ? await plays.withDecrypted(play.openKeyring, () => listHostRuns(plays, name))
+        : noRuns,
       effects:
         play.playbooks.length > 0
           ? { replaced: [], added: [] }

@@ -26,7 +26,9 @@ export function valueCells({ sides, causes }: VariableDifference, room: number):
 function isTelling({ result }: ComparedValue, other: ComparedValue): boolean {
   const ofOther = findShown(other);
   if (result?.value === undefined || result.obstacles.length > 0) return false;
-  return !holdsRedacted(result.value) && (!ofOther || wholeText(ofOther) !== wholeText(result.value));
+  return (
+    !holdsRedacted(result.value) && (!ofOther || wholeText(ofOther) !== wholeText(result.value))
+  );
 }
 
 function findShown({ written, result }: ComparedValue): Node | undefined {

@@ -79,9 +79,13 @@ const questions: readonly (readonly string[])[] = [
     ].map((path) => ['explain', host, ...path]),
   ),
   ...['web2', 'web3'].flatMap((other) =>
-    [[], ['-v'], ['--json'], ['creds.nosuch'], ['inside', '--json']].map(
-      (path) => ['explain', 'web1', ...path, '--against', other],
-    ),
+    [[], ['-v'], ['--json'], ['creds.nosuch'], ['inside', '--json']].map((path) => [
+      'explain',
+      'web1',
+      ...path,
+      '--against',
+      other,
+    ]),
   ),
   ...[4, 6, 7, 11, 17, 18, 29, 33].map((line) => ['explain', '--at', `web/inventory.yaml:${line}`]),
   ['explain', '--at', 'web/inventory.yaml:4', '--json'],
