@@ -87,7 +87,7 @@ async function compareInEnvironments(
   if (environments.read.length === 0) return fail([]);
   const [first, second] = mapPair(words, (word) => findHost(environments, word));
   if ('code' in first || 'code' in second)
-    return fail(withoutRepeats([first, second].filter((found) => 'code' in found)));
+    return fail(withoutRepeats([first, second].filter((result) => 'code' in result)));
   if (first.host === second.host && first.environment === second.environment)
     throw sameHost(first.host);
   const result = await runExplainAgainst(context, [first, second], request);

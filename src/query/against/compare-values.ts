@@ -35,19 +35,19 @@ export function compareValues(
     return masked;
   };
   const roots: Pair<Node | undefined> = [first && mask(first), second && mask(second)];
-  const found = new Map<string, ValueDifference>();
+  const byPath = new Map<string, ValueDifference>();
   for (const leaf of differences(roots[0], roots[1], keys)) {
     const difference = widen(leaf, roots, keys.length);
     const { old: left, new: right } = difference;
     const path = difference.retyped ? nameOfDifference(difference) : pathText(difference.keys);
-    found.set(path, {
+    byPath.set(path, {
       path,
       keys: difference.keys,
       values: [left && originals.get(left), right && originals.get(right)],
       isCertain: left === undefined || right === undefined || !mayBeEqual(left, right),
     });
   }
-  return [...found.values()];
+  return [...byPath.values()];
 }
 
 /** A string with `variables` joins secrets when a play runs. */

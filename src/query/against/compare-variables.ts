@@ -48,18 +48,18 @@ export function compareVariables(
     }),
   );
   const comparison = { hosts, written, asked };
-  const found: VariableDifference[] = [];
+  const listed: VariableDifference[] = [];
   for (const [name, differences] of written) {
     if (!overlaps([name], asked)) continue;
     for (const difference of differences)
-      if (overlaps(difference.keys, asked)) found.push(describeWritten(hosts, difference));
+      if (overlaps(difference.keys, asked)) listed.push(describeWritten(hosts, difference));
     const [first, second] = mapPair(hosts, ({ variables }) => variables.get(name));
     visitTemplatePairs([name], first, second, (path, left, right) => {
       if (overlaps(path, asked) && !differences.some(({ keys }) => overlaps(keys, path)))
-        pushAll(found, compareTemplate(comparison, [left, right], path));
+        pushAll(listed, compareTemplate(comparison, [left, right], path));
     });
   }
-  return found;
+  return listed;
 }
 
 function findWritten({ variables, disputed }: ComparedHost, name: string): Node | undefined {

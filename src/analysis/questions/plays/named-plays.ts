@@ -97,10 +97,8 @@ export async function viewAsNamed(
     { ...resolved, hosts: others },
     { ...options, playbookDir },
   );
-  const { value, disputed } = combineViews(resolved, [
-    ...views.map((view) => view.value),
-    rest.value,
-  ]);
+  const allViews = [...views, rest].map((view) => view.value);
+  const { value, disputed } = combineViews(resolved, allViews);
   const warn = (names: readonly string[], message: string, help?: string): readonly Diagnostic[] =>
     names.length === 0
       ? []
