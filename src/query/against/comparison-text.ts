@@ -12,6 +12,7 @@
  */
 import { lineOf } from '../../analysis/playbooks/model.js';
 import { maxOf } from '../../base/data/arrays.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { holdsRedacted } from '../../base/secrecy/secrecy.js';
 import { textWidth } from '../../base/text/columns.js';
 import { counted } from '../../base/text/counted.js';
@@ -31,6 +32,8 @@ import { signs, variableLines } from './variable-lines.js';
 
 type Section = readonly [title: string, lines: readonly string[]];
 
+/** In a terminal, more differences than this are only named. */
+const maxListed = 40;
 /** In a terminal, a list of folded names ends after this many. */
 const maxFoldedNames = 12;
 
@@ -46,9 +49,11 @@ export function comparisonText(comparison: HostComparison, layout: ListingLayout
     const listed = withStatus(status).filter((variable) => !folded.has(variable));
     return [...variableLines(listed, names, layout), ...foldedLines([...folded], reason, layout)];
   };
+  const different = withStatus('different');
+  const isOverview = folds && layout.terminal !== undefined && different.length > maxListed;
   const sections: readonly Section[] = [
     ['groups that only one has', sideLines(sides, ({ groups }) => groups, layout)],
-    ['variables that differ', variableLines(withStatus('different'), names, layout)],
+    ['variables that differ', isOverview ? overviewLines(different, layout) : variableLines(different, names, layout)],
     [
       'equal templates with different results',
       listOrFold('derived', "from the host's name or a difference above"),
@@ -107,6 +112,19 @@ function foldedLines(
   const shown = layout.terminal ? names.slice(0, maxFoldedNames) : names;
   const end = shown.length < names.length ? ', …' : '';
   return [wrapped(`${names.length} ${reason} (-v shows them): ${shown.join(', ')}${end}`, layout)];
+}
+
+/** Names each variable once, with the number of its keys that differ. */
+function overviewLines(
+  different: readonly VariableDifference[],
+  layout: ListingLayout,
+): readonly string[] {
+  const byVariable = groupedBy(different, ({ path }) => /^[^.[]+/.exec(path)?.[0] ?? path);
+  const names = Array.from(byVariable, ([name, parts]) =>
+    parts.length === 1 ? parts[0].path : `${name} (${parts.length})`,
+  );
+  const start = `${different.length} values (name a variable, or pass -v, to see them)`;
+  return [wrapped(`${start}: ${names.join(', ')}`, layout)];
 }
 
 function wrapped(text: string, { terminal }: ListingLayout): string {

@@ -29,7 +29,8 @@ export function listHostRuns(opened: Plays, host: string): HostRuns {
   for (const planned of listApplying(opened.takeVisible().planned, host)) {
     const run = planned.run();
     const { name, node, service } = run.play;
-    const key = `${node.source.path}:${node.start}`;
+    // Environments often share a playbook through links.
+    const key = `${opened.project.files.system.realPath(node.source.path)}:${node.start}`;
     if (service === undefined) keepSurest(plays, key, { name, span: node }, judgePlay(run, host));
     for (const step of run.steps)
       if (step.kind === 'role' && step.use && roles.get(step.use.role.name)?.isCertain !== true)
