@@ -73,6 +73,7 @@ describe('complete', () => {
     ['inventory-script -i nowhere.yaml show --host ', 'nothing', []],
     ['inventory-script nowhere.yaml show --host ', 'nothing', []],
     ['inventory-script explain ', 'nothing', hosts],
+    ['inventory-script explain gena --against ', 'nothing', hosts],
     ['inventory-script explain gena ', 'nothing', []],
     ['inventory-script explain check/unknown-t', 'nothing', ['check/unknown-tag']],
     ['inventory-script hosts h', 'nothing', ['home']],

@@ -1,10 +1,8 @@
 /** Two hosts, and what differs between them, as data. The values still hold secrets, which the printers hide. */
 import type { PlayEffects } from '../../analysis/questions/answers/play-effects.js';
-import type { HostRun, HostRuns } from '../../analysis/questions/plays/host-runs.js';
-import type { Path } from '../../analysis/templates/convert-value.js';
+import type { HostTemplates } from '../../analysis/questions/answers/host-templates.js';
+import type { HostRun, HostRuns } from '../../analysis/questions/answers/model.js';
 import type { EvaluatedValue } from '../../analysis/templates/evaluate-value.js';
-import type { Read } from '../../analysis/templates/reads.js';
-import type { Evaluation } from '../../analysis/templates/template-inventory.js';
 import type { Contribution } from '../../ansible/layers/fold.js';
 import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -32,16 +30,6 @@ export interface ComparedHost {
   readonly templates: HostTemplates | undefined;
   readonly runs: HostRuns;
   readonly effects: PlayEffects;
-}
-
-/** Each function takes the value at a path in the variables of the host. */
-export interface HostTemplates {
-  /** The result as a whole, for comparing it. */
-  readonly evaluate: (node: Node, path: Path) => Evaluation;
-  /** The result with its unknown and secret parts marked, for showing it. */
-  readonly describe: (node: Node, path: Path) => EvaluatedValue;
-  /** What the templates read, at any depth. */
-  readonly listReads: (node: Node, path: Path) => readonly Read[];
 }
 
 /** What the user has narrowed the comparison to. Empty `keys` stand for all variables. */

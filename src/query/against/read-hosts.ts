@@ -1,13 +1,14 @@
 /** Reads what is compared of one or two hosts of an inventory. They share its plays and its evaluator. */
 import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
 import { findPlayEffects } from '../../analysis/questions/answers/play-effects.js';
-import { listHostRuns, type HostRuns } from '../../analysis/questions/plays/host-runs.js';
+import { askRuns } from '../../analysis/questions/answers/ask-runs.js';
+import { openHostTemplates } from '../../analysis/questions/answers/host-templates.js';
+import type { HostRuns } from '../../analysis/questions/answers/model.js';
 import { openNamedPlays, viewAsNamed } from '../../analysis/questions/plays/named-plays.js';
 import { containsTemplate } from '../../analysis/templates/convert-value.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
-import { openHostTemplates } from './host-templates.js';
 import type { ComparedHost } from './model.js';
 
 const noRuns: HostRuns = { plays: new Map(), roles: new Map() };
@@ -43,7 +44,7 @@ export async function readHosts(
       disputed,
       templates: templates?.get(host),
       runs: withRuns
-        ? await plays.withDecrypted(play.openKeyring, () => listHostRuns(plays, name))
+        ? await askRuns(subject, name)
         : noRuns,
       effects:
         play.playbooks.length > 0

@@ -36,7 +36,8 @@ describe("Ansible's reply", () => {
   it('serves later questions, also about other hosts and about all', async () => {
     const project = create();
     expect((await project.run(question)).starts).to.equal(1);
-    for (const line of [question, 'explain web2 size', 'explain size', 'lint', 'diff']) {
+    const ofTwo = 'explain web1 --against web2';
+    for (const line of [question, 'explain web2 size', ofTwo, 'explain size', 'lint', 'diff']) {
       const { output } = await project.run(`${line} --no-cache`);
       expect(await project.run(line), line).to.deep.equal({ output, starts: 0 });
     }

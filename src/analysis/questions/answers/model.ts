@@ -91,3 +91,16 @@ export interface PossibleValue {
   /** True for a task, and false for a layer. */
   readonly isTask: boolean;
 }
+
+/** A play or role that a host runs. */
+export interface HostRun {
+  /** Undefined for a play without a name. */
+  readonly name: string | undefined;
+  /** The play, or an entry or task that names the role. */
+  readonly span: Span;
+  /** False if only a run decides it. */
+  readonly isCertain: boolean;
+}
+
+/** The keys are equal for the same play or role, also in another environment of the project. */
+export type HostRuns = Readonly<Record<'plays' | 'roles', ReadonlyMap<string, HostRun>>>;

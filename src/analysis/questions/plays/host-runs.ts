@@ -5,19 +5,8 @@ import type { Verdict } from '../../playbooks/value.js';
 import { findDoubts, toVerdict, withKeywords } from '../../plays/conditions.js';
 import { findTaskDoubts } from '../../plays/loops.js';
 import type { GapWrite, PlayRun, TaskStep } from '../../plays/trace.js';
+import type { HostRun, HostRuns } from '../answers/model.js';
 import { listApplying, type Plays } from './open-plays.js';
-
-export interface HostRun {
-  /** Undefined for a play without a name. */
-  readonly name: string | undefined;
-  /** The play, or an entry or task that names the role. */
-  readonly span: Span;
-  /** False if only a run decides it. */
-  readonly isCertain: boolean;
-}
-
-/** The keys are equal for the same play or role, also in another environment of the project. */
-export type HostRuns = Readonly<Record<'plays' | 'roles', ReadonlyMap<string, HostRun>>>;
 
 /** A role counts if any playbook runs it, also if it is not installed. A service is no play, but its roles count. */
 export function listHostRuns(opened: Plays, host: string): HostRuns {

@@ -1,20 +1,29 @@
 /**
- * Evaluates the templates of the compared hosts, with the values of the inventory or of the named plays.
+ * Evaluates any templates of a few hosts on request, with the values of the inventory or of the named plays.
  * Loads late: only templates need it.
  */
-import { listDistinct } from '../../analysis/questions/answers/agree.js';
-import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
-import { listHaving, withTasks, type Task } from '../../analysis/questions/plays/with-tasks.js';
-import { containsTemplate, type Path } from '../../analysis/templates/convert-value.js';
-import { evaluateValue, unknownAt } from '../../analysis/templates/evaluate-value.js';
-import { listReads, type Read } from '../../analysis/templates/reads.js';
-import type { TemplateScope } from '../../analysis/templates/scopes.js';
-import type { Evaluation, Obstacle } from '../../analysis/templates/template-inventory.js';
-import { memo } from '../../base/data/memo.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
-import type { Node } from '../../formats/yaml/node.js';
-import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
-import type { HostTemplates } from './model.js';
+import { listDistinct } from './agree.js';
+import type { Subject } from './ask-variable.js';
+import { listHaving, withTasks, type Task } from '../plays/with-tasks.js';
+import { containsTemplate, type Path } from '../../templates/convert-value.js';
+import { evaluateValue, unknownAt, type EvaluatedValue } from '../../templates/evaluate-value.js';
+import { listReads, type Read } from '../../templates/reads.js';
+import type { TemplateScope } from '../../templates/scopes.js';
+import type { Evaluation, Obstacle } from '../../templates/template-inventory.js';
+import { memo } from '../../../base/data/memo.js';
+import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
+
+/** Each function takes the value at a path in the variables of the host. */
+export interface HostTemplates {
+  /** The result as a whole, for comparing it. */
+  readonly evaluate: (node: Node, path: Path) => Evaluation;
+  /** The result with its unknown and secret parts marked, for showing it. */
+  readonly describe: (node: Node, path: Path) => EvaluatedValue;
+  /** What the templates read, at any depth. */
+  readonly listReads: (node: Node, path: Path) => readonly Read[];
+}
 
 /** `written` has the variables of each host of the subject. */
 export function openHostTemplates(
