@@ -13,7 +13,6 @@ const shares = { production: 0.8, staging: 0.15, dev: 0.05 };
 const projects = [
   { format: 'typed', count: 100 },
   { format: 'typed', count: 10_000 },
-  { format: 'ordinary', count: 100 },
   { format: 'ordinary', count: 10_000 },
 ];
 

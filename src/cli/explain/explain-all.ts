@@ -84,7 +84,8 @@ export function runExplainAll(
       ? (verbose ? alikeHostsText : alikeHostsBrief)(sets, keys, origins)
       : describeNoHosts(`${pathText(keys)} ${inProject?.answer ?? ''}`, inventory, play);
     const text = [above, below].filter(Boolean).join(verbose ? '\n' : '');
-    return conclude(context, resolution, unread, json ? toJson() : text);
+    const result = conclude(context, resolution, unread, json ? toJson() : text);
+    return hasHosts ? result : { ...result, stderr: result.stderr + suggestRecursive(context.system, context) };
   });
 }
 

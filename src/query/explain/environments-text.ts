@@ -183,7 +183,6 @@ function describePlaces(sets: readonly ValueSet[]): string {
   });
   const [first = '', ...others] = new Set(winners);
   const place = others.length === 0 ? first : `${first} and ${others.length} more`;
-  if (sets[0]?.value.status === 'unknown' && sets[0].isEvaluated)
-    return `${place}, result not known`;
-  return sets.every(({ isEvaluated }) => isEvaluated) ? `${place}, evaluated` : place;
+  const isResult = sets.every(({ isEvaluated, value }) => isEvaluated && value.status !== 'unknown');
+  return isResult ? `${place}, evaluated` : place;
 }

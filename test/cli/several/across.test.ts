@@ -9,7 +9,7 @@ import { vaultText } from '../../support/vault.js';
 const head = 'plugin: inventory-script\ninclude: [../common/tags.yaml]\n';
 const project: Readonly<Record<string, string>> = {
   'common/tags.yaml': `tags:
-  web: {vars: {days: 15, url: "https://{{ stage }}.example.org", cloud: "{{ lookup('env', 'X') }}"}}
+  web: {defaults: {days: 15, url: "https://{{ stage }}.example.org", cloud: "{{ lookup('env', 'X') }}"}}
 `,
   'dev/inventory.yaml': `${head}hosts: [{name: box, vars: {ansible_host: 10.0.0.9}}]\n`,
   'prod/inventory.yaml': `${head}tags: {db: {}}
@@ -53,7 +53,7 @@ describe('explain -r', () => {
       'dev/inventory.yaml not set on 1 host',
       'prod/inventory.yaml 30 on web[1:2] prod/group_vars/web.yml:1:7',
       'not set on db1, box',
-      'stage/inventory.yaml 15 on 1 host common/tags.yaml:2:22',
+      'stage/inventory.yaml 15 on 1 host common/tags.yaml:2:26',
     ]);
   });
 
@@ -122,7 +122,7 @@ describe('explain -r', () => {
     ['web1 days', ['prod', 'stage']],
     ['db1', ['prod']],
     ['--group db', ['prod']],
-    ['--group web', ['prod', 'stage']],
+    ['--group web', ['dev', 'prod', 'stage']],
   ] as const)
     it(`gives the usual answer to \`${question}\` in ${environments.join(' and ')}`, async () => {
       const texts: string[] = [];
