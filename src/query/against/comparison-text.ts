@@ -53,7 +53,10 @@ export function comparisonText(comparison: HostComparison, layout: ListingLayout
   const isOverview = folds && layout.terminal !== undefined && different.length > maxListed;
   const sections: readonly Section[] = [
     ['groups that only one has', sideLines(sides, ({ groups }) => groups, layout)],
-    ['variables that differ', isOverview ? overviewLines(different, layout) : variableLines(different, names, layout)],
+    [
+      'variables that differ',
+      isOverview ? overviewLines(different, layout) : variableLines(different, names, layout),
+    ],
     [
       'equal templates with different results',
       listOrFold('derived', "from the host's name or a difference above"),

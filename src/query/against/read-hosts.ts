@@ -43,9 +43,7 @@ export async function readHosts(
       layers: layersOf(host, shown.inventory),
       disputed,
       templates: templates?.get(host),
-      runs: withRuns
-        ? await askRuns(subject, name)
-        : noRuns,
+      runs: withRuns ? await askRuns(subject, name) : noRuns,
       effects:
         play.playbooks.length > 0
           ? { replaced: [], added: [] }

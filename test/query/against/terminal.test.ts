@@ -32,12 +32,20 @@ describe('explain --against in a terminal', () => {
   it('only names the variables if very many values differ, unless one is asked for', async () => {
     const limits = Array.from({ length: 50 }, (_, index) => `key${index}`);
     const varsWith = (value: number): string =>
-      JSON.stringify({ port: value, limits: Object.fromEntries(limits.map((key) => [key, value])) });
+      JSON.stringify({
+        port: value,
+        limits: Object.fromEntries(limits.map((key) => [key, value])),
+      });
     const inventory = `hosts: [{name: a, vars: ${varsWith(1)}}, {name: b, vars: ${varsWith(2)}}]`;
-    const system = withScreen(memorySystem({ '/p/inventory.yaml': inventory }, { cwd: '/p' }), () => 80);
+    const system = withScreen(
+      memorySystem({ '/p/inventory.yaml': inventory }, { cwd: '/p' }),
+      () => 80,
+    );
     const run = async (...path: readonly string[]): Promise<string> =>
       (await runCommandLine(system, ['explain', 'a', ...path, '--against=b', '--no-color'])).stdout;
-    expect(await run()).to.include('51 values').and.include(': limits (50), port\n');
+    expect(await run())
+      .to.include('51 values')
+      .and.include(': limits (50), port\n');
     expect(await run('limits')).to.match(/limits\.key49 +< 1 /);
   });
 
