@@ -68,7 +68,10 @@ function writeProject(work, format, count) {
     const hosts = `host[1:${count * share}]`;
     if (format === 'ordinary') write('hosts', `[web]\n${hosts}\n`);
     else write('inventory.yaml', `tags: {web: {}}\nhosts: [{name: "${hosts}", tags: [web]}]\n`);
-    write('group_vars/all.yml', `retention_days: 7\nstage: ${name}\nbackup_url: "s3://{{ stage }}"\n`);
+    write(
+      'group_vars/all.yml',
+      `retention_days: 7\nstage: ${name}\nbackup_url: "s3://{{ stage }}"\n`,
+    );
     write('group_vars/web.yml', `retention_days: ${30 - index * 10}\n`);
   }
   mkdirSync(join(folder, '.git'));

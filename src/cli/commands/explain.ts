@@ -83,8 +83,7 @@ export const explainCommand = defineCommand({
   prose: { keeps: /^\S+ = ".*\\n/ },
   async run(given, options) {
     const word = options.HOST ?? '';
-    if (options.recursive && !isAboutCode(given.system, word))
-      return runExplainAcross(given, options);
+    if (isAcross(given.system, options.recursive, word)) return runExplainAcross(given, options);
     const context = {
       ...(await detectForHost(given, options, findHost(options))),
       acceptsGaps: true,
@@ -109,9 +108,9 @@ export const explainCommand = defineCommand({
       );
     if (position !== undefined && host !== undefined)
       throw new Misuse('--at cannot be combined with HOST or PATH');
-    if (host !== undefined && isAboutCode(context.system, host)) {
+    if (isAboutCode(context.system, word)) {
       if (path !== undefined) throw new Misuse('a code cannot be combined with PATH');
-      return runExplainCode(host, json, screenWidth(context.system, 'stdout'));
+      return runExplainCode(word, json, screenWidth(context.system, 'stdout'));
     }
     const request = { ...narrowToHost(context, word), json, play };
     return position === undefined
@@ -152,6 +151,11 @@ function isAboutCode(system: System, word: string): boolean {
     Object.hasOwn(codes, word) ||
     (looksLikeCode(word) && system.kindOf(resolve(system.cwd, word)) === undefined)
   );
+}
+
+/** A code means the same in all environments. */
+function isAcross(system: System, isRecursive: boolean, word: string): boolean {
+  return isRecursive && !isAboutCode(system, word);
 }
 
 /** The first operand, unless it is plainly a variable or a code. */

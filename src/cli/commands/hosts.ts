@@ -154,9 +154,9 @@ async function runHosts(
     const matches = await chooseHosts(system, inventory, request, options);
     const allDiagnostics = sortDiagnostics(inventory, [...diagnostics, ...matches.diagnostics]);
     if (hasErrors(allDiagnostics)) {
-const result = failure(system, allDiagnostics, request.colour);
-return withRecursiveHint(system, request, result, allDiagnostics);
-}
+      const result = failure(system, allDiagnostics, request.colour);
+      return withRecursiveHint(system, request, result, allDiagnostics);
+    }
     const { text, omissions } = render(matches, request, options);
     const warnings = [...matches.warnings, ...omissionWarnings(omissions, matches.resolved)];
     const noMatchMessage =

@@ -96,19 +96,19 @@ async function explainGroup(
   json: boolean,
 ): Promise<CommandResult> {
   const { read } = environments;
-  const known = read.map((environment) => {
+  const searched = read.map((environment) => {
     const resolved = environment.inventory.select(everything).value;
     const { groups } = readBack(resolved);
     const spellings = [name, tagGroup(name, resolved.inventory.ansible), serviceGroup(name)];
     return { environment, groups, hasGroup: spellings.some((one) => groups.has(one)) };
   });
-  const having = known.filter(({ hasGroup }) => hasGroup).map(({ environment }) => environment);
+  const having = searched.filter(({ hasGroup }) => hasGroup).map(({ environment }) => environment);
   if (having.length > 0)
     return await answerInEach(environments, having, json, (environment) =>
       runExplainGroup(environment.context, name, json),
     );
   const message = `unknown group \`${name}\` in ${someNames(read.map((each) => each.name))}`;
-  const help = suggestion(name, new Set(known.flatMap(({ groups }) => [...groups.keys()])));
+  const help = suggestion(name, new Set(searched.flatMap(({ groups }) => [...groups.keys()])));
   return fail(context, diagnostic('resolve/unknown-selection', nowhere, message, { help }));
 }
 

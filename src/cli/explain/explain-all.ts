@@ -85,7 +85,9 @@ export function runExplainAll(
       : describeNoHosts(`${pathText(keys)} ${inProject?.answer ?? ''}`, inventory, play);
     const text = [above, below].filter(Boolean).join(verbose ? '\n' : '');
     const result = conclude(context, resolution, unread, json ? toJson() : text);
-    return hasHosts ? result : { ...result, stderr: result.stderr + suggestRecursive(context.system, context) };
+    return hasHosts
+      ? result
+      : { ...result, stderr: result.stderr + suggestRecursive(context.system, context) };
   });
 }
 

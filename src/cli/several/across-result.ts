@@ -45,7 +45,9 @@ function describeFailure(partly: boolean): string {
 
 /** Each message stands once. One that points into no file names its environments, unless all have it. */
 export function mergeFindings(all: readonly Findings[]): readonly Diagnostic[] {
-  const messages = all.flatMap(({ name, diagnostics }) => diagnostics.map((one) => ({ name, one })));
+  const messages = all.flatMap(({ name, diagnostics }) =>
+    diagnostics.map((one) => ({ name, one })),
+  );
   const alike = groupedBy(messages, ({ one: { code, span, message } }) =>
     [code, span.source.path, span.start, message].join('\0'),
   );

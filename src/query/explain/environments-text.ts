@@ -48,21 +48,21 @@ const maxKeys = 6;
 
 export function environmentsText(answer: VariableInEnvironments, isVerbose: boolean): string {
   const { keys, environments, unread, definitions } = answer;
-  const known = numberValues(environments);
+  const distinct = numberValues(environments);
   const limit = isVerbose
     ? Infinity
     : Math.max(maxRows.ofEach, Math.floor(maxRows.inAll / environments.length));
-  const show = valuePrinter(known, isVerbose ? Infinity : maxValueLength);
+  const show = valuePrinter(distinct, isVerbose ? Infinity : maxValueLength);
   const rows = [
     ...environments.flatMap((environment) => environmentRows(environment, show, limit)),
     ...unread.map(({ name, partly }) => [name, partly ? 'read only in part' : 'not read']),
   ];
-  const differing = listDifferingKeys([...known.values()].map(({ node }) => node));
+  const differing = listDifferingKeys([...distinct.values()].map(({ node }) => node));
   const shownKeys = differing.slice(0, isVerbose ? undefined : maxKeys);
   const moreKeys = differing.length - shownKeys.length;
   const isCertain = environments.every(({ sets }) => sets.every((set) => set.isCertain));
   return [
-    `${pathText(keys)} ${headline(answer, known)}${isCertain ? '' : ' (?)'}`,
+    `${pathText(keys)} ${headline(answer, distinct)}${isCertain ? '' : ' (?)'}`,
     ...alignColumns(rows, undefined).map((line) => `  ${line}`),
     ...(differing.length === 0
       ? []
@@ -77,11 +77,11 @@ export function environmentsText(answer: VariableInEnvironments, isVerbose: bool
 }
 
 export function environmentsJson(answer: VariableInEnvironments): string {
-  const known = numberValues(answer.environments);
+  const distinct = numberValues(answer.environments);
   const setData = (set: ValueSet, context: ExplainContext): ValueSetJson => ({
     status: set.value.status,
     ...(set.value.node && { value: rawJson(nodeText(withoutUnsafeMarks(set.value.node))) }),
-    ...(set.value.status === 'known' && { value_id: known.get(set.value.identity)?.number }),
+    ...(set.value.status === 'known' && { value_id: distinct.get(set.value.identity)?.number }),
     certain: set.isCertain,
     ...explainData(set.hosts, set.leaves, true, context),
   });
@@ -97,11 +97,11 @@ export function environmentsJson(answer: VariableInEnvironments): string {
 }
 
 function numberValues(environments: readonly EnvironmentValues[]): KnownValues {
-  const known = new Map<string, { number: number; node: Node }>();
+  const distinct = new Map<string, { number: number; node: Node }>();
   for (const { value } of environments.flatMap(({ sets }) => sets))
     if (value.status === 'known')
-      memo(known, value.identity, () => ({ number: known.size + 1, node: value.node }));
-  return known;
+      memo(distinct, value.identity, () => ({ number: distinct.size + 1, node: value.node }));
+  return distinct;
 }
 
 function hasAnyValue({ sets }: EnvironmentValues): boolean {
@@ -109,30 +109,32 @@ function hasAnyValue({ sets }: EnvironmentValues): boolean {
 }
 
 /** Only known values are counted. */
-function headline({ environments, unread }: VariableInEnvironments, known: KnownValues): string {
+function headline({ environments, unread }: VariableInEnvironments, distinct: KnownValues): string {
   const total = new Set([...environments, ...unread].map(({ name }) => name)).size;
   const having = environments.filter(hasAnyValue).length;
-  if (having === 0) return `is set by no inventory of ${counted(environments.length, 'environment')}`;
+  if (having === 0)
+    return `is set by no inventory of ${counted(environments.length, 'environment')}`;
   const where = `in ${having === total ? '' : `${having} of `}${counted(total, 'environment')}`;
   const statuses = new Set(
     environments.flatMap(({ sets }) => sets.map(({ value }) => value.status)),
   );
   const hidden = (['secret', 'unknown'] as const).filter((kind) => statuses.has(kind)).join(' or ');
-  if (hidden === '') return `has ${counted(known.size, 'value')} ${where}`;
-  return known.size === 0
+  if (hidden === '') return `has ${counted(distinct.size, 'value')} ${where}`;
+  return distinct.size === 0
     ? `is set ${where}; ${hidden} values are not compared`
-    : `is set ${where}: ${counted(known.size, 'known value')}, and ${hidden} ones that are not compared`;
+    : `is set ${where}: ${counted(distinct.size, 'known value')}, and ${hidden} ones that are not compared`;
 }
 
 /** If different values look the same once they are cut, each known value gets its number. */
-function valuePrinter(known: KnownValues, maxLength: number): (set: ValueSet) => string {
+function valuePrinter(distinct: KnownValues, maxLength: number): (set: ValueSet) => string {
   const cut = (node: Node): string => shorten(nodeText(withoutUnsafeMarks(node), true), maxLength);
-  const needsNumbers = new Set([...known.values()].map(({ node }) => cut(node))).size < known.size;
+  const needsNumbers =
+    new Set([...distinct.values()].map(({ node }) => cut(node))).size < distinct.size;
   return ({ value, leaves }) => {
     if (value.status === 'unset') return 'not set';
     if (leaves.some(isConflict)) return 'CONFLICT';
     if (value.status !== 'known') return cut(value.node);
-    const { number = 0, node = value.node } = known.get(value.identity) ?? {};
+    const { number = 0, node = value.node } = distinct.get(value.identity) ?? {};
     return needsNumbers ? `#${number} ${cut(node)}` : cut(node);
   };
 }
@@ -172,7 +174,9 @@ function hostsOf(sets: readonly ValueSet[]): readonly string[] {
 function describeHosts(hosts: readonly string[], total: number): string {
   if (hosts.length === total) return counted(total, 'host');
   const names = namesText(hosts, Infinity);
-  return hosts.length === 1 || names.length <= maxHostsLength ? names : `${hosts.length} of ${total} hosts`;
+  return hosts.length === 1 || names.length <= maxHostsLength
+    ? names
+    : `${hosts.length} of ${total} hosts`;
 }
 
 /** A map counts as one place if a single file gives all its values. */
@@ -183,6 +187,8 @@ function describePlaces(sets: readonly ValueSet[]): string {
   });
   const [first = '', ...others] = new Set(winners);
   const place = others.length === 0 ? first : `${first} and ${others.length} more`;
-  const isResult = sets.every(({ isEvaluated, value }) => isEvaluated && value.status !== 'unknown');
+  const isResult = sets.every(
+    ({ isEvaluated, value }) => isEvaluated && value.status !== 'unknown',
+  );
   return isResult ? `${place}, evaluated` : place;
 }

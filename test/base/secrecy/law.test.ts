@@ -232,6 +232,7 @@ describe('secrecy', () => {
       for (const line of commandLines) {
         const { text } = await printed(system, ...line.split(' '));
         expect(text, line).to.not.contain('--help)');
+        if (line.startsWith('explain v -r')) expect(text).to.match(/^ {2}web.inventory.yaml /m);
         // `get` prints the vault text that it is asked for.
         expect(leaks(line.includes(' get ') ? text.replace(/\d/g, '') : text), line).to.equal(
           undefined,

@@ -24,7 +24,9 @@ describe('the answers for several ordinary environments', function () {
   this.timeout(120_000);
 
   it('have the values, hosts and groups of each, also beside a typed one', async () => {
-    const run = open({ 'new/inventory.yaml': 'plugin: inventory-script\nhosts: [{name: new1, vars: {pool: 9}}]\n' });
+    const run = open({
+      'new/inventory.yaml': 'plugin: inventory-script\nhosts: [{name: new1, vars: {pool: 9}}]\n',
+    });
     expect(await run('explain -r pool')).to.include({
       exitCode: 0,
       stdout: `pool has 2 values in 3 environments
@@ -33,8 +35,12 @@ describe('the answers for several ordinary environments', function () {
   new/inventory.yaml       9  on 1 host   new/inventory.yaml:2:35
 `,
     });
-    expect((await run('explain -r trial1 pool')).stdout).to.match(/^in inventories.trial.hosts:\npool = 2/);
-    expect((await run('explain -r --group db')).stdout).to.match(/^in inventories.live.hosts:\ndb: 1 host/);
+    expect((await run('explain -r trial1 pool')).stdout).to.match(
+      /^in inventories.trial.hosts:\npool = 2/,
+    );
+    expect((await run('explain -r --group db')).stdout).to.match(
+      /^in inventories.live.hosts:\ndb: 1 host/,
+    );
     for (const filter of ['db', '--tag db', '--host live2'])
       expect(await run(`hosts -r ${filter}`), filter).to.include({
         exitCode: 0,

@@ -18,7 +18,8 @@ hosts:
   - {name: db1, tags: [db], vars: {ansible_host: 10.0.1.3}}
   - {name: box, vars: {ansible_host: 10.0.0.9}}
 `,
-  'prod/group_vars/all.yml': 'stage: prod\nsame: {a: 1, b: 2}\napp: {port: 1, name: x}\nalias: "{{ app }}"\n',
+  'prod/group_vars/all.yml':
+    'stage: prod\nsame: {a: 1, b: 2}\napp: {port: 1, name: x}\nalias: "{{ app }}"\n',
   'prod/group_vars/web.yml': 'days: 30\nansible_host: 10.0.1.1\n',
   'stage/inventory.yaml': `${head}hosts: [{name: web1, tags: [web], vars: {ansible_host: 10.0.2.1}}]\n`,
   'stage/group_vars/all.yml': 'stage: test\nsame: {b: 2, a: 1}\napp: {port: 2, name: x}\n',
@@ -108,11 +109,9 @@ describe('explain -r', () => {
     const { environments } = JSON.parse(stdout) as {
       environments: { sets: { status: string; value_id?: number }[] }[];
     };
-    expect(environments.map(({ sets }) => sets.map((set) => [set.status, set.value_id]))).to.deep.equal([
-      [['known', 1]],
-      [['secret', undefined]],
-      [['secret', undefined]],
-    ]);
+    expect(
+      environments.map(({ sets }) => sets.map((set) => [set.status, set.value_id])),
+    ).to.deep.equal([[['known', 1]], [['secret', undefined]], [['secret', undefined]]]);
     expect(linesOf(await withSecrets('explain -r token'))).to.include(
       'stage/inventory.yaml not set (?) on 1 host',
     );
@@ -133,7 +132,10 @@ describe('explain -r', () => {
         const { stdout } = await run(`explain ${question} -i ${name} --json`);
         documents.push({ name, answer: JSON.parse(stdout) as unknown });
       }
-      expect(await run(`explain -r ${question}`)).to.include({ exitCode: 0, stdout: texts.join('\n') });
+      expect(await run(`explain -r ${question}`)).to.include({
+        exitCode: 0,
+        stdout: texts.join('\n'),
+      });
       expect(JSON.parse((await run(`explain -r ${question} --json`)).stdout)).to.deep.equal({
         environments: documents,
         unread_environments: [],
@@ -180,10 +182,19 @@ describe('hosts -r', () => {
 
   for (const [args, ...expected] of [
     [['db'], 'prod/inventory.yaml db1'],
-    [['--tag', 'db', '--host', 'web1'], 'prod/inventory.yaml web1', 'prod/inventory.yaml db1', 'stage/inventory.yaml web1'],
+    [
+      ['--tag', 'db', '--host', 'web1'],
+      'prod/inventory.yaml web1',
+      'prod/inventory.yaml db1',
+      'stage/inventory.yaml web1',
+    ],
     [['web:!web2', '--where', 'days < 20'], 'stage/inventory.yaml web1'],
     [['db', '--columns', 'host'], 'ENVIRONMENT HOST', 'prod/inventory.yaml db1'],
-    [['db', '--format', 'csv', '--columns', 'host,environment'], 'host,environment', 'db1,prod/inventory.yaml'],
+    [
+      ['db', '--format', 'csv', '--columns', 'host,environment'],
+      'host,environment',
+      'db1,prod/inventory.yaml',
+    ],
   ] as const)
     it(`selects with ${args.join(' ')}, and does not warn of a name that another environment has`, async () => {
       const result = await run('hosts -r', ...args);
@@ -226,7 +237,11 @@ describe('an environment that cannot be read', () => {
     });
 
   it('keeps `hosts` from replacing a file', async () => {
-    const repository = testRepository({ ...project, 'dev/inventory.yaml': `${head}hosts: [\n`, list: 'old' });
+    const repository = testRepository({
+      ...project,
+      'dev/inventory.yaml': `${head}hosts: [\n`,
+      list: 'old',
+    });
     const system = repository.system();
     const result = await runCommandLine(system, ['hosts', '-r', '-o', 'list', '--force']);
     expect(result).to.include({ exitCode: 1, stdout: '' });
