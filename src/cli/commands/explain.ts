@@ -101,7 +101,7 @@ export const explainCommand = defineCommand({
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
     const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
-    if ((group ?? position) !== undefined) rejectPlaybooks(play);
+    rejectPlaybooks(play, group ?? position);
     if (group !== undefined) {
       if (all || (position ?? host) !== undefined)
         throw new Misuse('--group cannot be combined with HOST, PATH, --all or --at');
@@ -149,8 +149,9 @@ function isVariable(inventory: OpenInventory, word: string, play: PlaybookOption
   );
 }
 
-function rejectPlaybooks({ playbooks }: PlaybookOptions): void {
-  if (playbooks.length > 0) throw new Misuse('--playbook cannot be combined with --group or --at');
+function rejectPlaybooks({ playbooks }: PlaybookOptions, groupOrPlace: string | undefined): void {
+  if (groupOrPlace !== undefined && playbooks.length > 0)
+    throw new Misuse('--playbook cannot be combined with --group or --at');
 }
 
 /**
