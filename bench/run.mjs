@@ -10,6 +10,7 @@ import { availableParallelism, cpus } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { measureAgainst } from './against.mjs';
 import { measureBeside } from './beside.mjs';
 import { measureBinary } from './binary.mjs';
 import { measureConverted } from './converted.mjs';
@@ -26,6 +27,7 @@ import { drawPlays } from './picture.mjs';
 import { measurePlaybooks } from './playbooks.mjs';
 import { measureProjectEditor } from './project-editor.mjs';
 import { measureReclass } from './reclass.mjs';
+import { measureRecursive } from './recursive.mjs';
 import { measureServices } from './services.mjs';
 import { measureSmallEdit } from './small-edit.mjs';
 import { measureSources } from './sources.mjs';
@@ -83,8 +85,10 @@ const parts = {
   netbox: () => measureNetbox(bench, rounds),
   ordinary: () => measureOrdinary(bench, rounds),
   playbooks: () => measurePlaybooks(bench, rounds),
+  against: () => measureAgainst(bench, rounds),
   files: () => measureFiles(bench, rounds),
   lint: () => measureLint(bench, rounds),
+  recursive: () => measureRecursive(bench, rounds),
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,

@@ -11,6 +11,8 @@ import { detectForHost } from '../inventory/inventory-of-host.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { disabledFlag, flags, printsByJson } from '../flags.js';
 import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
+import { runExplainAcross } from '../explain/explain-across.js';
+import { acrossFlag } from '../several/targets.js';
 import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
@@ -19,11 +21,13 @@ import { narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import { runExplain } from '../explain/explain-host.js';
+import { compareWithHost } from '../explain/find-compared-hosts.js';
 import { isSetInProject } from '../explain/explain-in-plays.js';
 
 export const explainCommand = defineCommand({
   name: 'explain',
   workload: 'analysis',
+  mergesInventories: true,
   summary:
     'show where a value comes from, what depends on a group, or what a diagnostic code means',
   operands: {
@@ -58,6 +62,14 @@ export const explainCommand = defineCommand({
       description: 'show which hosts get the value at this position in a file',
       offers: 'files',
     },
+    against: {
+      kind: 'text',
+      value: 'OTHER',
+      description:
+        'show only what differs between HOST and this host; with --recursive, either may be HOST@ENVIRONMENT',
+      offers: 'hosts',
+    },
+    ...acrossFlag,
     ...playbooksFlag,
     ...disabledFlag,
     ...ordinaryFlags,
@@ -69,7 +81,9 @@ export const explainCommand = defineCommand({
   examples: [
     'inventory-script explain web1 nginx.listen',
     'inventory-script explain web1 app_port --playbook site.yml',
+    'inventory-script explain web1 --against web2',
     'inventory-script explain nginx.listen',
+    'inventory-script explain --recursive nginx.listen',
     'inventory-script explain --group web',
     'inventory-script explain check/unknown-tag',
   ],
@@ -77,13 +91,17 @@ export const explainCommand = defineCommand({
   // A value of several lines is usually the content of a file.
   prose: { keeps: /^\S+ = ".*\\n/ },
   async run(given, options) {
+    if (options.against !== undefined) return compareWithHost(given, options, options.against);
+    const word = options.HOST ?? '';
+    if (isAcross(given.system, options.recursive, word)) return runExplainAcross(given, options);
     const context = {
       ...(await detectForHost(given, options, findHost(options))),
       acceptsGaps: true,
+      canRecurse: options.at === undefined,
     };
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
     const play = readPlayFlags(context.system, options, context.ordinary !== undefined);
-    if ((group ?? position) !== undefined) rejectPlaybooks(play);
+    rejectPlaybooks(play, group ?? position);
     if (group !== undefined) {
       if (all || (position ?? host) !== undefined)
         throw new Misuse('--group cannot be combined with HOST, PATH, --all or --at');
@@ -100,15 +118,15 @@ export const explainCommand = defineCommand({
       );
     if (position !== undefined && host !== undefined)
       throw new Misuse('--at cannot be combined with HOST or PATH');
-    if (host !== undefined && isAboutCode(context.system, host)) {
+    if (isAboutCode(context.system, word)) {
       if (path !== undefined) throw new Misuse('a code cannot be combined with PATH');
-      return runExplainCode(host, json, screenWidth(context.system, 'stdout'));
+      return runExplainCode(word, json, screenWidth(context.system, 'stdout'));
     }
-    const request = { ...narrowToHost(context, host ?? ''), json, play };
+    const request = { ...narrowToHost(context, word), json, play };
     return position === undefined
       ? withOpenInventory(context.system, request, (opened) => {
-          if (path === undefined && isVariable(opened.value, host ?? '', play))
-            return runExplainAll(context, host ?? '', json, play);
+          if (path === undefined && isVariable(opened.value, word, play))
+            return runExplainAll(context, word, json, play);
           return mayBeInUnreadSource(opened.value, host)
             ? failure(context.system, opened.diagnostics, request.colour)
             : runExplain(context.system, { ...request, host, path }, opened);
@@ -131,8 +149,9 @@ function isVariable(inventory: OpenInventory, word: string, play: PlaybookOption
   );
 }
 
-function rejectPlaybooks({ playbooks }: PlaybookOptions): void {
-  if (playbooks.length > 0) throw new Misuse('--playbook cannot be combined with --group or --at');
+function rejectPlaybooks({ playbooks }: PlaybookOptions, groupOrPlace: string | undefined): void {
+  if (groupOrPlace !== undefined && playbooks.length > 0)
+    throw new Misuse('--playbook cannot be combined with --group or --at');
 }
 
 /**
@@ -143,6 +162,11 @@ function isAboutCode(system: System, word: string): boolean {
     Object.hasOwn(codes, word) ||
     (looksLikeCode(word) && system.kindOf(resolve(system.cwd, word)) === undefined)
   );
+}
+
+/** A code means the same in all environments. */
+function isAcross(system: System, isRecursive: boolean, word: string): boolean {
+  return isRecursive && !isAboutCode(system, word);
 }
 
 /** The first operand, unless it is plainly a variable or a code. */

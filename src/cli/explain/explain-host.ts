@@ -48,6 +48,7 @@ import {
 import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { withHostHelp, withInventoryName } from '../inventory/suggest-host.js';
+import { withRecursiveHint } from '../inventory/suggest-recursive.js';
 import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
 import { answerText, explainInPlays, type PlayAddition } from './explain-in-plays.js';
@@ -87,7 +88,7 @@ export async function runExplain(
   if (!isKnown || resolvedHost === undefined) {
     const variables = path === undefined ? listed.select(everything).value.names : [];
     const errors = withHostHelp(withInventoryName(faults, listed), listed, host, variables);
-    return failure(system, errors, request.colour);
+    return withRecursiveHint(system, request, failure(system, errors, request.colour), errors);
   }
   const layers = layersOf(resolvedHost, resolved.inventory);
   const kind = findMembershipKind(request, layers);
@@ -270,13 +271,13 @@ const membershipKinds: readonly MembershipKind[] = ['tags', 'services'];
  * Splits a variable path into keys, dropping a leading `vars`. Returns undefined if the path is
  * invalid.
  */
-function keysOf(layers: readonly Layer[], path: string): readonly string[] | undefined {
+export function keysOf(layers: readonly Layer[], path: string): readonly string[] | undefined {
   const keys = parsePath(path);
   const isPrefixed = keys?.[0] === 'vars' && !spelledKeys(layers, []).includes('vars');
   return isPrefixed ? keys.slice(1) : keys;
 }
 
-function unknownPath(host: string, path: string, layers: readonly Layer[]): Diagnostic {
+export function unknownPath(host: string, path: string, layers: readonly Layer[]): Diagnostic {
   const keys = keysOf(layers, path);
   const alternatives = findMissingKey(layers, keys ?? []);
   return diagnostic(

@@ -162,8 +162,63 @@ export interface ProjectJson extends Pick<PlaysJson, 'no_playbooks' | 'unread'> 
   }[];
 }
 
-/** `explain HOST [PATH]`, or `explain PATH --all`. */
+/** `explain HOST [PATH] --against OTHER`. Each `hosts` and `sides` has HOST first. */
+export interface ComparisonJson extends PlaysJson {
+  readonly hosts: readonly {
+    readonly name: string;
+    readonly environment: string | undefined;
+    readonly groups: readonly string[];
+    readonly plays: readonly RunJson[];
+    readonly roles: readonly RunJson[];
+    readonly unread_files: readonly string[];
+  }[];
+  readonly variables: readonly {
+    readonly path: string;
+    readonly status: string;
+    readonly sides: readonly ComparedJson[];
+    readonly causes: readonly string[] | undefined;
+  }[];
+}
+
+export interface RunJson extends PlayJson {
+  readonly certain: boolean;
+  readonly other_may_run: boolean;
+}
+
+export type ComparedJson = Pick<LeafJson, 'value' | 'winners' | 'remover'> & {
+  readonly certain: boolean;
+  readonly evaluation?: EvaluationJson;
+};
+
+/** The hosts of one environment whose values look the same, and come from the same places. */
+export interface ValueSetJson extends LeavesJson {
+  readonly status: 'known' | 'secret' | 'unknown' | 'unset';
+  readonly value?: RawJson;
+  readonly value_id?: number | undefined;
+  readonly certain: boolean;
+}
+
+/** `explain --recursive VARIABLE`. */
+export interface EnvironmentValuesJson extends Pick<ProjectJson, 'definitions'> {
+  readonly path: string;
+  readonly environments: readonly {
+    readonly name: string;
+    readonly sets: readonly ValueSetJson[];
+  }[];
+  readonly unread_environments: readonly UnreadEnvironment[];
+}
+
+/** `explain --recursive` for a host or a group. Each `answer` is the document for one environment. */
+export interface EnvironmentAnswersJson {
+  readonly environments: readonly { readonly name: string; readonly answer: RawJson | null }[];
+  readonly unread_environments: readonly UnreadEnvironment[];
+}
+
+/** `explain HOST [PATH]`, `explain PATH --all`, or a form with `--recursive`. */
 export type ExplainJson =
+  | EnvironmentValuesJson
+  | EnvironmentAnswersJson
+  | ComparisonJson
   | (LeavesJson & PlaysJson)
   | (ProjectJson & { readonly path: string; readonly sets: readonly LeavesJson[] });
 
@@ -171,4 +226,14 @@ export type ExplainJson =
 export interface Addition {
   readonly text: string;
   readonly data: PlaysJson;
+}
+
+/** An environment of `--recursive` that was not read, or only in part. */
+export interface UnreadEnvironment {
+  readonly name: string;
+  readonly reason: string;
+  /** True if some of its sources were read. */
+  readonly partly: boolean;
+  /** True if it does not fail the command. */
+  readonly skipped: boolean;
 }

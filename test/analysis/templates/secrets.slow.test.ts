@@ -89,6 +89,8 @@ for (const [title, files] of Object.entries(sources))
       const outputs = [
         await unlocked('explain', 'web1'),
         await unlocked('explain', 'web1', '--json'),
+        await unlocked('explain', 'web1', '--against', 'web2', '-v'),
+        await unlocked('explain', 'web1', '--against', 'web2', '--json'),
         await unlocked('hosts', '--evaluate', '--format', 'json', '--vars'),
         await unlocked('diff'),
         await unlocked('diff', '--json'),
@@ -96,6 +98,10 @@ for (const [title, files] of Object.entries(sources))
       ];
       for (const name of ['chained', 'in_map', 'other_host', 'failure'])
         outputs.push(await unlocked('explain', 'web1', name));
+      outputs.push(await unlocked('hosts', '-r', '--evaluate', '--format', 'json', '--vars'));
+      for (const name of [...Object.keys(readers), ...Object.keys(failing), 'db'])
+        outputs.push(await unlocked('explain', '-r', name, '--verbose'));
+      outputs.push(await unlocked('explain', '-r', 'in_map', '--json'));
       // `EQUAL` is also the result of a public template, which the outputs list.
       const results = Object.values(readers)
         .map(([, result]) => result)
@@ -135,6 +141,31 @@ for (const [title, files] of Object.entries(sources))
       expect(stderr).to.include('encrypted').and.include('--vault-password-file');
     });
   });
+
+describe('explain --against', () => {
+  it('does not show whether two secrets are equal', async () => {
+    const outputsWith = async (secret: string): Promise<readonly string[]> => {
+      const fileWith = (text: string): string =>
+        vaultText(`secret: ${text}\nlogins: {${text}: [${text}]}\n`, 'pw');
+      const repository = testRepository({
+        'inventory.yaml': inventory(''),
+        'host_vars/web1.yml': fileWith('hunter2'),
+        'host_vars/web2.yml': fileWith(secret),
+        pw: 'pw',
+      });
+      const outputs: string[] = [];
+      for (const flags of [[], ['-v'], ['--json'], ['logins.hunter2']]) {
+        const args = ['explain', 'web1', ...flags, '--against=web2', '--vault-password-file=pw'];
+        const { stdout } = await runCommandLine(repository.system(), args);
+        outputs.push(stdout.replaceAll(repository.system().cwd, ''));
+      }
+      return outputs;
+    };
+    const outputs = await outputsWith('hunter2');
+    for (const output of outputs) expect(output).to.include('logins').and.not.include('hunter2');
+    expect(outputs).to.deep.equal(await outputsWith('another'));
+  });
+});
 
 describe('the limits of a public template', () => {
   const loop = '{{ ([0] * 99000) | list | list | list | length }}';

@@ -153,6 +153,9 @@ const commandLines = [
     'show --format text',
     'explain web1 v',
     'explain web1 --json',
+    'explain web1 --against web2 -v',
+    'explain web1 --against localhost -v',
+    'explain web1 v --against web2 --json',
     'explain --at web/inventory.yaml:2',
     'explain --group a',
     'explain --group b --json',
@@ -164,6 +167,20 @@ const commandLines = [
     'hosts --format ssh-config',
     'hosts --where undef(w)',
   ].map((line) => `-i web ${line}`),
+  ...[
+    'explain v',
+    'explain v.key --verbose',
+    'explain w --json',
+    'explain web1',
+    'explain web1 v --json',
+    'explain --group a',
+    'hosts --json --vars',
+    'hosts --columns vars.v,vars.w.key',
+    'hosts --format ssh-config',
+    'hosts --format hosts-file',
+    'hosts --format prometheus',
+    'hosts --where undef(w)',
+  ].map((line) => `${line} -r -i old -i net -i web`),
   'diff old web',
   'diff old web --tasks --fail-on warning',
   'diff old net --json',
@@ -220,6 +237,7 @@ describe('secrecy', () => {
       for (const line of commandLines) {
         const { text } = await printed(system, ...line.split(' '));
         expect(text, line).to.not.contain('--help)');
+        if (line.startsWith('explain v -r')) expect(text).to.match(/^ {2}web.inventory.yaml /m);
         // `get` prints the vault text that it is asked for.
         expect(leaks(line.includes(' get ') ? text.replace(/\d/g, '') : text), line).to.equal(
           undefined,

@@ -36,6 +36,11 @@ interface PlayView extends Outcome<ResolvedInventory> {
   readonly hidden: readonly string[];
 }
 
+interface NamedView extends Outcome<ResolvedInventory> {
+  /** The variables that some host lacks here, because its plays disagree about them. */
+  readonly disputed?: ReadonlySet<string>;
+}
+
 /** The named playbooks, or without any the whole project with its services. */
 export function openExplainedProject(
   inventory: OpenInventory,
@@ -74,7 +79,7 @@ export async function viewAsNamed(
   resolved: ResolvedInventory,
   options: PlaybookOptions,
   used: UsedVariables = { isUsed: () => true },
-): Promise<Outcome<ResolvedInventory>> {
+): Promise<NamedView> {
   if (options.playbooks.length === 0)
     return await viewAsPlayDecrypted(inventory, resolved, options);
   const plays = asAgreeing(openNamedPlays(inventory, resolved, options));
@@ -92,10 +97,8 @@ export async function viewAsNamed(
     { ...resolved, hosts: others },
     { ...options, playbookDir },
   );
-  const { value, disputed } = combineViews(resolved, [
-    ...views.map((view) => view.value),
-    rest.value,
-  ]);
+  const allViews = [...views, rest].map((view) => view.value);
+  const { value, disputed } = combineViews(resolved, allViews);
   const warn = (names: readonly string[], message: string, help?: string): readonly Diagnostic[] =>
     names.length === 0
       ? []
@@ -114,6 +117,7 @@ export async function viewAsNamed(
   );
   return {
     value,
+    disputed,
     diagnostics: [
       ...unread.values(),
       ...notes,
