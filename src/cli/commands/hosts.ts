@@ -161,6 +161,7 @@ async function runHosts(
     const warnings = [...matches.warnings, ...omissionWarnings(omissions, matches.resolved)];
     const noMatchMessage =
       matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
+    const lacksName = warnings.some(({ code }) => code === 'ansible/no-match');
     const stderr =
       besideValuesText(system, listMistakes(allDiagnostics), request.colour) +
       notAppliedText(
@@ -174,7 +175,7 @@ async function runHosts(
       besideValuesText(system, warnings, request.colour) +
       matches.notes +
       noMatchMessage +
-      (noMatchMessage === '' ? '' : suggestRecursive(system, request));
+      (noMatchMessage !== '' && lacksName ? suggestRecursive(system, request) : '');
     return await writeOutput(
       system,
       { ...options, colour: request.colour, origin: originOf(inventory, matches.hosts) },

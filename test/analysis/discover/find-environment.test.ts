@@ -190,13 +190,13 @@ describe('without an inventory, the message', () => {
     const { exitCode, stderr } = await run(project, 'hosts');
     expect(exitCode).to.equal(1);
     expect(stderr).to.contain(
-      'no inventory given (run `cd other && inventory-script hosts`, or `inventory-script -i site hosts`, or with `-i inventories/lab/hosts.ini`, or with `-i inventories/prod/hosts`)',
+      'no inventory given (run `cd other && inventory-script hosts`, or `inventory-script -i site hosts`, or with `-i inventories/lab/hosts.ini`, or with `-i inventories/prod/hosts`; or use `--recursive` for all of them)',
     );
   });
 
   it('puts scripts last, and leaves the rest to --verbose', async () => {
     const more = { ...project, 'inventory/a.py': '#!/usr/bin/env python\n# --list --host\n' };
-    expect((await run(more, 'hosts')).stderr).to.contain('prod/hosts`; --verbose lists 1 more)');
+    expect((await run(more, 'hosts')).stderr).to.contain('prod/hosts`; --verbose lists 1 more; or use `--recursive` for all of them)');
     expect((await run(more, 'hosts', '-v')).stderr).to.contain('or with `-i inventory/a.py`)');
   });
 
