@@ -196,8 +196,12 @@ describe('without an inventory, the message', () => {
 
   it('puts scripts last, and leaves the rest to --verbose', async () => {
     const more = { ...project, 'inventory/a.py': '#!/usr/bin/env python\n# --list --host\n' };
-    expect((await run(more, 'hosts')).stderr).to.contain('prod/hosts`; --verbose lists 1 more; or use `--recursive` for all of them)');
-    expect((await run(more, 'hosts', '-v')).stderr).to.contain('or with `-i inventory/a.py`)');
+    expect((await run(more, 'hosts')).stderr).to.contain(
+      'prod/hosts`; --verbose lists 1 more; or use `--recursive` for all of them)',
+    );
+    expect((await run(more, 'hosts', '-v')).stderr).to.contain(
+      'or with `-i inventory/a.py`; or use',
+    );
   });
 
   it('offers --recursive only where it works', async () => {
