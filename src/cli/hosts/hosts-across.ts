@@ -153,22 +153,24 @@ function render(
   return { text, warnings };
 }
 
-/** Keeps the warning that a part of a pattern matches nothing only if that holds in every environment. */
-function withoutPartialMisses(all: readonly Findings[]): readonly Findings[] {
-  const isMiss = ({ code }: Diagnostic): boolean => code === 'ansible/no-match';
-  const isEverywhere = ({ span }: Diagnostic): boolean =>
-    all.every(({ diagnostics }) =>
-      diagnostics.some(
-        (other) =>
-          isMiss(other) &&
-          other.span.source.path === span.source.path &&
-          other.span.start === span.start,
-      ),
-    );
-  return all.map(({ name, diagnostics }) => ({
-    name,
-    diagnostics: diagnostics.filter((one) => !isMiss(one) || isEverywhere(one)),
-  }));
+/**
+ * A warning that a part of a pattern matches nothing, or that no host has a variable of the condition, points to a typo.
+ * It is kept only if no environment has that name.
+ */
+function withoutPartialMisses(all: readonly Chosen[]): readonly Findings[] {
+  const lacksVariable = ({ code, message }: Diagnostic): boolean =>
+    code === 'resolve/condition-skipped' && message.endsWith(' is undefined');
+  const isNeverDefined = all.every(
+    ({ resolved, diagnostics }) => resolved.hosts.length === 0 || diagnostics.some(lacksVariable),
+  );
+  const placeOf = ({ code, span }: Diagnostic): string =>
+    `${code} ${span.source.path}:${span.start}`;
+  const places = all.map(({ diagnostics }) => new Set(diagnostics.map(placeOf)));
+  const isKept = (warning: Diagnostic): boolean => {
+    if (lacksVariable(warning)) return isNeverDefined;
+    return warning.code !== 'ansible/no-match' || places.every((own) => own.has(placeOf(warning)));
+  };
+  return all.map(({ name, diagnostics }) => ({ name, diagnostics: diagnostics.filter(isKept) }));
 }
 
 /** The selection with only the names that the environment has. Undefined if it can select no host there. */

@@ -151,6 +151,7 @@ describe('explain -r', () => {
     ['explain -r days -i prdo', 1, /`prdo` does not exist.*`prod`/],
     ['explain -r --at dev/inventory.yaml:1', 2, /cannot be combined with --at/],
     ['explain -r', 2, /requires a variable/],
+    ['hosts -r db --where dayz>1', 1, /'dayz' is undefined/],
     ['hosts -r --tag dbb', 1, /unknown tag `dbb` in /],
     ['hosts -r nope', 1, /^[^\n]*`nope` does not match[^\n]*\ninventory-script: no hosts match\n$/],
     ['hosts -i dev --columns environment', 2, /requires --recursive/],
@@ -182,6 +183,7 @@ describe('hosts -r', () => {
 
   for (const [args, ...expected] of [
     [['db'], 'prod/inventory.yaml db1'],
+    [['--where', 'days < 20'], 'stage/inventory.yaml web1'],
     [
       ['--tag', 'db', '--host', 'web1'],
       'prod/inventory.yaml web1',
