@@ -47,7 +47,9 @@ export async function runExplainAcross(
   const { HOST: word = '', PATH: path, all, group, json } = options;
   const context = { ...given, acceptsGaps: true };
   const mayBeHost = group === undefined && !all;
-  const opened = await openEnvironments(context, options, mayBeHost ? word : undefined);
+  // Reading for one host is faster, but must be repeated for a variable. Few names of hosts have an underscore.
+  const isLikelyHost = mayBeHost && (path !== undefined || !word.includes('_'));
+  const opened = await openEnvironments(context, options, isLikelyHost ? word : undefined);
   if (opened.read.length === 0)
     return withUnread(context, opened, { exitCode: 1, stdout: '', stderr: '' });
   if (group !== undefined)
