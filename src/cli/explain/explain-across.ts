@@ -10,7 +10,6 @@ import { parsePath } from '../../base/text/path-text.js';
 import { someNames } from '../../base/text/some-names.js';
 import { suggestion } from '../../base/text/suggest.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { explanationToJson, rawJson } from '../../query/explain/explain-text.js';
 import type { Context } from '../arguments/context.js';
@@ -25,7 +24,7 @@ import {
 } from '../several/open-environments.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
-import { runExplainGroup } from './explain-all.js';
+import { findGroup, runExplainGroup } from './explain-all.js';
 import { runExplain } from './explain-host.js';
 import { findHostInEnvironments, reportUnknownHost } from './host-in-environments.js';
 import { explainVariableInEnvironments } from './variable-in-environments.js';
@@ -47,7 +46,9 @@ export async function runExplainAcross(
   const { HOST: word = '', PATH: path, all, group, json } = options;
   const context = { ...given, acceptsGaps: true };
   const mayBeHost = group === undefined && !all;
-  const opened = await openEnvironments(context, options, mayBeHost ? [word] : undefined);
+  // Reading for one host is faster, but must be repeated for a variable. Few names of hosts have an underscore.
+  const isLikelyHost = mayBeHost && (path !== undefined || !word.includes('_'));
+  const opened = await openEnvironments(context, options, isLikelyHost ? [word] : undefined);
   if (opened.read.length === 0)
     return withUnread(context, opened, { exitCode: 1, stdout: '', stderr: '' });
   if (group !== undefined)
@@ -99,13 +100,12 @@ async function explainGroup(
   const searched = read.map((environment) => {
     const resolved = environment.inventory.select(everything).value;
     const { groups } = readBack(resolved);
-    const spellings = [name, tagGroup(name, resolved.inventory.ansible), serviceGroup(name)];
-    return { environment, groups, hasGroup: spellings.some((one) => groups.has(one)) };
+    return { environment, groups, hasGroup: findGroup(resolved, groups, name) !== undefined };
   });
   const having = searched.filter(({ hasGroup }) => hasGroup).map(({ environment }) => environment);
   if (having.length > 0)
     return await answerInEach(environments, having, json, (environment) =>
-      runExplainGroup(environment.context, name, json),
+      runExplainGroup(environment.context, name, json, environment.play),
     );
   const message = `unknown group \`${name}\` in ${someNames(read.map((each) => each.name))}`;
   const help = suggestion(name, new Set(searched.flatMap(({ groups }) => [...groups.keys()])));

@@ -116,9 +116,7 @@ export function runExplainGroup(
   return withResolvedInventory(context.system, context, everything, async (resolution) => {
     const { inventory, resolved } = resolution;
     const read = readBack(resolved);
-    const existing = [name, tagGroup(name, resolved.inventory.ansible), serviceGroup(name)].find(
-      (candidate) => read.groups.has(candidate),
-    );
+    const existing = findGroup(resolved, read.groups, name);
     const group = existing ?? name;
     const verbose = isVerbose(context.system);
     const uses = await explainGroupUses(inventory, resolved, group, { ...play, verbose });
@@ -144,6 +142,16 @@ export function runExplainGroup(
     );
     return uses.isNamed ? { ...result, stdout: answer } : result;
   });
+}
+
+/** The name that Ansible has for a group, a tag or a service. */
+export function findGroup(
+  { inventory }: ResolvedInventory,
+  groups: ReadonlyMap<string, unknown>,
+  name: string,
+): string | undefined {
+  const spellings = [name, tagGroup(name, inventory.ansible), serviceGroup(name)];
+  return spellings.find((spelling) => groups.has(spelling));
 }
 
 /** `unread` has the warnings about files that were not read. */
