@@ -21,6 +21,7 @@ export const mistakeCodes: ReadonlySet<Code> = new Set<Code>([
   'resolve/transport-replaced',
   'resolve/transport-wins',
   'resolve/unread-override',
+  'source/host-gone',
   'source/misplaced-reference',
   'source/numeric-name',
   'source/similar-key',

@@ -1,11 +1,12 @@
 /**
  * Finds the hosts that each amendment names. `amends: true` takes a written host, and `amends: SOURCE`
  * a host of that source. A written host that is missing is an error. A source can lose a host at any
- * time, so that is only a warning.
+ * time, so that is only a warning, unless the host is still there under another name.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 import { counted } from '../../base/text/counted.js';
 import { unknownNameHelp, writeText } from '../../formats/yaml/advice.js';
 import { expandAddresses, hasAddressRange } from '../model/build-hosts.js';
@@ -13,6 +14,7 @@ import { describeRecord, type SourceEntry } from '../model/host-source.js';
 import type { Host, HostDefinition } from '../model/inventory.js';
 import { hasFields } from '../model/transport.js';
 import { adviseOnLostHost, expandName } from './named-hosts.js';
+import { renamedHostFinder } from './renamed-hosts.js';
 
 /** A host is only reported as missing if all hosts of its kind are known. */
 export interface KnownHosts {
@@ -30,6 +32,7 @@ export function matchAmendments(
   for (const host of hosts) byName.set(host.name, host);
   const byHost = new Map<Host, HostDefinition[]>();
   const diagnostics: Diagnostic[] = [];
+  const losses: Absence[] = [];
   // An entry with `each` gives one amendment for each record.
   for (const [entry, definitions] of groupedBy(amendments, (amendment) => amendment.entry)) {
     const sourceName = entry.amends?.value;
@@ -43,11 +46,30 @@ export function matchAmendments(
       }
     const [first] = missing;
     if (first === undefined) continue;
-    const absence = { entry, first, others: missing.length - 1, hosts: byName };
-    if (sourceName === undefined ? hasAllWritten : completeSources.has(sourceName))
-      diagnostics.push(sourceName === undefined ? reportUnwritten(absence) : reportGone(absence));
+    const absence = { entry, first, missing, hosts: byName };
+    if (sourceName === undefined && hasAllWritten) diagnostics.push(reportUnwritten(absence));
+    if (sourceName !== undefined && completeSources.has(sourceName)) losses.push(absence);
+  }
+  const findRenamed = renamedHostFinder(hosts);
+  for (const absence of losses) {
+    const listDeprived = ({ name, amendment }: MissingHost): readonly Host[] => {
+      const namesake = byName.get(name);
+      const isOfSource = ({ definition }: Host): boolean =>
+        definition.record?.hostSource.name === absence.entry.amends?.value;
+      return (namesake ? [namesake] : findRenamed(name).filter(isOfSource)).filter((host) =>
+        isDeprived(host, amendment, byHost.get(host) ?? []),
+      );
+    };
+    diagnostics.push(reportLoss(absence, listDeprived));
   }
   return { value: byHost, diagnostics };
+}
+
+/** Whether the host that `lost` was meant for lacks its effect. The records of a joined source often fit no host. */
+function isDeprived(host: Host, lost: HostDefinition, found: readonly HostDefinition[]): boolean {
+  const disables = ({ disabled }: HostDefinition): boolean => (disabled?.value ?? false) !== false;
+  if ([host.definition, ...found].some(disables)) return false;
+  return disables(lost) || (lost.record === undefined && found.length === 0);
 }
 
 /** Pairs each name of a range with the amendment for it, which has that host's own address. */
@@ -85,17 +107,18 @@ interface MissingHost {
 interface Absence {
   readonly entry: SourceEntry;
   readonly first: MissingHost;
-  /** The number of further ones. */
-  readonly others: number;
+  /** All of them. */
+  readonly missing: readonly MissingHost[];
   readonly hosts: ReadonlyMap<string, Host>;
 }
 
 function reportUnwritten({
   entry,
   first: { name, amendment },
-  others,
+  missing,
   hosts,
 }: Absence): Diagnostic {
+  const others = missing.length - 1;
   const sourceName = hosts.get(name)?.definition.record?.hostSource.name;
   if (sourceName !== undefined)
     return diagnostic(
@@ -120,19 +143,44 @@ function reportUnwritten({
   );
 }
 
-function reportGone({ entry, first: { name, amendment }, others, hosts }: Absence): Diagnostic {
+/** It is a likely mistake if Ansible would get one of the hosts without its amendment. */
+function reportLoss(
+  absence: Absence,
+  listDeprived: (missing: MissingHost) => readonly Host[],
+): Diagnostic {
+  const deprived = absence.missing.flatMap((lost) =>
+    listDeprived(lost).map((host) => ({ lost, host })),
+  );
+  const [first] = deprived;
+  if (first === undefined) return reportGone(absence);
+  const isLive = deprived.every(({ lost, host }) =>
+    [lost.amendment, host.definition].some(
+      ({ record }) => record?.hostSource.maxAgeMilliseconds !== undefined,
+    ),
+  );
+  return asLikelyMistake(
+    reportGone({ ...absence, first: first.lost }, first.host),
+    isLive ? deprived.map(({ host }) => host.name) : [],
+  );
+}
+
+function reportGone(
+  { entry, first: { name, amendment }, missing, hosts }: Absence,
+  renamed?: Host,
+): Diagnostic {
+  const others = missing.length - 1;
   const more = others === 0 ? '' : `, and lacks ${counted(others, 'other amended host')}`;
   return diagnostic(
     'source/host-gone',
     amendment.name,
     `the source \`${entry.amends?.value ?? ''}\` has no host \`${name}\` to amend${more}`,
-    { help: adviseOnGone(name, hosts) },
+    { help: adviseOnGone(name, hosts, renamed) },
   );
 }
 
-function adviseOnGone(name: string, hosts: ReadonlyMap<string, Host>): string {
+function adviseOnGone(name: string, hosts: ReadonlyMap<string, Host>, renamed?: Host): string {
   const namesake = hosts.get(name)?.definition;
   if (namesake !== undefined)
     return `write \`amends: ${namesake.record?.hostSource.name ?? 'true'}\` to amend the host that has this name`;
-  return adviseOnLostHost(name, hosts, 'the amendment');
+  return adviseOnLostHost(name, hosts, 'the amendment', renamed?.name);
 }

@@ -20,9 +20,10 @@ export function adviseOnLostHost(
   name: string,
   hosts: ReadonlyMap<string, unknown>,
   mention: string,
+  newName?: string,
 ): string {
   // A rename often only adds or drops the domain.
-  const near = indexByLabel(hosts).get(firstLabel(name)) ?? nearest(name, hosts);
+  const near = newName ?? indexByLabel(hosts).get(firstLabel(name)) ?? nearest(name, hosts);
   const removal = `remove ${mention} if the host has gone for good`;
   return near === undefined ? removal : `${didYouMean(near)} Otherwise, ${removal}`;
 }

@@ -1,6 +1,7 @@
 /**
  * Gives each host the tags that list it in their `hosts` or select it with `match`, as if the host named them itself.
  * A list never creates a host. An unknown name is an error, or a warning if a host source may have lost the host.
+ * It is a likely mistake if the source has renamed the host, which then lacks the tag.
  * Loads late: only inventories in which a tag chooses its hosts need it.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -10,15 +11,18 @@ import { asWritten } from '../model/host-owner.js';
 import { countRange, hasRange, maxHostsOfRanges } from '../model/host-range.js';
 import type { Host, HostDefinition, Inventory, Name, NameList, Tag } from '../model/inventory.js';
 import { findListItem } from '../model/list-items.js';
+import { asMistakeOn } from '../resolve/host-warnings.js';
 import { isPattern } from '../resolve/pattern-help.js';
 import { hasPatterns } from '../model/tag-patterns.js';
 import type { Choice, ListOptions, Member } from './members.js';
 import { adviseOnLostHost, expandName } from './named-hosts.js';
 import { matchTags, type Match } from './patterns/match-tags.js';
+import { renamedHostFinder } from './renamed-hosts.js';
 
 interface Matching extends ListOptions {
   readonly members: ReadonlyMap<string, Member>;
   readonly tags: Inventory['tags'];
+  readonly findRenamed: (name: string) => readonly Host[];
   readonly diagnostics: Diagnostic[];
 }
 
@@ -33,7 +37,8 @@ export function addListingTags(inventory: Inventory, options: ListOptions): Outc
     members.set(host.name, member);
     return member;
   });
-  const matching: Matching = { ...options, members, tags, diagnostics: [] };
+  const findRenamed = renamedHostFinder(inventory.hosts);
+  const matching: Matching = { ...options, members, tags, findRenamed, diagnostics: [] };
   const listedHosts = new Map<string, readonly string[]>();
   for (const tag of tags.values())
     if (tag.hosts !== undefined) listedHosts.set(tag.name, matchList(tag, tag.hosts, matching));
@@ -92,15 +97,27 @@ function matchList(tag: Tag, list: NameList, matching: Matching): readonly strin
   };
   // Most items are the name of a host, and need no span.
   let items: readonly Name[] | undefined;
+  const unknown: (readonly [Name, readonly string[]])[] = [];
   list.names.forEach((name, index) => {
     const item = add(name) ? undefined : (items ??= list.withSpans())[index];
     if (item === undefined) return;
-    const [first, ...others] = expandName(item, matching.diagnostics).filter((host) => !add(host));
-    if (first !== undefined && matching.hasAllHosts)
-      matching.diagnostics.push(
-        reportUnknown({ tag, item, name: first, others: others.length }, matching),
-      );
+    unknown.push([item, expandName(item, matching.diagnostics).filter((host) => !add(host))]);
   });
+  const lacksTag = ({ name, definition }: Host): boolean =>
+    matching.members.get(name)?.choices.at(-1) !== choice &&
+    !definition.tags.names.includes(tag.name);
+  for (const [item, names] of matching.hasAllHosts ? unknown : []) {
+    const listRenamed = (name: string): readonly Host[] =>
+      matching.findRenamed(name).filter(lacksTag);
+    const name = names.find((each) => listRenamed(each).length > 0) ?? names[0];
+    if (name === undefined) continue;
+    const renamed = names.flatMap(listRenamed);
+    const finding = reportUnknown(
+      { tag, item, name, others: names.length - 1, newName: renamed[0]?.name },
+      matching,
+    );
+    matching.diagnostics.push(renamed.length > 0 ? asMistakeOn(finding, renamed) : finding);
+  }
   return listed;
 }
 
@@ -112,10 +129,12 @@ interface UnknownHost {
   readonly name: string;
   /** The number of further ones. */
   readonly others: number;
+  /** What its source calls the first one now. */
+  readonly newName: string | undefined;
 }
 
 function reportUnknown(
-  { tag, item, name, others }: UnknownHost,
+  { tag, item, name, others, newName }: UnknownHost,
   { members, tags, hasSources }: Matching,
 ): Diagnostic {
   const more = others === 0 ? '' : `; ${counted(others, 'other host')} cannot be found either`;
@@ -125,7 +144,7 @@ function reportUnknown(
     return diagnostic('source/host-gone', item, message, {
       help:
         otherField ??
-        `${adviseOnLostHost(name, members, 'it from the list')}, or define a new one below the top-level \`hosts\``,
+        `${adviseOnLostHost(name, members, 'it from the list', newName)}, or define a new one below the top-level \`hosts\``,
     });
   const creation =
     'define the host below the top-level `hosts`: the list of a tag never creates one';

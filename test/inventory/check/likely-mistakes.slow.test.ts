@@ -239,6 +239,16 @@ ansible: {groups: {canaries: canary}}
     );
   });
 
+  it('is left out if an amendment disables it under its old name', async () => {
+    const amended = inventory.replace('}}]', '}}, {name: b, amends: pool, disabled: true}]');
+    const stdout = JSON.stringify(['a', 'b.example.org'].map((name) => ({ name, canary: false })));
+    const result = await createFleet(amended, {
+      run: () => Promise.resolve({ exitCode: 0, stdout, stderr: '' }),
+    }).run('--list');
+    expect(listedHosts(result)).to.deep.equal(['a']);
+    expect(result.stderr).to.match(/warning: .*`b` to amend; Ansible does not get such a host/);
+  });
+
   it('is an error if no host would remain', async () => {
     const { exitCode, stdout, stderr } = await list([doubtful]);
     expect({ exitCode, stdout }).to.deep.equal({ exitCode: 1, stdout: '' });
