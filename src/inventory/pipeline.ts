@@ -229,6 +229,7 @@ export function resolveHosts(
     files: workspace.files,
     usesMarkers,
     beside: needsBeside ? loaded.openBeside() : undefined,
+    openBeside: loaded.openBeside,
     complete:
       workspace.complete &&
       hostSources?.isComplete !== false &&

@@ -10,9 +10,9 @@ import { findConnection } from '../../inventory/model/connection.js';
 import type { Host } from '../../inventory/model/inventory.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import { fixedText } from '../../inventory/resolve/connection-settings.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { Files } from '../files/files.js';
-import { listJumpHosts, type ConnectionChange } from './connection-changes.js';
+import { findConnectionChanges, listJumpHosts } from './connection-changes.js';
 
 export interface ConfiguredLogin {
   /** The name of the jump host. */
@@ -31,13 +31,18 @@ const logins = [
   },
 ] as const;
 
-/** `inFiles` are the settings of jump hosts in `group_vars` and `host_vars`, which override those of Ansible. */
+/** `listInPlay` gives the hosts with their `group_vars` and `host_vars`, which override the settings of Ansible. */
 export function findConfiguredLogins(
   files: Files,
   resolved: ResolvedInventory,
-  inFiles: readonly ConnectionChange[],
+  listInPlay: () => readonly ResolvedHost[],
 ): readonly ConfiguredLogin[] {
   const names = listJumpHosts(resolved);
+  if (names.size === 0) return [];
+  const inFiles = findConnectionChanges(
+    resolved,
+    listInPlay().filter(({ host }) => names.has(host.name)),
+  );
   const gates = (resolved.withDisabled ?? resolved).hosts.filter(({ host }) =>
     names.has(host.name),
   );

@@ -85,11 +85,14 @@ export function findIgnoredByJumps(
   const jumpHosts = listJumpHosts(resolved);
   if (jumpHosts.size === 0) return [];
   const gates = listInPlay().filter(({ host }) => jumpHosts.has(host.name));
+  const taken = [...(resolved.inventory.jumpValues ?? [])];
+  const isTaken = ({ source, start }: Node): boolean =>
+    taken.some((value) => value.start === start && value.source.path === source.path);
   return findConnectionChanges(resolved, gates).filter(({ setting, inFile, inInventory }) => {
     // A jump reads a template of the inventory from `hostvars`, where the file has replaced it.
     const isReadInPlay =
       inInventory?.name === inFile.name && fixedText(inInventory.value) === undefined;
-    return !notForJumps.has(setting) && !isReadInPlay;
+    return !notForJumps.has(setting) && !isReadInPlay && !isTaken(inFile.value);
   });
 }
 

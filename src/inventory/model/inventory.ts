@@ -357,6 +357,8 @@ export interface Inventory {
   readonly allHosts?: readonly Host[] | undefined;
   /** What the sockets of its routes depend on; set during resolution. */
   readonly socketFolders?: readonly UsedSocketFolder[] | undefined;
+  /** The values that its jumps take from variables files; set during resolution. */
+  readonly jumpValues?: ReadonlySet<Node> | undefined;
   readonly tags: ReadonlyMap<string, Tag>;
   /** Maps each tag with `hosts` to the hosts that it lists: in that order, each once, also disabled ones. */
   readonly listedHosts?: ReadonlyMap<string, readonly string[]> | undefined;

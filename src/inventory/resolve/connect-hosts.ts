@@ -22,6 +22,7 @@ import {
 } from './control-sockets.js';
 import { hostDescriber } from './host-list.js';
 import { warningCollector, type Warn } from './host-warnings.js';
+import { jumpHostReader, type ViewFiles } from './jump-files.js';
 import { addJumpArguments } from './jump-hosts.js';
 import type { ResolvedHost } from './resolved-host.js';
 import { socketPlanner, socketSeparator, type FindSocketFolder } from './route-sockets.js';
@@ -44,12 +45,19 @@ interface ConnectOptions {
   /** True if Ansible does not get the disabled hosts. */
   readonly omitsDisabled: boolean;
   readonly findSocketFolder: FindSocketFolder;
+  readonly viewFiles?: ViewFiles;
 }
 
 /** Returns the inventory with complete transports. Only the selected hosts get messages. */
 export function connectHosts(
   inventory: Inventory,
-  { selection, names, omitsDisabled, findSocketFolder }: ConnectOptions,
+  {
+    selection,
+    names,
+    omitsDisabled,
+    findSocketFolder,
+    viewFiles = () => new Map(),
+  }: ConnectOptions,
 ): Outcome<Inventory> {
   const { read, warn, diagnostics } = prepare(inventory, selection);
   const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
@@ -65,7 +73,13 @@ export function connectHosts(
       ...passPortToHttpapi(host, connection),
     ]);
   });
-  const withJumps = addJumpArguments(withAliases, read, { composed, omitsDisabled }, warn);
+  const { read: readGate, taken } = jumpHostReader(withAliases, read, viewFiles);
+  const withJumps = addJumpArguments(
+    withAliases,
+    read,
+    { composed, omitsDisabled, readGate },
+    warn,
+  );
   const readEndpoint = (host: Host): Endpoint | undefined =>
     findWrittenEndpoint(host, read(host), composed);
   const folders = new Map<string | undefined, SocketFolder>();
@@ -91,7 +105,10 @@ export function connectHosts(
   const others = unread.filter(mayShareSocket).flatMap((host) => readEndpoint(host) ?? []);
   if (!composed.has(controlPathVariable)) reportSharedSockets([...sharing, ...others], warn);
   const socketFolders = [...folders].map(([variable, folder]) => ({ variable, ...folder }));
-  return { value: { ...inventory, hosts, socketFolders }, diagnostics: diagnostics() };
+  return {
+    value: { ...inventory, hosts, socketFolders, jumpValues: taken },
+    diagnostics: diagnostics(),
+  };
 }
 
 /** Reads a connection whose transport has the arguments of its jump, and warns of what is lost. */

@@ -63,13 +63,15 @@ export interface JumpContext {
   readonly composed: ReadonlySet<string>;
   /** True if Ansible does not get the disabled hosts, so that no play has their `hostvars`. */
   readonly omitsDisabled: boolean;
+  /** Reads a jump host together with its variables files. */
+  readonly readGate: ReadConnection;
 }
 
 /** Adds ssh arguments to the hosts that use a jump host. */
 export function addJumpArguments(
   hosts: readonly Host[],
   read: ReadConnection,
-  { composed, omitsDisabled }: JumpContext,
+  { composed, omitsDisabled, readGate }: JumpContext,
   warn: Warn,
 ): readonly Host[] {
   const byName = once(() => {
@@ -82,10 +84,12 @@ export function addJumpArguments(
   const prepare = oncePerObject((jump: TransportField) => {
     const name = jumpHostOf(jump)?.name;
     if (name === undefined) return undefined;
-    const route = memo(routes, name, () => findRoute(name, byName(), read, composed));
+    const route = memo(routes, name, () => findRoute(name, byName(), readGate, composed));
     const gate = byName().get(name);
     const check =
-      route.args === undefined ? () => tooManyHops(jump) : gate && gateChecker(jump, gate, read);
+      route.args === undefined
+        ? () => tooManyHops(jump)
+        : gate && gateChecker(jump, gate.name, readGate(gate), read);
     return { node: argumentNode(route, jump.value), check, disabledHop: route.disabledHop };
   });
   return hosts.map((host) => {
@@ -221,11 +225,10 @@ function needsHostvars({ value }: TransportField, hop: Host): HostWarning {
  */
 function gateChecker(
   jump: TransportField,
-  jumpHost: Host,
+  name: string,
+  gate: WrittenConnection,
   read: ReadConnection,
 ): ((target: Host) => HostWarning | undefined) | undefined {
-  const { name } = jumpHost;
-  const gate = read(jumpHost);
   const warning = { code: 'resolve/jump-setting', span: jump.value } as const;
   const { chosenBy } = gate;
   // A transport of another type is an error of its own.

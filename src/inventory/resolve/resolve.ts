@@ -36,7 +36,7 @@ import type { FindSocketFolder } from './route-sockets.js';
 import { checkSelection, hostSelector, type Selection, everything } from './select.js';
 import { assignServices, checkAssignments, type Members } from './services.js';
 import { tagSetsOf, type TagSet } from './tag-sets.js';
-import type { ValuesBeside } from './values-beside.js';
+import type { HostBeside, ValuesBeside } from './values-beside.js';
 import { createMerger, type Variable, type VariableMerger } from './variables.js';
 
 export type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
@@ -66,6 +66,8 @@ export interface ResolveOptions {
   readonly findSocketFolder: FindSocketFolder;
   /** Undefined if no value of `defaults` or of a variables file can matter. */
   readonly beside?: ValuesBeside | undefined;
+  /** Opens these values for the jump hosts, which need them even without `beside`. */
+  readonly openBeside?: () => ValuesBeside | undefined;
 }
 
 /** Resolves the selected hosts of `inventory`. Disabled hosts are checked like the others, and then left out. */
@@ -118,9 +120,16 @@ function resolveSelected(
   const allNames = hasDefaults(original) ? [...names, ...listDefaultNames(original)] : names;
 
   // 1. Complete the transports, as with the arguments for jump hosts.
+  const viewFiles = (gates: readonly Host[]) => viewBeside(original, gates, options);
   const inventory = needsConnecting(original, allNames)
     ? collect(
-        connectHosts(original, { selection, names: allNames, omitsDisabled, findSocketFolder }),
+        connectHosts(original, {
+          selection,
+          names: allNames,
+          omitsDisabled,
+          findSocketFolder,
+          viewFiles,
+        }),
       )
     : original;
 
@@ -165,6 +174,33 @@ function resolveSelected(
   if (options.declared.length > 0)
     pushAll(diagnostics, checkDeclaredVariables(hosts, { ...options, describeHosts }, value));
   return { value, diagnostics };
+}
+
+/** What `hosts` get from the variables files. No expression has been evaluated yet, so they are only in the groups of their tags. */
+function viewBeside(
+  whole: Inventory,
+  hosts: readonly Host[],
+  { openBeside, usesMarkers }: ResolveOptions,
+): ReadonlyMap<string, HostBeside> {
+  const beside = openBeside?.();
+  if (beside === undefined) return new Map();
+  const inventory = { ...whole, hosts };
+  // The merge for all hosts reports what the markers do.
+  const ignore = (): void => undefined;
+  const merger = createMerger(inventory, usesMarkers, {
+    marked: ignore,
+    duplicate: ignore,
+    badAppend: ignore,
+  });
+  const resolved = resolveMembers(selectHosts(inventory, everything), everything, merger);
+  const viewOf = beside.view({
+    inventory,
+    hosts: resolved,
+    names: merger.names,
+    groups: new Map(),
+    effective: new Set(),
+  });
+  return new Map(resolved.map((host) => [host.host.name, viewOf(host)]));
 }
 
 /** Whether any host may have a jump host, `httpapi`, or a transport that meets one of the variables `names`. */

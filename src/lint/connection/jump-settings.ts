@@ -31,7 +31,8 @@ export function findIgnoredJumpSettings({
     const message = `\`${inFile.name}\` ${effect}`;
     return { diagnostic: diagnostic('lint/ignored-by-jump', span, message, { help: remedy }) };
   });
-  const ofSettings = findConfiguredLogins(inventory.files, resolved, changes).map(
+  const listInPlay = () => views.all.flatMap((view) => view.listHosts().map(({ host }) => host));
+  const ofSettings = findConfiguredLogins(inventory.files, resolved, listInPlay).map(
     ({ span, message, remedy }) => ({
       diagnostic: diagnostic('lint/ignored-by-jump', spanOf(span), message, { help: remedy }),
     }),

@@ -37,12 +37,14 @@ export function inspectConnections(
       reportAlias(changes[0], describeHosts(changes.map(({ host }) => host))),
     ),
     ...ignored.map(reportJump),
-    ...findConfiguredLogins(files, resolved, ignored).map(({ message, remedy }): CheckResult => ({
-      subject: 'ansible-settings',
-      level: 'warning',
-      message,
-      remedy,
-    })),
+    ...findConfiguredLogins(files, resolved, () => inPlay.hosts).map(
+      ({ message, remedy }): CheckResult => ({
+        subject: 'ansible-settings',
+        level: 'warning',
+        message,
+        remedy,
+      }),
+    ),
   ];
 }
 

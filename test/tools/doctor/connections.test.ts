@@ -23,8 +23,8 @@ describe('doctor, about connections,', () => {
     [
       'finds a setting that a jump ignores',
       'host_vars/gw.yml',
-      'ansible_user: admin',
-      '`ansible_user` at host_vars/gw.yml:1 applies to connections to `gw`, but not to jumps through it',
+      'ansible_ssh_extra_args: -o AddressFamily=inet',
+      '`ansible_ssh_extra_args` at host_vars/gw.yml:1 applies to connections to `gw`, but not to jumps through it',
     ],
     [
       'finds a login of ansible.cfg that a jump ignores',
@@ -32,6 +32,7 @@ describe('doctor, about connections,', () => {
       '[defaults]\ninventory = inventory.yaml\nprivate_key_file = ~/key\n[inventory]\nany_unparsed_is_failed = true',
       '`private_key_file` in `ansible.cfg` applies to connections to `gw`, but not to jumps through it',
     ],
+    ['accepts a user that a jump takes from a file', 'host_vars/gw.yml', 'ansible_user: admin'],
     ['accepts a setting that a jump reads in the play', 'host_vars/gw.yml', 'ansible_port: 2222'],
   ] as const)
     it(title, async () => {

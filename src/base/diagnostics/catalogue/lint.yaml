@@ -1125,18 +1125,18 @@ lint/local-task-on-host:
 lint/ignored-by-jump:
   severity: warning
   cause: >-
-    `ansible.cfg`, `group_vars` or `host_vars` sets how Ansible reaches a jump host, but a jump through that host uses only the
-    settings in the inventory. It therefore logs in with another user, key or port.
+    `ansible.cfg` or a variables file sets how Ansible reaches a jump host, but a jump through that host does not use the setting.
+    Outside the inventory, it reads only the address, port, user and key file in the unencrypted files beside it.
   example:
     inventory.yaml: |
       hosts: [{name: gate}, {name: web1, transport: {proxy_jump: {host: gate}}}]
-    group_vars/all.yml: |
-      ansible_user: admin
+    host_vars/gate.yml: |
+      ansible_ssh_extra_args: -o AddressFamily=inet
   fix: >-
     Give the jump host that value in the inventory.
   corrected:
     inventory.yaml: |
-      hosts: [{name: gate, transport: {user: admin}}, {name: web1, transport: {proxy_jump: {host: gate}}}]
+      hosts: [{name: gate, vars: {ansible_ssh_extra_args: -o AddressFamily=inet}}, {name: web1, transport: {proxy_jump: {host: gate}}}]
 
 lint/disabled-host:
   severity: warning
