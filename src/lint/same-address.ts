@@ -5,11 +5,13 @@
  * It covers SSH, WinRM and PSRP.
  */
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
-import { usesSsh } from '../inventory/model/connection.js';
+import { findConnection, usesSsh } from '../inventory/model/connection.js';
 import { isDisabled } from '../inventory/model/disabled-hosts.js';
-import { connectionIn, publicText } from '../inventory/resolve/connection-settings.js';
+import { connectionIn, fixedText, publicText } from '../inventory/resolve/connection-settings.js';
 import { ownValues, receivedValues } from '../inventory/resolve/received-values.js';
 import type { ResolvedHost } from '../inventory/resolve/resolve.js';
+import type { HostBeside } from '../inventory/resolve/values-beside.js';
+import { once } from '../base/data/memo.js';
 import { groupedBy } from '../base/data/grouped-by.js';
 import { textOf } from '../inventory/model/read.js';
 import { plain, type Finding } from './finding.js';
@@ -19,10 +21,11 @@ export function findSameAddresses({ resolution }: Linted): Finding[] {
   // A replacement may take the address of a disabled host.
   const enabled = resolution.resolved.hosts.filter(({ host }) => !isDisabled(host));
   const candidates = groupedBy(enabled, ownAddress);
+  const viewOf = once(() => resolution.loaded.openBeside()?.view(resolution.resolved));
   const findings: Finding[] = [];
   for (const [address, hosts] of candidates) {
     if (hosts.length < 2) continue;
-    for (const [, duplicates] of groupedBy(hosts, connectionKey))
+    for (const [, duplicates] of groupedBy(hosts, (host) => connectionKey(host, viewOf()?.(host))))
       if (duplicates.length > 1) findings.push(findingOf(address, duplicates));
   }
   return findings;
@@ -76,11 +79,15 @@ function canonicalAddress(address: string): string {
 }
 
 /**
- * Returns a key for how the host is reached: protocol, port and ssh arguments. Returns undefined
- * for other connection types, whose addresses are not comparable.
+ * Returns a key for how the host is reached: protocol, port and ssh arguments, also from variables files.
+ * Returns undefined for other connection types, whose addresses are not comparable.
  */
-function connectionKey(host: ResolvedHost): string | undefined {
-  const connection = connectionIn(receivedValues(host));
+function connectionKey(host: ResolvedHost, beside: HostBeside | undefined): string | undefined {
+  const own = receivedValues(host);
+  const connection = findConnection((name) => {
+    const value = beside?.findWinner(name)?.value ?? own?.get(name);
+    return value?.kind === 'null' ? undefined : value;
+  }, fixedText);
   const { plugin, chosenBy } = connection;
   if (plugin === 'local' || plugin === 'other') return undefined;
   const port = connection.get('port');

@@ -1,7 +1,7 @@
 /**
- * Finds hosts of an ordinary inventory that have one address behind different jump hosts. Ansible names the socket of a
+ * Finds hosts that have one address behind different jump hosts. Ansible names the socket of a
  * shared ssh connection after address, port and user, so the tasks of one such host run on the other.
- * A typed inventory is checked while it is resolved (`control-sockets.ts`).
+ * A typed inventory checks its own routes while it is resolved (`control-sockets.ts`), but not those in variables files.
  */
 import { listNeeded } from '../../analysis/questions/names/needed-variables.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -15,8 +15,9 @@ import type { Node } from '../../formats/yaml/node.js';
 import { textOf } from '../../inventory/model/read.js';
 import { argumentSettings } from '../../inventory/resolve/control-path.js';
 import { findEndpoint, socketKey, type Endpoint } from '../../inventory/resolve/control-sockets.js';
-import type { LintedHosts } from '../inputs.js';
+import type { LintedFiles, LintedHosts } from '../inputs.js';
 import type { HostLayers } from '../play-views.js';
+import { isOwnLayer } from '../precedence/typed-layers.js';
 import { listTemplated } from '../templates/templated-values.js';
 import { readConnection } from './host-connections.js';
 
@@ -27,18 +28,31 @@ interface SocketUser {
   readonly socket: string;
 }
 
-export function findSharedSockets(linted: LintedHosts): readonly Foldable[] {
-  if (linted.inventory.loaded !== undefined) return [];
+export function findSharedSockets(
+  linted: LintedHosts,
+  { folders }: LintedFiles,
+): readonly Foldable[] {
+  const isTyped = linted.inventory.loaded !== undefined;
+  if (isTyped && folders.length === 0) return [];
   const config = linted.inventory.files.config();
   const findings = linted.views.all.flatMap((view) => {
     const users = view.listHosts().flatMap((host) => findSocket(host, config) ?? []);
     return [...groupedBy(users, ({ socket }) => socket).values()].flatMap((sharing) =>
-      sharing.length > 1 ? checkRoutes(sharing, linted) : [],
+      sharing.length > 1 && (!isTyped || sharing.some(hasArgumentsInFile))
+        ? checkRoutes(sharing, linted)
+        : [],
     );
   });
   // Each folder of playbooks has the hosts again.
   const byMessage = groupedBy(findings, ({ diagnostic: { message } }) => message);
   return [...byMessage.values()].map(([first]) => first);
+}
+
+function hasArgumentsInFile({ host }: SocketUser): boolean {
+  const { get } = readConnection(host);
+  return argumentSettings
+    .flatMap((name) => get(name) ?? [])
+    .some(({ layer }) => !isOwnLayer(layer));
 }
 
 /** Undefined for a host that shares no connection, or whose socket only a play can tell. */

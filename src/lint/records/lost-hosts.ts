@@ -61,7 +61,7 @@ export const lostHosts = {
     subject: 'none',
   },
   'ansible/shared-socket': {
-    rules: [rule(['hosts'], findSharedSockets)],
+    rules: [rule(['hosts', 'files'], findSharedSockets)],
     // Only `validate` compares the sockets of several typed inventories.
     needs: ['another command'],
     about: 'mistake',

@@ -60,8 +60,8 @@ ansible/shared-socket:
   severity: warning
   cause: >-
     Two hosts have one address behind different routes, but the same ssh control socket. A task for one then reuses an open
-    connection to the other, and runs on the wrong machine. `lint` compares the hosts of an ordinary inventory, and
-    `validate` those of several typed ones.
+    connection to the other, and runs on the wrong machine. `lint` compares the routes in an ordinary inventory and in
+    variables files, and `validate` those of several typed ones.
   example:
     production/inventory.yaml: |
       plugin: inventory-script
