@@ -69,7 +69,7 @@ export function skipWithoutAnsible(
   return { file: name, diagnostics: [], lines: [line], isSkipped: true };
 }
 
-/** Whether nothing that is found in an environment may change the exit code. */
+/** Whether the findings about an environment are only warnings. */
 export function isAdvisory(member: Member, opened: Opened): boolean {
   return isWhollySkipped(opened) || member.isOptional === true;
 }
@@ -94,6 +94,13 @@ export function weighFindings(
       : findings.filter((finding) => isSound && !isUnreadSource(finding));
   return counted.map((finding): Diagnostic => {
     if (finding.severity === 'hint') return finding;
+    // Ansible cannot read a broken variables file, whatever hosts the sources have.
+    if (
+      finding.code === 'ansible/unread-vars-file' &&
+      finding.severity === 'error' &&
+      !member.isOptional
+    )
+      return finding;
     if (isAdvisory(member, opened)) return { ...finding, severity: 'warning' };
     if (isStrict) return { ...finding, severity: 'error' };
     return member.isBesideTyped && isUnreadSource(finding)

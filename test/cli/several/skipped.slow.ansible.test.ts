@@ -61,6 +61,19 @@ describe('an environment that is merely encrypted or dynamic', function () {
       expect(stdout).to.match(/^\? inventories\/live\/.*not compared: /m);
     });
 
+  it('still fails for a variables file that is not valid YAML', async () => {
+    const broken = `${live}/group_vars/shop.yml`;
+    const run = open({
+      ...naming(`${trial}/hosts`),
+      [`${live}/aws.yml`]: plugin,
+      [broken]: 'a: [\n',
+    });
+    const { exitCode, stdout, stderr } = await run('lint');
+    expect(stderr).to.include(`${broken}:1:1: error: `);
+    expect(stdout).to.include('1 passed, 1 failed');
+    expect(exitCode).to.equal(1);
+  });
+
   it('is a note of doctor, and is marked in JSON', async () => {
     const run = open({ ...naming(`${trial}/hosts`), ...locked });
     expect((await run('doctor -r')).stdout).to.match(
