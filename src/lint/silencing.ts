@@ -40,7 +40,7 @@ export function checkIgnoreComments(
         ),
       ];
     const idle = comment.named.filter(
-      // Only `validate` checks the types in variables files.
+      // `--playbook-dir` can name variables files that this run has not checked for their types.
       (code) =>
         mayBeSilenced(code.name) &&
         code.name !== 'ansible/vars-file-type' &&

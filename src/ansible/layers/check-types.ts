@@ -12,48 +12,55 @@ import { listFiles } from '../../inventory/resolve/host-files.js';
 import { findIgnoreComments, withoutSilenced } from '../../formats/yaml/ignore-comments.js';
 import { viewAsPlay } from './play-view.js';
 import { openTyped } from './open-inventory.js';
-import { openFiles } from '../files/files.js';
+import { openFiles, type Files } from '../files/files.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 
-/**
- * Adds a warning for each violation. Only a valid inventory is checked, so every violation is due to
- * a file. Encrypted files are not read.
- */
+/** Adds a warning for each violation that no comment silences. */
 export function withFileWarnings(
   system: System,
   resolution: Resolution,
   playbookDir: string | undefined,
 ): Resolution {
-  const { loaded, resolved, valid, diagnostics, silencing } = resolution;
+  const { loaded, diagnostics, silencing } = resolution;
+  const { violations, hosts } = findWrongTypes(openFiles(system), resolution, playbookDir);
+  if (violations.length === 0) return resolution;
+  const inFiles = [
+    ...new Set(hosts.flatMap(({ files }) => listFiles(files).map(({ vars }) => vars))),
+  ].flatMap((root) => findIgnoreComments({ source: root.source, root, usesMarkers: false }));
+  const warnings = withoutSilenced(violations, (warning) => warning, [
+    ...(silencing?.comments ?? []),
+    ...inFiles,
+  ]);
+  return { ...resolution, diagnostics: inReadingOrder(loaded, [...diagnostics, ...warnings]) };
+}
+
+/**
+ * The violations for the playbooks in one folder, and the hosts that have files there. Only a valid inventory is checked, so
+ * every violation is due to a file. Encrypted files are not read.
+ */
+export function findWrongTypes(
+  files: Files,
+  { loaded, resolved, valid, diagnostics, silencing }: Resolution,
+  playbookDir: string | undefined,
+): { readonly violations: readonly Diagnostic[]; readonly hosts: readonly ResolvedHost[] } {
   const declared = loaded.declarations?.variables.variables ?? [];
-  if (!valid || declared.length === 0) return resolution;
-  const view = viewAsPlay(
-    openTyped(openFiles(system), loaded),
-    resolved.merged?.typed ?? resolved,
-    {
-      playbookDir,
-    },
-  );
-  const hosts = view.value.hosts.filter(({ files }) => files !== undefined);
-  const violations = checkDeclaredVariables(hosts, {
+  if (!valid || declared.length === 0) return { violations: [], hosts: [] };
+  const view = viewAsPlay(openTyped(files, loaded), resolved.merged?.typed ?? resolved, {
+    playbookDir,
+  });
+  const hosts = view.value.hosts.filter((host) => host.files !== undefined);
+  const errors = checkDeclaredVariables(hosts, {
     declared,
     describeHosts: hostDescriber(loaded.inventory.hosts),
     referenceTypeOf: loaded.workspace.upstreams?.referenceTypeOf,
     lacksLayer: () => false,
   }).filter(({ severity }) => severity === 'error');
-  if (violations.length === 0) return resolution;
-  const inFiles = [
-    ...new Set(hosts.flatMap(({ files }) => listFiles(files).map(({ vars }) => vars))),
-  ].flatMap((root) => findIgnoreComments({ source: root.source, root, usesMarkers: false }));
   const ownFolders = varsKinds.map((kind) => join(dirname(loaded.workspace.path), kind));
   const judged = new Set((silencing?.unfiltered ?? diagnostics).map(identify));
   const isNew = (warning: Diagnostic): boolean =>
     !judged.has(identify(warning)) &&
     !ownFolders.some((folder) => isWithin(folder, warning.span.source.path));
-  const warnings = withoutSilenced(violations.map(toWarning).filter(isNew), (warning) => warning, [
-    ...(silencing?.comments ?? []),
-    ...inFiles,
-  ]);
-  return { ...resolution, diagnostics: inReadingOrder(loaded, [...diagnostics, ...warnings]) };
+  return { violations: errors.map(toWarning).filter(isNew), hosts };
 }
 
 /** Drops suggested edits, because `--fix` changes only the inventory. */

@@ -239,9 +239,11 @@ async function withFiles(
     play,
   );
   const { loaded } = validated.inventory;
-  const { diagnostics } = loaded
-    ? withFileWarnings(system, { ...validated, loaded }, play.playbookDir)
-    : validated;
+  // The findings of `lint` have the wrong types already.
+  const { diagnostics } =
+    loaded && validated.findings === undefined
+      ? withFileWarnings(system, { ...validated, loaded }, play.playbookDir)
+      : validated;
   // `lint` has its own finding about the files that it has no password for.
   const isSaid = validated.findings?.some(isOfEncryptedFile) === true;
   const others = isSaid ? unread.filter((one) => !lacksPassword(one)) : unread;

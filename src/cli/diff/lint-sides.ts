@@ -4,7 +4,6 @@
  */
 import type { OpenOptions } from '../../analysis/questions/analysis.js';
 import { isMixed } from '../../ansible/environments/environment.js';
-import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { sortDiagnostics } from '../../ansible/layers/open-inventory.js';
 import { isOldCore } from '../../ansible/plugin-setup/python-packages.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -151,7 +150,7 @@ async function openTypedSide(
     inputs: validated.valid
       ? { typed: lintedOf(resolution, options), ...project.openInputs(resolution) }
       : {},
-    earlier: withFileWarnings(files.system, validated, reading.playbookDir).diagnostics,
+    earlier: validated.diagnostics,
   };
 }
 

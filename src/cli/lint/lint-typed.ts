@@ -2,7 +2,6 @@
 import type { OpenOptions } from '../../analysis/questions/analysis.js';
 import { isMixed, type Environment } from '../../ansible/environments/environment.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
-import { withFileWarnings } from '../../ansible/layers/check-types.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -179,8 +178,7 @@ async function check(
       : undefined;
   const options = lintOptionsFor(system, resolution, consumers, peers);
   const adapted = adaptRules(project, others);
-  const validated = withFileWarnings(system, resolution, reading.playbookDir);
-  const findings = findingsWithAdopted(validated, { ...options, project: adapted.project });
+  const findings = findingsWithAdopted(resolution, { ...options, project: adapted.project });
   const removable = findings.filter(({ fix }) => fix !== undefined).length;
   const hint =
     (removable === 0 || removed ? '' : `; --fix may remove ${removable}`) +
@@ -192,7 +190,7 @@ async function check(
   ].join(', ');
   const gaps = others?.gaps ?? [];
   const diagnostics = [
-    ...withAllWarnings(findings, validated, project.levels),
+    ...withAllWarnings(findings, resolution, project.levels),
     ...(environment && acceptsNoHosts ? acceptUnreadSources(system, environment, gaps) : gaps),
   ];
   const verb = dryRun ? 'would remove' : 'removed';

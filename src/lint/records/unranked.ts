@@ -14,6 +14,7 @@ import { findDoubtfulSettings } from '../written/doubtful-settings.js';
 import { findVersionsInPlays } from '../plays/numeric-versions.js';
 import { findMisreadLines } from '../written/ini-values.js';
 import { findUnreadFiles } from '../written/vars-files.js';
+import { findWrongTypesInFiles } from '../wrong-types.js';
 import type { LintRecords } from './record.js';
 
 export const unranked = {
@@ -158,6 +159,12 @@ export const unranked = {
   },
   'lint/unknown-code': {
     rules: [],
+    needs: [],
+    about: 'mistake',
+    subject: 'none',
+  },
+  'ansible/vars-file-type': {
+    rules: [rule(['typed', 'hosts', 'files'], findWrongTypesInFiles)],
     needs: [],
     about: 'mistake',
     subject: 'none',
