@@ -134,6 +134,17 @@ describe('a typed inventory beside other sources', function () {
       expect(existsSync(join(own.cwd, 'ran'))).to.equal(false);
     });
 
+  it('refuses only the values that a later typed inventory overrides', async () => {
+    const later = 'plugin: inventory-script\nhosts: [{name: web1, vars: {db: later}}]\n';
+    const own = create('inventory.yaml,b.yaml', { 'b.yaml': later });
+    const { stdout, stderr, exitCode } = await run(own, 'get web1 db');
+    expect([stdout, exitCode]).to.deep.equal(['', 1]);
+    expect(stderr).to.include('`b.yaml` gives `web1` another value of `db`');
+    expect((await run(own, 'get web1 db -i b.yaml')).stdout).to.equal('later\n');
+    expect((await run(own, 'get web1 base')).stdout).to.equal('1\n');
+    expect((await run(own, 'get web2 db')).stdout).to.equal('new\n');
+  });
+
   it('names a source that was left out if a host is not known', async () => {
     const { stderr, exitCode } = await run(create('inventory.yaml,cloud.sh'), 'get vm1 db');
     expect(stderr).to.include(
