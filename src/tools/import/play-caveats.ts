@@ -37,6 +37,8 @@ export function describeMove(builtIn: string): { readonly text: string; readonly
 interface ValueReader {
   readonly owner: Owner;
   readonly name: string;
+  /** Its templates, joined. */
+  readonly text: string;
 }
 
 /** The variables of the inventory whose templates have this word. */
@@ -53,8 +55,9 @@ const indexReaders = oncePerObject((inventory: Sources['inventory']) => {
         if (leaf.kind === 'string' && holdsTemplate(leaf.value)) texts.push(leaf.value);
         return leaf;
       });
-      for (const word of new Set(texts.join(' ').match(/\w+/g)))
-        memo(readers, word, () => []).push({ owner, name });
+      const text = texts.join(' ');
+      for (const word of new Set(text.match(/\w+/g)))
+        memo(readers, word, () => []).push({ owner, name, text });
     }
   return readers;
 });

@@ -38,7 +38,7 @@ export async function findProjectCaveats(
   const ofKeys = reportRetypedVariables(sources, retyped, (name) =>
     readersOf(name)
       .filter(isCertain)
-      .map(({ span }) => span.source.name),
+      .map(({ span }) => span),
   );
   if (folders.length === 0) return ofKeys;
   const compareFolders = async (): Promise<readonly Diagnostic[]> => {

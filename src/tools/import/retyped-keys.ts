@@ -1,5 +1,5 @@
 /**
- * Warns about the keys that an import turns into strings. Ansible prints `{10: users}` as `{"10": "users"}`, so the
+ * Reports the keys that an import turns into strings. Ansible prints `{10: users}` as `{"10": "users"}`, so the
  * proof finds both equal, but `vlans[10]` then finds nothing. Only the text of the sources has the types.
  */
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
@@ -9,7 +9,7 @@ import type { AnsibleSession } from '../../ansible/ask/session.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { Source } from '../../base/source/source.js';
+import type { Source, Span } from '../../base/source/source.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { listIniKeys } from '../../formats/inventory-text/ini-key-types.js';
 import { subtreeOf } from '../../formats/inventory-text/item.js';
@@ -18,6 +18,7 @@ import { findKey, type KeyType, type Node } from '../../formats/yaml/node.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 import { plainType } from '../../formats/yaml/read/plain-scalars.js';
 import { collectFromNodes, listParts } from '../../formats/yaml/walk.js';
+import { isBrokenLookup } from './broken-lookups.js';
 import { listValueReaders } from './play-caveats.js';
 import type { Sources } from './read-sources.js';
 import { spanIn } from './source-spans.js';
@@ -98,27 +99,48 @@ function readIni(source: Source, candidates: Candidates): readonly WrittenType[]
   });
 }
 
-/** One warning for each variable. `listFiles` names the files outside the inventory that read it. */
+/** One finding for each variable: an error if a lookup would break. `listUses` gives its names in the files outside the inventory. */
 export function reportRetypedVariables(
   sources: Sources,
   variables: readonly RetypedVariable[],
-  listFiles: (name: string) => readonly string[],
+  listUses: (name: string) => readonly Span[],
 ): readonly Diagnostic[] {
+  const { inventory } = sources;
   return variables.map(({ name, keyType, owner }) => {
-    const readers = [
-      ...listFiles(name),
-      ...listValueReaders(sources, name).map((reader) => reader.name),
+    const values = ownersOf(inventory).flatMap(
+      (each) => variablesOf(inventory, each).get(name) ?? [],
+    );
+    const uses = [
+      ...listUses(name).map(({ source, start }) => ({
+        reader: source.name,
+        following: source.text.slice(start + name.length),
+      })),
+      ...listValueReaders(sources, name).flatMap(({ name: reader, text }) =>
+        Array.from(text.matchAll(/\w+/g))
+          .filter(([word]) => word === name)
+          .map(({ index }) => ({ reader, following: text.slice(index + name.length) })),
+      ),
     ];
+    const broken = uses.filter(({ following }) =>
+      values.some((value) => isBrokenLookup(value, following)),
+    );
+    const readers = [...new Set((broken.length > 0 ? broken : uses).map(({ reader }) => reader))];
     const where =
       readers.length === 0
         ? ''
-        : `; ${someNames(readers)} ${agreeing(readers, 'reads', 'read')} it`;
+        : `; ${someNames(readers)} ${agreeing(readers, 'reads', 'read')} it${broken.length > 0 ? ' in that way' : ''}`;
     const [noun, filter] = wordings[keyType];
+    const help = `look them up with a string, as in \`[key | ${filter}]\``;
     return diagnostic(
-      'import/printed-differently',
+      broken.length > 0 ? 'import/mismatch' : 'import/printed-differently',
       spanIn(sources, owner, name),
       `the keys in \`${name}\` become strings, so a lookup with ${noun} finds nothing${where}`,
-      { help: `look them up with a string, as in \`[key | ${filter}]\`` },
+      {
+        help:
+          broken.length > 0
+            ? `${help}, and quote the keys; or keep the variable in \`group_vars\` or \`host_vars\``
+            : help,
+      },
     );
   });
 }

@@ -165,9 +165,9 @@ const rows: readonly (readonly [string, Project, string | undefined, ...string[]
   [
     'numbers as keys',
     {
-      'inv/group_vars/web.yml': 'vlans: {10: users}\nlabel: "{{ vlans[10] }}"\n',
+      'inv/group_vars/web.yml': 'vlans: {10: users}\nlabel: "{{ vlans | length }}"\n',
       'site.yml': play('template: {src: port.j2, dest: /port}'),
-      'templates/port.j2': '{{ vlans[port] }}',
+      'templates/port.j2': '{{ vlans[port | string] }}',
     },
     'the keys in `vlans` become strings, so a lookup with a number finds nothing; `templates/port.j2` and `label` read it',
   ],
@@ -202,6 +202,25 @@ describe('the verdict of a full `import` with', () => {
       );
       if (warning !== undefined) expect(stderr).to.contain(warning);
     });
+});
+
+describe('`import` of numbers as keys', () => {
+  it('stops for the lookups that would find nothing, and for no others', async () => {
+    const system = prepare({
+      'inv/group_vars/web.yml':
+        'vlans: {10: users}\nlabel: "{{ vlans.get(10) }}"\nsites: {eu: {id: 1, nets: {7: a}}}\n',
+      'site.yml': play('debug: {msg: "{{ vlans[10] | default(0) }} {{ sites[site].id }}"}'),
+      'other.yml': play('debug: {msg: "{{ sites.eu.nets[port] }}"}'),
+    });
+    const words = ['--all-variables', '-i', 'inv/main.ini', '-o', 'inv/inventory.yaml'];
+    const { exitCode, stderr } = await importIn(system, ...words);
+    expect(stderr).to.match(/error: .*`vlans`.*; `site.yml` and `label` read it in that way/);
+    expect(stderr).to.match(/error: .*`sites`.*; `other.yml` reads it in that way/);
+    expect([exitCode, system.kindOf(join(system.cwd, 'inv/inventory.yaml'))]).to.deep.equal([
+      1,
+      undefined,
+    ]);
+  });
 });
 
 describe('`import` without -i', () => {
