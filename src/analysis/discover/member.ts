@@ -15,7 +15,7 @@ export interface Member {
    * needs no Ansible, no password and no `--run-sources`.
    */
   readonly isBesideTyped: boolean;
-  /** True for one with only scripts and plugins that a search has found beside others. It fails no command. */
+  /** True for one with only scripts and plugins that a search has found beside others. Only a broken variables file of it fails `lint`. */
   readonly isOptional?: boolean;
   /** True if the command line or the settings in use name it. It is never skipped. */
   readonly isRequired?: boolean;

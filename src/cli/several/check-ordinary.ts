@@ -95,12 +95,7 @@ export function weighFindings(
   return counted.map((finding): Diagnostic => {
     if (finding.severity === 'hint') return finding;
     // Ansible cannot read a broken variables file, whatever hosts the sources have.
-    if (
-      finding.code === 'ansible/unread-vars-file' &&
-      finding.severity === 'error' &&
-      !member.isOptional
-    )
-      return finding;
+    if (finding.code === 'ansible/unread-vars-file' && finding.severity === 'error') return finding;
     if (isAdvisory(member, opened)) return { ...finding, severity: 'warning' };
     if (isStrict) return { ...finding, severity: 'error' };
     return member.isBesideTyped && isUnreadSource(finding)
