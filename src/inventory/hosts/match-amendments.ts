@@ -66,10 +66,10 @@ export function matchAmendments(
 }
 
 /** Whether the host that `lost` was meant for lacks its effect. The records of a joined source often fit no host. */
-function isDeprived(host: Host, lost: HostDefinition, found: readonly HostDefinition[]): boolean {
+function isDeprived(host: Host, lost: HostDefinition, applied: readonly HostDefinition[]): boolean {
   const disables = ({ disabled }: HostDefinition): boolean => (disabled?.value ?? false) !== false;
-  if ([host.definition, ...found].some(disables)) return false;
-  return disables(lost) || (lost.record === undefined && found.length === 0);
+  if ([host.definition, ...applied].some(disables)) return false;
+  return disables(lost) || (lost.record === undefined && applied.length === 0);
 }
 
 /** Pairs each name of a range with the amendment for it, which has that host's own address. */
