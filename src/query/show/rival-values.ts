@@ -32,8 +32,8 @@ export function findRivalValue(
   { later, host, path, playbookDir }: RivalRequest,
 ): Diagnostic | undefined {
   const [name = path] = path.split(/[.[]/);
-  const read = ({ hosts: [found], inventory: { ansible } }: ResolvedInventory) =>
-    found && valuesByAnsibleName(found, ansible).get(variableName(name, ansible));
+  const read = ({ hosts: [selected], inventory: { ansible } }: ResolvedInventory) =>
+    selected && valuesByAnsibleName(selected, ansible).get(variableName(name, ansible));
   for (const other of later.toReversed()) {
     const { valid, loaded, resolved } = validatePath(files.system, other, {
       ...everything,
