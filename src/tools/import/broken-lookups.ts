@@ -10,9 +10,9 @@ const isRetyped = (key: string): boolean => plainType(key) !== 'string';
 
 /** `following` is the text after the name of a variable, and `value` is what the import has for it. */
 export function isBrokenLookup(value: Node, following: string): boolean {
-  const found = step.exec(following);
-  if (found === null) return false;
-  const [text, subscript, argument, attribute] = found;
+  const access = step.exec(following);
+  if (access === null) return false;
+  const [text, subscript, argument, attribute] = access;
   const key = (attribute ?? subscript ?? argument ?? '').trim();
   const continues = (part: Node): boolean => isBrokenLookup(part, following.slice(text.length));
   if (value.kind !== 'map') return listParts(value).some(continues);
