@@ -85,7 +85,7 @@ function canonicalAddress(address: string): string {
 function connectionKey(host: ResolvedHost, beside: HostBeside | undefined): string | undefined {
   const own = receivedValues(host);
   const connection = findConnection((name) => {
-    const value = beside?.findWinner(name)?.value ?? own?.get(name);
+    const value = beside?.findWinner(name)?.value ?? own.get(name);
     return value?.kind === 'null' ? undefined : value;
   }, fixedText);
   const { plugin, chosenBy } = connection;
