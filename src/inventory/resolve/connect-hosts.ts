@@ -45,19 +45,13 @@ interface ConnectOptions {
   /** True if Ansible does not get the disabled hosts. */
   readonly omitsDisabled: boolean;
   readonly findSocketFolder: FindSocketFolder;
-  readonly viewFiles?: ViewFiles;
 }
 
 /** Returns the inventory with complete transports. Only the selected hosts get messages. */
 export function connectHosts(
   inventory: Inventory,
-  {
-    selection,
-    names,
-    omitsDisabled,
-    findSocketFolder,
-    viewFiles = () => new Map(),
-  }: ConnectOptions,
+  { selection, names, omitsDisabled, findSocketFolder }: ConnectOptions,
+  viewFiles: ViewFiles = () => new Map(),
 ): Outcome<Inventory> {
   const { read, warn, diagnostics } = prepare(inventory, selection);
   const composed = new Set(inventory.ansible.compose.map(({ name }) => name));

@@ -102,7 +102,7 @@ function resolveSelected(
   options: ResolveOptions,
   omitsDisabled: boolean,
 ): Outcome<ResolvedInventory> {
-  const { selection, usesMarkers, findSocketFolder } = options;
+  const { selection, usesMarkers } = options;
   const diagnostics: Diagnostic[] = [];
   const collect = <T>(outcome: Outcome<T>): T => {
     pushAll(diagnostics, outcome.diagnostics);
@@ -120,17 +120,9 @@ function resolveSelected(
   const allNames = hasDefaults(original) ? [...names, ...listDefaultNames(original)] : names;
 
   // 1. Complete the transports, as with the arguments for jump hosts.
-  const viewFiles = (gates: readonly Host[]) => viewBeside(original, gates, options);
+  const connecting = { ...options, names: allNames, omitsDisabled };
   const inventory = needsConnecting(original, allNames)
-    ? collect(
-        connectHosts(original, {
-          selection,
-          names: allNames,
-          omitsDisabled,
-          findSocketFolder,
-          viewFiles,
-        }),
-      )
+    ? collect(connectHosts(original, connecting, (gates) => viewBeside(original, gates, options)))
     : original;
 
   // 2. Give each selected host its tags, services and variables. The variables are merged on demand,
