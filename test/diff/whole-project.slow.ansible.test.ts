@@ -84,6 +84,21 @@ describe('--run-sources without -i', () => {
       expect(readdirSync(marks).filter((name) => name !== 'staging.ran')).to.deep.equal([]);
       if (exitCode === 0) expect(readdirSync(marks)).to.deep.equal(['staging.ran']);
     });
+
+  check([
+    {
+      title: 'is not advised for the script of another environment, which it does not run',
+      files: {
+        ...single,
+        ...below('lab', { ...setting('inventory.yaml,fleet.sh'), ...typed, 'fleet.sh': script('lab') }),
+      },
+      edit: { 'lab/inventory.yaml': typed['inventory.yaml'].replace('web1', 'web2') },
+      line: 'diff --fail-on failure',
+      exitCode: 0,
+      says: ['pass `-i lab/inventory.yaml -i lab/fleet.sh --run-sources`'],
+      omits: 'pass `--run-sources`',
+    },
+  ]);
 });
 
 describe('a project with several environments', () => {

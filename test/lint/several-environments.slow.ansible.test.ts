@@ -63,6 +63,44 @@ describe('`lint` of a project with several environments', () => {
     expect(runs).to.have.members(['shared 1', 'own 3']);
   });
 
+  describe('with files that its environments link to', () => {
+    const linking = (name: string): Files =>
+      below(`inventories/${name}`, {
+        common: { linkTo: '../common' },
+        'group_vars/db.yml': { linkTo: '../../group_vars/db.yml' },
+      });
+    const shared = {
+      ...project,
+      ...linking('staging'),
+      ...linking('live'),
+      'inventories/common': '[db]\ndb1\n',
+      'inventories/group_vars/db.yml': 'app_port: 81\n',
+    };
+
+    it('does not count their folder as an environment', async () => {
+      const runs = await countRuns(async () => {
+        const { exitCode, output } = await lint(shared);
+        expect(exitCode, output).to.equal(0);
+      });
+      expect(runs).to.have.members(['shared 1', 'own 2']);
+    });
+
+    it('covers the folder if it has variables of its own', async () => {
+      const { exitCode, output } = await lint({
+        ...shared,
+        'inventories/group_vars/all.yml': 'app_port: [80\n',
+      });
+      expect(output).to.include('inventories/group_vars/all.yml');
+      expect(exitCode).to.equal(1);
+    });
+
+    it('covers the folder if it has hosts of its own', async () => {
+      const { exitCode, output } = await lint({ ...shared, 'inventories/old': broken });
+      expect(output).to.include('inventories/old');
+      expect(exitCode).to.equal(1);
+    });
+  });
+
   it('covers an environment that is named docs', async () => {
     const { exitCode, output } = await lint({ ...project, ...environment('docs', broken) });
     expect(output).to.include('inventories/docs/hosts');

@@ -40,6 +40,7 @@ import { warnOfLostInventory } from './lost-inventory.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
 import {
   acceptStandIns,
+  adviseOnUnasked,
   explainRefusal,
   mustBeRead,
   type Obstacle,
@@ -204,7 +205,11 @@ async function compareEntry(
   const { compared: findings, sides } = compared?.value ?? untouched;
   const result = findings && {
     ...findings,
-    comparison: warnOfLostInventory(pair, findings.comparison, settings),
+    comparison: warnOfLostInventory(
+      pair,
+      adviseOnUnasked(machine.system, pair, findings.comparison),
+      settings,
+    ),
   };
   const isUnaffected =
     compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair));

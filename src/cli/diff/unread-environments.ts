@@ -1,5 +1,8 @@
 /** Decides what it means for a `diff` of several environments that one of them cannot be read. */
 import { findSkipReason, isAlwaysSkippable } from '../../analysis/discover/skip-unread.js';
+import { adaptTrustHelp } from '../../analysis/discover/trust-help.js';
+import type { System } from '../../base/platform/system.js';
+import type { Comparison } from '../../diff/model/comparison.js';
 import { listStoppingErrors, type SideOutcome } from '../../diff/sides/load-sides.js';
 import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
@@ -85,6 +88,20 @@ export function acceptStandIns<Given extends Settings>(
   return isCovered && !isOptional && !settings.open.runsSources && !mustBeRead(pair, settings)
     ? { ...settings, standIns: 'accepted' }
     : settings;
+}
+
+/** Makes the advice on a script or plugin fit an environment that the command has added. */
+export function adviseOnUnasked(
+  system: System,
+  { member }: InventoryPair,
+  comparison: Comparison,
+): Comparison {
+  const doubts = comparison.doubts.map((doubt) =>
+    doubt.kind === 'left-out-source' && doubt.help !== undefined
+      ? { ...doubt, help: adaptTrustHelp(system, member, doubt.help) }
+      : doubt,
+  );
+  return { ...comparison, doubts };
 }
 
 /** Undefined if the files themselves have errors. */

@@ -6,14 +6,13 @@ import { dirname } from 'node:path';
 import type { Inventories } from '../../analysis/discover/choose-inventories.js';
 import { limitRunning, markUnasked, type Member } from '../../analysis/discover/member.js';
 import { listNestedProjects, type NestedProject } from '../../analysis/discover/nested-projects.js';
+import { adaptTrustHelp } from '../../analysis/discover/trust-help.js';
 import { findPlaybookFolder } from '../../ansible/environments/configured-sources.js';
 import type { Environment } from '../../ansible/environments/environment.js';
-import { trustHelp } from '../../ansible/ordinary/confine.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { fileWord } from '../../base/text/shell-word.js';
 import { lintOrdinary, lintWithoutHosts } from '../../lint/lint-project.js';
 import { resolveOrdinary } from '../inventory/with-inventory.js';
 import type { CheckReport } from '../terminal/check-result.js';
@@ -42,18 +41,12 @@ export function requireDefault(
   return defaults.length > 0 ? { ...inventories, members, allMembers: members } : undefined;
 }
 
-/** `--run-sources` alone runs only the default environment, so the advice for a source of another has to name that. */
-export function adviseOnUnasked(
-  system: System,
-  { isUnasked, environment }: Member,
-  report: LintReport,
-): LintReport {
-  if (isUnasked !== true) return report;
-  const flags = environment.sources.map((source) => `-i ${fileWord(displayName(system, source))}`);
-  const help = `if you trust this project, pass \`${flags.join(' ')} --run-sources\``;
+/** Makes the advice on a script or plugin fit an environment that the command has added. */
+export function adviseOnUnasked(system: System, member: Member, report: LintReport): LintReport {
+  if (member.isUnasked !== true) return report;
   const diagnostics = report.diagnostics.map((finding) =>
-    finding.span.source.path !== '' && finding.help?.includes(trustHelp) === true
-      ? { ...finding, help: finding.help.replace(trustHelp, () => help) }
+    finding.span.source.path !== '' && finding.help !== undefined
+      ? { ...finding, help: adaptTrustHelp(system, member, finding.help) }
       : finding,
   );
   return { ...report, diagnostics };
