@@ -167,8 +167,14 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
       fillIn(name, ways).some((filled) =>
         compile(filled, root, originsOf(name.file)).some((fits) => fits(path)),
       );
-    return pathAndParents(path)
-      .filter((place) => place.startsWith(root + sep))
+    const places = pathAndParents(path).filter((place) => place.startsWith(root + sep));
+    // `{{ folder }}/{{ name }}` renders no file of tasks, just because some value leads to the folder of its role.
+    const isFarFetched = (name: Written): boolean =>
+      basename(name.path) === wildcard &&
+      liesIn({ files: all, root }, path, 'tasks', 'handlers', 'meta') &&
+      ![name.path, ...ways].some((way) => /\/(?:tasks|handlers|meta)\b/.test(way)) &&
+      !testsOf(name).some((fits) => places.some(fits));
+    return places
       .flatMap((place) =>
         memo(candidates, basename(place), listCandidates).filter(
           (name) =>
@@ -178,15 +184,25 @@ export function indexNamers(all: Files, root: string, readers: readonly string[]
               (place === path && (isPutTogether(name, place) || leadsOut(name)))),
         ),
       )
-      .map(({ file, range, folders, path: name }) => ({
-        file,
-        range,
-        isVague: folders === undefined && basename(name) !== basename(path),
-        isByName: basename(name) === basename(path),
-        isNamesake: folders === undefined && dirname(name) === wildcard,
-        isComputed: folders !== undefined && name.includes(wildcard),
-        readsText: folders?.includes('templates') === true && !folders.includes('vars'),
-      }));
+      .filter((name) => !(readsText(name) && isFarFetched(name)))
+      .map((name) => toNamer(name, path));
+  };
+}
+
+function readsText({ folders }: Written): boolean {
+  return folders?.includes('templates') === true && !folders.includes('vars');
+}
+
+function toNamer(written: Written, path: string): Namer {
+  const { file, range, folders, path: name } = written;
+  return {
+    file,
+    range,
+    isVague: folders === undefined && basename(name) !== basename(path),
+    isByName: basename(name) === basename(path),
+    isNamesake: folders === undefined && dirname(name) === wildcard,
+    isComputed: folders !== undefined && name.includes(wildcard),
+    readsText: readsText(written),
   };
 }
 
