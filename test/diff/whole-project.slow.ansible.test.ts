@@ -85,13 +85,11 @@ describe('--run-sources without -i', () => {
       if (exitCode === 0) expect(readdirSync(marks)).to.deep.equal(['staging.ran']);
     });
 
+  const mixed = { ...setting('inventory.yaml,fleet.sh'), ...typed, 'fleet.sh': script('lab') };
   check([
     {
       title: 'is not advised for the script of another environment, which it does not run',
-      files: {
-        ...single,
-        ...below('lab', { ...setting('inventory.yaml,fleet.sh'), ...typed, 'fleet.sh': script('lab') }),
-      },
+      files: { ...single, ...below('lab', mixed) },
       edit: { 'lab/inventory.yaml': typed['inventory.yaml'].replace('web1', 'web2') },
       line: 'diff --fail-on failure',
       exitCode: 0,

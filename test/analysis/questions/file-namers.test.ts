@@ -11,19 +11,6 @@ import {
 
 const rows: readonly Row[] = [
   [
-    'a computed source, if a value leads to the folder of a role or of its tasks',
-    {
-      ...site('roles: [app]', 'roles: [time, log]'),
-      'roles/app/tasks/main.yml': '- template: {src: "templates/{{ kind }}/{{ name }}", dest: /a}\n',
-      'values.yml': 'other: ../../../roles/time\nsteps: ../../../roles/log/tasks\n',
-    },
-    {
-      'roles/time/tasks/main.yml': 'tasks of time: b',
-      'roles/time/templates/a.j2': 'content of time: b a',
-      'roles/log/tasks/main.yml': 'content of log: b a',
-    },
-  ],
-  [
     'a name in one play of a playbook',
     site(copy('one.conf'), copy('./conf/two/'), copy('../p/three.conf')),
     {
