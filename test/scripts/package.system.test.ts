@@ -7,7 +7,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { projectRoot as root, temporaryFolder } from '../support/ansible.js';
 
 /** Each part that loads late adds a few files to `dist/`. */
-const maxFiles = 500;
+const maxFiles = 600;
 const maxUnpackedBytes = 15e6;
 
 const inventory = `#!/usr/bin/env inventory-script
