@@ -26,7 +26,9 @@ async function compare(
   flags: readonly string[],
 ): Promise<string> {
   const { exitCode, stdout } = await diff(project, edit, flags);
-  const section = stdout.split('\n\n').find((text) => text.startsWith(`${title}\n`)) ?? '';
+  // Before it exits with 0, `diff` compares `lab` too, and the title then names the inventories.
+  const heading = new RegExp(`^${title}(?: in .+)?\n`);
+  const section = stdout.split('\n\n').find((text) => heading.test(text)) ?? '';
   return [exitCode, ...section.trimEnd().split('\n').slice(1)].join('\n');
 }
 
