@@ -48,7 +48,7 @@ describe('an unencrypted secret', () => {
     const reported: string[] = [];
     for (const [, name, value] of [...secretForms, ...publicForms])
       if ((await run('lint', { [name]: value })).includes('lint/plain-secret')) reported.push(name);
-    expect(reported).to.deep.equal(['yum_proxy_pass']);
+    expect(reported).to.deep.equal(['props', 'yum_proxy_pass']);
   });
 
   it('is hidden if only the value beside a name changes', async () => {

@@ -540,8 +540,8 @@ source/host-gone:
   severity: warning
   cause: >-
     An entry with `amends`, or the `hosts` or `match` of a tag, names a host that the host sources do not have. Naming a host
-    in these places does not create it. This is only a warning, because a source can lose a host at any time. It is a
-    likely mistake if an amendment or a list misses a host that is still there under another spelling of its name.
+    in these places does not create it. Since a source can lose a host at any time, this is only a warning, unless an
+    amendment or a list misses a host that is still there under another spelling of its name.
   example:
     inventory.yaml: |
       host_sources:
