@@ -2,7 +2,7 @@
 
 const kept = {
   testOptions:
-    /^(?:SEED|HEAP|UPDATE_GOLDEN|ALL_\w+|LAW_CACHE|YAML_SERVER|[A-Z]+_(?:PROJECTS|CASES|RUNS))$/,
+    /^(?:SEED|HEAP|FAULT_STEPS|UPDATE_GOLDEN|ALL_\w+|LAW_CACHE|YAML_SERVER|[A-Z]+_(?:PROJECTS|CASES|RUNS))$/,
   testRunners: /^(?:FOUND_ANSIBLES|MOCHA_\w+|NODE_V8_COVERAGE|_*STRYKER_\w+)$/,
   installedPrograms: /^(?:TMPDIR|LD_LIBRARY_PATH|PYENV_ROOT|(?:ASDF|MISE)_\w+)$/,
   packageManagers: /^(?:PIP|UV|CONDA|MAMBA|npm_config)_|^CONDARC$/i,
