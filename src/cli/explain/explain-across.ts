@@ -29,7 +29,7 @@ import { runExplain } from './explain-host.js';
 import { findHostInEnvironments, reportUnknownHost } from './host-in-environments.js';
 import { explainVariableInEnvironments } from './variable-in-environments.js';
 
-interface AcrossOptions extends EnvironmentFlagValues {
+export interface ExplainOptions extends EnvironmentFlagValues {
   readonly HOST: string | undefined;
   readonly PATH: string | undefined;
   readonly all: boolean;
@@ -40,7 +40,7 @@ interface AcrossOptions extends EnvironmentFlagValues {
 
 export async function runExplainAcross(
   given: Context,
-  options: AcrossOptions,
+  options: ExplainOptions,
 ): Promise<CommandResult> {
   checkOptions(given, options);
   const { HOST: word = '', PATH: path, all, group, json } = options;
@@ -78,7 +78,7 @@ export async function runExplainAcross(
   return withUnread(context, whole, result);
 }
 
-function checkOptions({ system }: Context, options: AcrossOptions): void {
+function checkOptions({ system }: Context, options: ExplainOptions): void {
   const { HOST: word, PATH: path, all, group, at } = options;
   const { playbooks } = readPlayFlags(system, options);
   if (at !== undefined) throw new Misuse('--recursive cannot be combined with --at');

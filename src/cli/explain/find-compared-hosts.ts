@@ -17,27 +17,18 @@ import { withOpenInventory } from '../inventory/with-inventory.js';
 import { withUnread } from '../several/across-result.js';
 import {
   openEnvironments,
-  type EnvironmentFlagValues,
   type Environments,
   type OpenEnvironment,
 } from '../several/open-environments.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { runExplainAgainst, type AgainstRequest, type NamedHost } from './explain-against.js';
+import type { ExplainOptions } from './explain-across.js';
 import { findHostInEnvironments, reportUnknownHost } from './host-in-environments.js';
-
-interface AgainstOptions extends EnvironmentFlagValues {
-  readonly HOST: string | undefined;
-  readonly PATH: string | undefined;
-  readonly all: boolean;
-  readonly group: string | undefined;
-  readonly at: string | undefined;
-  readonly json: boolean;
-}
 
 export async function compareWithHost(
   given: Context,
-  options: AgainstOptions,
+  options: ExplainOptions,
   other: string,
 ): Promise<CommandResult> {
   const { HOST: host, PATH: path, all, group, at, json } = options;
@@ -76,7 +67,7 @@ function sameHost(host: string): Misuse {
 
 async function compareInEnvironments(
   context: Context,
-  options: AgainstOptions,
+  options: ExplainOptions,
   words: Pair<string>,
   request: AgainstRequest,
 ): Promise<CommandResult> {
