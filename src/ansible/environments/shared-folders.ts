@@ -23,13 +23,13 @@ export function withoutSharedFolders(
     if (below.length === 0) return environment;
     const linked = new Set(listRealFiles(system, below));
     const isLinked = (path: string): boolean => linked.has(system.realPath(path));
-    const own = sources.filter((source) => !isLinked(source));
+    const unlinked = sources.filter((source) => !isLinked(source));
     const isShared =
-      own.length < sources.length &&
-      own.every((source) => findKind(readLeniently(system, source)) === 'dynamic') &&
+      unlinked.length < sources.length &&
+      unlinked.every((source) => findKind(readLeniently(system, source)) === 'dynamic') &&
       listVarsFiles(system, folder).every(isLinked);
     if (!isShared) return environment;
-    return own.length === 0 ? [] : { ...environment, sources: own, isOnlyDynamic: true };
+    return unlinked.length === 0 ? [] : { ...environment, sources: unlinked, isOnlyDynamic: true };
   });
 }
 

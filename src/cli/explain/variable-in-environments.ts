@@ -28,9 +28,11 @@ import { besideValuesText } from '../terminal/beside-values.js';
 import type { CommandResult } from '../terminal/output.js';
 import { similarPath } from './explain-all.js';
 
+/** What one environment says about the variable. */
 interface Answer extends EnvironmentValues, Findings {
   /** The hosts, with their variables files. */
   readonly shown: ResolvedInventory;
+  /** Where its plays and roles set the variable. */
   readonly definitions: readonly Definition[];
 }
 
@@ -57,6 +59,7 @@ export async function explainVariableInEnvironments(
   const { keys, json } = question;
   const answers: Answer[] = [];
   for (const environment of read) answers.push(await ask(environment, keys));
+  // Environments share their playbooks, so each place is kept once.
   const everywhere = answers.flatMap((answer) => answer.definitions);
   const definitions = [...groupedBy(everywhere, ({ span }) => formatLocation(span)).values()].map(
     ([first]) => first,
@@ -74,7 +77,7 @@ export async function explainVariableInEnvironments(
   const answer = { keys, environments: answers, unread, definitions };
   // The short answer marks the values that an encrypted file may change.
   const isBrief = !json && !isVerbose(system);
-  const shown = diagnostics.filter((one) => !(isBrief && lacksPassword(one)));
+  const shown = diagnostics.filter((finding) => !(isBrief && lacksPassword(finding)));
   return {
     exitCode: hasErrors(diagnostics) ? 1 : 0,
     stdout: json ? environmentsJson(answer) : environmentsText(answer, isVerbose(system)),
@@ -94,11 +97,13 @@ async function ask(environment: OpenEnvironment, keys: readonly string[]): Promi
     used,
   );
   const project = openExplainedProject(inventory, play);
+  // The search meets encrypted files as it goes, and is repeated while more of them can be decrypted.
   let definitions;
   do ({ definitions } = explainProject(project, inventory.sourceFiles, shown, keys));
   while (await project.files.decrypt(play.openKeyring));
+  // The caller reports the sources that were not read.
   const diagnostics = [...resolution.diagnostics, ...ofFiles].filter(
-    (one) => !inventory.unreadSources.includes(one),
+    (finding) => !inventory.unreadSources.includes(finding),
   );
   return {
     name,
@@ -109,7 +114,7 @@ async function ask(environment: OpenEnvironment, keys: readonly string[]): Promi
       ({ kind, isComputed }) => isComputed !== true && !inventoryKinds.includes(kind),
     ),
     diagnostics: [
-      ...diagnostics.filter((one) => one.severity === 'error' || isMissingValue(one)),
+      ...diagnostics.filter((finding) => finding.severity === 'error' || isMissingValue(finding)),
       ...listMistakes(diagnostics),
     ],
   };

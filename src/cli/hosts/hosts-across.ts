@@ -96,7 +96,9 @@ async function choose(
   options: HostsOptions,
 ): Promise<Chosen> {
   const { name, inventory, play } = environment;
-  const ofLoading = environment.diagnostics.filter((one) => !inventory.unreadSources.includes(one));
+  const ofLoading = environment.diagnostics.filter(
+    (finding) => !inventory.unreadSources.includes(finding),
+  );
   const matches = await chooseHosts(request.system, inventory, request, { ...options, play });
   const sorted = sortDiagnostics(inventory, [...ofLoading, ...matches.diagnostics]);
   const ofValues = usesValues(request, options) ? ofLoading : listUnmerged(inventory);
@@ -168,7 +170,9 @@ function withoutPartialMisses(all: readonly Chosen[]): readonly Findings[] {
   const places = all.map(({ diagnostics }) => new Set(diagnostics.map(placeOf)));
   const isKept = (warning: Diagnostic): boolean => {
     if (lacksVariable(warning)) return isNeverDefined;
-    return warning.code !== 'ansible/no-match' || places.every((own) => own.has(placeOf(warning)));
+    return (
+      warning.code !== 'ansible/no-match' || places.every((warned) => warned.has(placeOf(warning)))
+    );
   };
   return all.map(({ name, diagnostics }) => ({ name, diagnostics: diagnostics.filter(isKept) }));
 }

@@ -64,7 +64,8 @@ export async function openEnvironments(
   );
   // Environments with the same settings share a keyring, which may prompt for its password.
   const plays = new Map<string, PlaybookOptions>();
-  const toEnvironment = (member: Member, { value, diagnostics: own }: Opened): OpenEnvironment => {
+  const toEnvironment = (member: Member, alreadyOpen: Opened): OpenEnvironment => {
+    const { value, diagnostics } = alreadyOpen;
     const { name, path, environment } = member;
     const isOrdinary = path === undefined;
     const play = memo(plays, JSON.stringify([isOrdinary, environment.config]), () => ({
@@ -73,11 +74,10 @@ export async function openEnvironments(
     }));
     const { sources, origin } = environment;
     const ordinary = { ...whole, sources, areConfigured: origin === 'configured' };
-    const alreadyOpen = { value, diagnostics: own };
     return {
       name,
       inventory: value,
-      diagnostics: [...value.unreadSources, ...own],
+      diagnostics: [...value.unreadSources, ...diagnostics],
       context: { ...context, file: name, alreadyOpen, ...(isOrdinary && { ordinary }) },
       play,
     };

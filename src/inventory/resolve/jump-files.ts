@@ -33,24 +33,27 @@ export function jumpHostReader(
   const taken = new Set<Node>();
   const connections = new Map<Host, WrittenConnection>();
   const readWithFiles = (host: Host): WrittenConnection => {
-    const own = read(host);
+    const inInventory = read(host);
     const view = views().get(host.name);
-    if (view === undefined) return own;
+    if (view === undefined) return inInventory;
     const find = (name: string): WrittenVariable | undefined => {
       const winner = view.findWinner(name);
       // No play has the `hostvars` of a disabled host.
       if (!winner?.file || (isDisabled(host) && fixedText(winner.value) === undefined))
-        return own.inTransport(name) ?? own.inLayers(name);
+        return inInventory.inTransport(name) ?? inInventory.inLayers(name);
       const { value, entry } = winner;
       return value.kind === 'null' ? undefined : { name, value, span: entry, layer: 'host' };
     };
     const withFiles = findConnection(find, ({ value }) => fixedText(value));
-    if (!usesSsh(withFiles.plugin)) return own;
+    if (!usesSsh(withFiles.plugin)) return inInventory;
     for (const setting of followed) {
       const value = withFiles.get(setting)?.value;
-      if (value !== undefined && value !== own.get(setting)?.value) taken.add(value);
+      if (value !== undefined && value !== inInventory.get(setting)?.value) taken.add(value);
     }
-    return { ...own, get: (setting) => (followed.has(setting) ? withFiles : own).get(setting) };
+    return {
+      ...inInventory,
+      get: (setting) => (followed.has(setting) ? withFiles : inInventory).get(setting),
+    };
   };
   return { read: (host) => memo(connections, host, readWithFiles), taken };
 }
