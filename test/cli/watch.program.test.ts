@@ -46,7 +46,15 @@ function start(folder: string, args: readonly string[]): Watching {
         }
         if (child.exitCode !== null)
           throw new Error(`it ended without ${String(pattern)}: ${text}`);
-        await new Promise<void>((resolve) => (notify = resolve));
+        await new Promise<void>((resolve, reject) => {
+          const silence = setTimeout(() => {
+            reject(new Error(`it fell silent without ${String(pattern)}: ${text}`));
+          }, 60_000);
+          notify = () => {
+            clearTimeout(silence);
+            resolve();
+          };
+        });
       }
     },
     rest: () => text,
@@ -123,6 +131,21 @@ describe('validate --watch', () => {
     rmSync(join(folder, 'hosts'), { recursive: true });
     await watching.next(/NOT valid[^]*does not match any file/);
     expect(await watching.interrupt('SIGTERM')).to.equal(0);
+  });
+
+  it('finds a file whose missing folders appear one after the other', async () => {
+    const { folder, write } = fleet();
+    write('inventory.yaml', 'include: [sites/eu/hosts.yaml]\n');
+    const watching = start(folder, ['validate', '--watch']);
+    await watching.next(/NOT valid[^]*cannot read `sites\/eu\/hosts\.yaml`/);
+    for (const name of ['sites', 'sites/eu']) {
+      await delay(300);
+      mkdirSync(join(folder, name));
+    }
+    await delay(300);
+    write('sites/eu/hosts.yaml', 'hosts: [{name: gena}]\n');
+    await watching.next(/: 1 host, 0 tags, 0 services: valid/);
+    expect(await watching.interrupt()).to.equal(0);
   });
 
   it('waits for a missing inventory and ignores other files', async () => {

@@ -34,7 +34,6 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'lsp/protocol/text-documents.ts',
   ],
   '@hpcc-js/wasm-graphviz': ['cli/graph/graphviz.ts'],
-  chokidar: ['cli/watch/watch-files.ts'],
   papaparse: ['inventory/host-sources/read-csv.ts', 'query/hosts/hosts-csv.ts'],
   'https-proxy-agent': ['base/platform/proxy-request.ts'],
   ignore: ['analysis/playbooks/ignore-files.ts'],
@@ -53,6 +52,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'base/platform/scan-files.ts',
     'cli/terminal/output.ts',
     'cli/terminal/progress.ts',
+    'cli/watch/watch-files.ts',
     'ansible/cache',
   ],
   'node:crypto': [

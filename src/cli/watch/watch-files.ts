@@ -1,13 +1,9 @@
-/**
- * The only module that uses chokidar: calls back when something happens to the given paths.
- * Loads late: only `--watch` needs chokidar.
- */
-import { basename, dirname, join } from 'node:path';
-import { watch } from 'chokidar';
+/** Calls back when something happens to the given paths. The caller finds out what has changed. */
+import { watch, type FSWatcher } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 
-/** Stops watching. */
-export type StopWatching = () => Promise<void>;
+export type StopWatching = () => void;
 
 export interface WatchTargets {
   /** Files and folders to watch for being changed, replaced, created or removed. */
@@ -16,57 +12,56 @@ export interface WatchTargets {
   readonly folders: readonly string[];
 }
 
-/**
- * Starts watching. Once the promise has resolved, `onEvent` is called for every change. The parent
- * folders are watched, so that files can be replaced or recreated. If a folder does not exist, its
- * nearest existing ancestor is watched instead. Calls `onError` whenever watching fails.
- */
-export async function watchFiles(
-  system: System,
-  { paths, folders }: WatchTargets,
-  onEvent: () => void,
-  onError: () => void,
-): Promise<StopWatching> {
-  const watched = new Set<string>();
-  const relevant = new Set<string>();
-  const listed = new Set<string>();
-  for (const path of [...paths, ...paths.map((path) => system.realPath(path))])
-    add(system, path, watched, relevant);
-  for (const path of folders) {
-    const folder = system.realPath(path);
-    if (system.kindOf(folder) === 'folder') {
-      watched.add(folder);
-      listed.add(folder);
-    } else add(system, path, watched, relevant);
-  }
-  const isIgnored = (path: string): boolean =>
-    !watched.has(path) && !relevant.has(path) && !listed.has(dirname(path));
-  const watcher = watch([...watched], {
-    depth: 0,
-    ignoreInitial: true,
-    followSymlinks: false,
-    ignored: isIgnored,
-  });
-  await new Promise<void>((resolve) => {
-    watcher
-      .on('all', onEvent)
-      .on('ready', resolve)
-      .on('error', () => {
-        onError();
-        resolve();
-      });
-  });
-  return () => watcher.close();
-}
+/** The names that matter in each watched path. `all` stands for every event there. */
+type WatchedNames = Map<string, Set<string> | 'all'>;
 
 /**
- * Watches the nearest existing folder above `path`, and marks the entry that leads to `path` as
- * relevant.
+ * Watches the paths as they are now. An event may have created or replaced a folder, so the caller
+ * must start again after each. Calls `onError` whenever watching fails.
  */
-function add(system: System, path: string, watched: Set<string>, relevant: Set<string>): void {
-  let name = path;
-  while (system.kindOf(dirname(name)) !== 'folder' && dirname(name) !== name) name = dirname(name);
-  const folder = system.realPath(dirname(name));
-  watched.add(folder);
-  relevant.add(join(folder, basename(name)));
+export function watchFiles(
+  system: System,
+  targets: WatchTargets,
+  onEvent: () => void,
+  onError: () => void,
+): StopWatching {
+  const watchers: FSWatcher[] = [];
+  for (const [path, names] of listWatchedNames(system, targets)) {
+    const listener = (_: string, name: string | null): void => {
+      // The removal of the watched folder itself is reported under its own name.
+      if (names === 'all' || name === null || names.has(name) || name === basename(path)) onEvent();
+    };
+    try {
+      watchers.push(watch(path, listener).on('error', onError));
+    } catch {
+      onError();
+    }
+  }
+  return () => {
+    for (const watcher of watchers) watcher.close();
+  };
+}
+
+function listWatchedNames(system: System, { paths, folders }: WatchTargets): WatchedNames {
+  const watched: WatchedNames = new Map();
+  for (const path of [...paths, ...folders]) {
+    const target = system.realPath(path);
+    addToNearestFolder(system, path, watched);
+    addToNearestFolder(system, target, watched);
+    // The folder sees no event if the file is written under another name, such as outside a container.
+    if (system.kindOf(target) === 'file') watched.set(target, 'all');
+  }
+  for (const path of folders)
+    if (system.kindOf(path) === 'folder') watched.set(system.realPath(path), 'all');
+  return watched;
+}
+
+/** Watches the nearest existing folder above `path` for the entry that leads to `path`. */
+function addToNearestFolder(system: System, path: string, watched: WatchedNames): void {
+  let entry = path;
+  while (system.kindOf(dirname(entry)) !== 'folder' && dirname(entry) !== entry)
+    entry = dirname(entry);
+  const folder = system.realPath(dirname(entry));
+  const names = watched.get(folder) ?? new Set();
+  if (names !== 'all') watched.set(folder, names.add(basename(entry)));
 }

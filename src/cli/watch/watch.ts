@@ -9,7 +9,7 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { deliver, isTerminal, writeErr, type CommandResult } from '../terminal/output.js';
-import { watchFiles, type StopWatching } from './watch-files.js';
+import { watchFiles } from './watch-files.js';
 
 type WatchedCommand = (system: System) => CommandResult | Promise<CommandResult>;
 
@@ -30,32 +30,36 @@ export async function watchCommand(
   for (let runs = 0; !signal.isInterrupted(); runs++) {
     const { result, observations } = await runOnce(system, command);
     show(system, result, { number: runs, changed, watchesFiles: observations.length > 0 });
-    let stop: StopWatching | undefined;
-    const poll = { timer: undefined as NodeJS.Timeout | undefined };
-    try {
-      const startPolling = (): void => {
-        poll.timer ??= setInterval(signal.notify, pollMilliseconds);
-      };
-      stop = await watchFiles(
-        system,
-        { paths: pathsOf(observations, false), folders: pathsOf(observations, true) },
-        signal.notify,
-        startPolling,
-      );
-      // Check for changes from before the watcher started. Later changes trigger events.
-      changed = differences(system, observations);
-      while (changed.length === 0 && !signal.isInterrupted()) {
-        await signal.waitUntilSettled();
-        changed = differences(system, observations);
-      }
-    } finally {
-      clearInterval(poll.timer);
-      await stop?.();
-    }
+    changed = await waitForChanges(system, observations, signal);
   }
   signal.dispose();
   if (isTerminal('stderr')) writeErr('\n');
   return { exitCode: 0, stdout: '', stderr: '' };
+}
+
+/** Returns the paths that have changed, or none after Ctrl-C. */
+async function waitForChanges(
+  system: System,
+  observations: readonly Observation[],
+  signal: ChangeSignal,
+): Promise<readonly string[]> {
+  const targets = { paths: pathsOf(observations, false), folders: pathsOf(observations, true) };
+  while (!signal.isInterrupted()) {
+    let poll: NodeJS.Timeout | undefined;
+    const stop = watchFiles(system, targets, signal.notify, () => {
+      poll ??= setTimeout(signal.notify, pollMilliseconds);
+    });
+    try {
+      // Finds the changes from before the watching started. Later ones cause events.
+      const changed = differences(system, observations);
+      if (changed.length > 0) return changed;
+      await signal.waitUntilSettled();
+    } finally {
+      clearTimeout(poll);
+      stop();
+    }
+  }
+  return [];
 }
 
 async function runOnce(
