@@ -2,3 +2,6 @@
 
 export const collectionName = 'inventory_script.core';
 export const pluginName = `${collectionName}.inventory`;
+
+/** Enables the plugin in the section `[inventory]` of `ansible.cfg`. The other names are Ansible's default. */
+export const enablingLine = `enable_plugins = ${pluginName}, host_list, script, auto, yaml, ini, toml`;

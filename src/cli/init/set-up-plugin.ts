@@ -12,7 +12,7 @@ import { settings } from '../../formats/ansible-config/settings.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { writeFiles } from '../../base/platform/write-files.js';
 import { overlay, type System } from '../../base/platform/system.js';
-import { pluginName } from '../../base/text/collection-names.js';
+import { enablingLine, pluginName } from '../../base/text/collection-names.js';
 import { enablesPlugin } from '../../ansible/environments/plugin-use.js';
 import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -27,7 +27,7 @@ import {
   explainIgnored,
   type HiddenConfig,
 } from './choose-config.js';
-import { enablingLine, pluginLines, pluginSettings } from './starter.js';
+import { pluginLines, pluginSettings } from './starter.js';
 
 /** `folder` is the absolute path of the folder in which plays run. A new file of settings starts with `base`. */
 export async function setUpPlugin(

@@ -2,7 +2,7 @@
  * The files that `init` creates: a small example inventory, Ansible's settings for it, and a
  * `.gitignore`.
  */
-import { pluginName } from '../../base/text/collection-names.js';
+import { enablingLine } from '../../base/text/collection-names.js';
 
 export const starterInventory = `#!/usr/bin/env inventory-script
 # An inventory for Ansible: hosts, and the tags that give them variables and services.
@@ -90,8 +90,6 @@ export const starterConfig = `[inventory]
 # Stop if inventory-script cannot be started. By default, Ansible only warns and continues without hosts.
 any_unparsed_is_failed = true
 `;
-
-export const enablingLine = `enable_plugins = ${pluginName}, host_list, script, auto, yaml, ini, toml`;
 
 /** More lines for the section `[inventory]`. The comment quotes Ansible's warning on a machine without the collection. */
 export const pluginLines = [

@@ -2,17 +2,26 @@
 import type { Files } from '../../ansible/files/files.js';
 import { mapBoth, type Both } from './both.js';
 
-/** True if both sides have the file, and only its comments, its blank lines and the lines that match `ignored` differ. */
+/** Gets a line without the spaces at its end, and the heading above it. A heading stands in its own section. */
+export type IgnoredLine = (line: string, section: string) => boolean;
+
+/** True if both sides have the file, and only its comments, its blank lines and the ignored lines differ. */
 export function haveSameSettings(
   files: Both<Files>,
   paths: Both<string>,
-  ignored?: RegExp,
+  isIgnored: IgnoredLine = () => false,
 ): boolean {
   const texts = mapBoth(paths, (path, key) => {
     const source = files[key].read(path);
     if (!source.ok) return key;
-    const lines = source.value.text.split('\n');
-    return lines.filter((line) => !/^(?:[#;]|\s*$)/.test(line) && !ignored?.test(line)).join('\n');
+    let section = '';
+    const lines = source.value.text.split('\n').flatMap((line) => {
+      if (line.startsWith('[')) section = line.trimEnd();
+      return /^(?:[#;]|\s*$)/.test(line) || isIgnored(line.trimEnd(), section)
+        ? []
+        : section + line;
+    });
+    return lines.join('\n');
   });
   return texts.old === texts.new;
 }

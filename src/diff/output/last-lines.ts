@@ -30,6 +30,7 @@ export function listLastLines(
       pool.reviews.some(({ omitsLines }) => omitsLines)
         ? `${quote('--tasks')} shows the arguments and lines that are left out`
         : '',
+      warnOfRemovals(pool, quote),
       folded.length === 0 ? '' : `${quote('-v')} adds ${joinWithAnd(folded)}`,
     ],
   ];
@@ -92,6 +93,16 @@ function warnOfLeftovers({ tasks, files }: Pool): string {
     ({ status }) => status === 'no longer run' || status === 'no longer written',
   );
   return hasStops ? 'Ansible does not undo what no longer runs' : '';
+}
+
+/** A removed variable is what most often breaks a play, and a review of the inventory alone cannot show that. */
+function warnOfRemovals({ reviews }: Pool, quote: Quote): string {
+  const removesUnchecked = ({ comparesTasks, changes }: Review): boolean =>
+    !comparesTasks &&
+    changes.variables.some((group) => group.changes.some(({ action }) => action === 'removed'));
+  return reviews.some(removesUnchecked)
+    ? `${quote('--tasks')} shows whether a task still needs a removed variable`
+    : '';
 }
 
 function explainTemplates(

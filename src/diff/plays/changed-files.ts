@@ -17,10 +17,11 @@ import type { System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
 import { isNamedBy } from '../../ansible/environments/inventory-setting.js';
+import { enablingLine } from '../../base/text/collection-names.js';
 import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { historyFolder } from '../../inventory/state/file-history.js';
-import { haveSameSettings } from '../model/settings-text.js';
+import { haveSameSettings, type IgnoredLine } from '../model/settings-text.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { OwnerFiles } from './changed-folders.js';
 import type { PlaySide } from './play-side.js';
@@ -78,11 +79,20 @@ export function listCandidates(
   );
 }
 
-/** Whether an `ansible.cfg` only changes its `inventory`, from the sources of the old side to those of the new one. */
+/** What `init` adds for a typed inventory. It changes how Ansible starts the inventory, and nothing on a host. */
+const setUpLines = new Set(['[inventory]', 'any_unparsed_is_failed = true', enablingLine]);
+
+/**
+ * Whether an `ansible.cfg` only changes its `inventory`, from the sources of the old side to those of the new one,
+ * and sets up a typed inventory.
+ */
 function onlyNamesSides(sides: Both<PlaySide>, file: ChangedFile): boolean {
   if (!file.new.endsWith('.cfg')) return false;
   const files = mapBoth(sides, ({ inventory }) => inventory.files);
-  if (!differs(files, file) || !haveSameSettings(files, file, /^inventory\s*[=:]/)) return false;
+  const isTyped = sides.new.inventory.format === 'typed';
+  const isIgnored: IgnoredLine = (line, section) =>
+    section === '[inventory]' ? isTyped && setUpLines.has(line) : /^inventory\s*[=:]/.test(line);
+  if (!differs(files, file) || !haveSameSettings(files, file, isIgnored)) return false;
   const { old, new: current } = mapBoth(sides, ({ inventory, unreadSources }, key) => {
     const { system } = inventory.files;
     const named = readSettingsFile(system, file[key]).get(settings.DEFAULT_HOST_LIST)?.value ?? [];

@@ -149,13 +149,12 @@ function hostFieldHelp(host: Node, field: string): string | undefined {
     : undefined;
 }
 
-/** The name in an item of `hosts` such as `web1: {rack: a3}`. */
+/** The name in an item of `hosts` such as `web1: {rack: a3}`, or `web1:` with other fields beside it. */
 export function findHostKey(host: Node): string | undefined {
   const [first, second] = entriesOf(host);
   const isHost =
     first !== undefined &&
-    second === undefined &&
-    /^(?:map|null)$/.test(first.value.kind) &&
+    (first.value.kind === 'null' || (first.value.kind === 'map' && second === undefined)) &&
     !/^(?:vars|transport|tags|each|amends|disabled|default_tags)$|^\w+:/.test(first.key);
   return isHost ? first.key : undefined;
 }

@@ -34,6 +34,7 @@ const rows: readonly (readonly [text: string, help: string])[] = [
   ['hosts: [{name: web1, tags: [all]}]\n', 'remove it'],
   ['hosts:\n  - web1 ansible_host=192.0.2.1\n', 'write `name: web1`, and put'],
   ['hosts:\n  - name: web1 ansible_host=192.0.2.1\n', 'write `name: web1`, and put'],
+  ['hosts:\n  - web1:\n    vars: {rack: a3}\n', 'write `name: web1`, and put'],
   ['hosts:\n  - web1:\n      rack: a3\n', 'write `name: web1`, and put'],
   ['hosts: [{name: "web1:2222"}]\n', '`vars: {ansible_port: 2222}`'],
   ['hosts: [{name: web1, ansible_host: 192.0.2.1}]\n', '`vars: {ansible_host: 192.0.2.1}`'],
