@@ -49,7 +49,7 @@ const mistakes: [title: string, inventory: string, files: Files, code: string, w
       web('vars: {app: {tls: {on_: 1}}}'),
       { 'group_vars/all.yml': 'app: {port: 1, tls: {key: k}}\n' },
       'import/replaced-map',
-      ['`port` and `tls.key`', 'import --variable app'],
+      ['`port` and `tls.key`', 'add the dropped keys', 'import --variable app'],
     ],
     [
       'a map drops keys of defaults',
