@@ -42,7 +42,7 @@ import { acceptMistakes } from './check/accept-mistakes.js';
 import { once } from '../base/data/memo.js';
 import { hasDefaults } from './model/has-defaults.js';
 import type { ValuesBeside } from './resolve/values-beside.js';
-import { openBeside } from './vars-files/open-beside.js';
+import { openBeside, projectMergesMaps } from './vars-files/open-beside.js';
 import { hasVarsFolder, mayMeetFiles } from './vars-files/when-needed.js';
 import { findSlips } from './check/slips.js';
 
@@ -162,9 +162,10 @@ function check({
   const { system, workspace, declarations, sourced } = definitions;
   const { path, upstreams } = workspace;
   const checked = assembleInventory(workspace, sourced);
-  const enabled = withoutDisabled(checked.value);
+  const whole = withMergeSetting(checked.value, definitions);
+  const enabled = withoutDisabled(whole);
   const hasDisabled = enabled.allHosts !== undefined;
-  const inventory = hasDisabled && definitions.keepsDisabled() ? checked.value : enabled;
+  const inventory = hasDisabled && definitions.keepsDisabled() ? whole : enabled;
   const exports =
     inventory.exports.length === 0
       ? noExports
@@ -201,6 +202,15 @@ function check({
     },
     diagnostics: finish(allDiagnostics, workspace),
   };
+}
+
+/** If Ansible merges maps, one on a group could undo a `!replace`. */
+function withMergeSetting(inventory: Inventory, { system, workspace }: Definitions): Inventory {
+  const matters =
+    inventory.ansible.groupVariables && workspace.documents.some(({ usesMarkers }) => usesMarkers);
+  return matters && projectMergesMaps(system, workspace.path)
+    ? { ...inventory, mergesMaps: true }
+    : inventory;
 }
 
 /** Applies what the author has accepted, and hides secrets. */

@@ -1,8 +1,10 @@
-/** Refuses an answer that has lost too many hosts, or that comes from another or an older state. */
+/** Refuses an answer that has lost too many hosts, that brings a disabled one back, or that comes from another or an older state. */
 import { memo } from '../../base/data/memo.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { StateVersion } from '../../inventory/host-sources/answer.js';
+import { isDisabled, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
+import { findRenamed } from '../../inventory/resolve/renames.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 
 /** The names of a source's hosts, each with the names of its tags. */
@@ -86,6 +88,37 @@ export function checkRecordLoss(
 
 function isTolerated({ maxLossPercent }: HostSource, lost: number, total: number): boolean {
   return lost < minLoss || lost * 100 <= maxLossPercent * total;
+}
+
+/**
+ * An amendment disables a host by its name, and only the earlier snapshot shows that a new name is the same machine.
+ * A live source is not checked, because its refusal would stop every play.
+ */
+export function checkDisabledHosts(
+  hostSource: HostSource,
+  before: ResolvedInventory,
+  after: ResolvedInventory,
+  acceptHelp: string,
+): Diagnostic[] {
+  if (hostSource.maxAgeMilliseconds !== undefined) return [];
+  const [old, current] = [before.withDisabled ?? before, after.withDisabled ?? after];
+  const listOnlyIn = ({ hosts }: ResolvedInventory, other: ResolvedInventory) => {
+    const names = new Set(other.hosts.map(({ host }) => host.name));
+    return hosts.filter(({ host }) => !names.has(host.name));
+  };
+  const gone = listOnlyIn(old, current).filter(
+    ({ host }) => isDisabled(host) && host.definition.record?.hostSource.name === hostSource.name,
+  );
+  if (gone.length === 0) return [];
+  const fresh = listOnlyIn(current, old).filter(({ host }) => !isDisabled(host));
+  return findRenamed(old, current, gone, fresh).map(({ old: { host }, new: { host: renamed } }) =>
+    diagnostic(
+      'source/loss',
+      locateDisabling(host).span,
+      `the source \`${hostSource.name}\` has lost the disabled \`${host.name}\`, and plays would reach its address as \`${renamed.name}\``,
+      { help: `write \`name: ${renamed.name}\` in the amendment; ${acceptHelp}` },
+    ),
+  );
 }
 
 export function checkStateVersion(

@@ -24,7 +24,13 @@ import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../../base/source/source.js';
 import { suggestion } from '../../base/text/suggest.js';
 import { fetchSnapshot, withoutPlacesIn, type SnapshotDraft } from './fetch-snapshot.js';
-import { checkLoss, checkRecordLoss, checkStateVersion, listSourceHosts } from './guards.js';
+import {
+  checkDisabledHosts,
+  checkLoss,
+  checkRecordLoss,
+  checkStateVersion,
+  listSourceHosts,
+} from './guards.js';
 import { writeSnapshots, type NewSnapshot } from './write-snapshots.js';
 import { isFromOtherEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 
@@ -229,6 +235,7 @@ function checkGuards(
     ...(hosts.size === 0
       ? checkRecordLoss(hostSource, earlier?.records.length ?? 0, draft.count, help)
       : checkLoss(hostSource, hosts, listSourceHosts(after.resolved, name), help)),
+    ...checkDisabledHosts(hostSource, before.resolved, after.resolved, help),
   ];
   if (!isForeign) return refusals;
   return refusals.map((refusal) => ({

@@ -61,6 +61,8 @@ export interface OpenInventory {
   readonly unknownHosts?: UnknownHosts | undefined;
   /** Set if Ansible merges a typed inventory with other sources. The other members then describe the result. */
   readonly merged?: MergedSources;
+  /** The paths of the typed inventories that Ansible reads after this one. They are not merged. */
+  readonly laterTyped?: readonly string[];
   /** Set if the question is about the `localhost` that Ansible makes up. It is not among the hosts. */
   readonly implicitHost?: string;
   /** The variables files that have been read so far, by path. */

@@ -44,8 +44,11 @@ export async function loadMixed(
   const separate = list('other-typed').map((path) =>
     reportUnmerged(typed, [path], { message: 'only one typed inventory is read at a time' }),
   );
+  const paths = [...roles.keys()];
+  const earlier = new Set(paths.slice(0, [...roles.values()].lastIndexOf('typed')));
+  const laterTyped = list('other-typed').filter((path) => !earlier.has(path));
   const alone = (warnings: readonly Diagnostic[]): Outcome<OpenInventory> => ({
-    value: withGaps(typed, request, [...separate, ...warnings]),
+    value: { ...withGaps(typed, request, [...separate, ...warnings]), laterTyped },
     diagnostics,
   });
   if (unread.length === others.length)
@@ -61,10 +64,9 @@ export async function loadMixed(
   if (!other.value.isSound)
     return alone(other.diagnostics.map((error) => reportUnmerged(typed, others, error)));
   const gaps = [...separate, ...other.value.unreadSources.map(asWarning)];
-  const paths = [...roles.keys()];
-  const earlier = new Set(paths.slice(0, [...roles.values()].lastIndexOf('typed')));
+  const merged = mergeSources(typed, other.value, earlier);
   return {
-    value: withGaps(mergeSources(typed, other.value, earlier), request, gaps, other.value.warnings),
+    value: { ...withGaps(merged, request, gaps, other.value.warnings), laterTyped },
     diagnostics: [...diagnostics, ...other.diagnostics],
   };
 }

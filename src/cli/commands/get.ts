@@ -1,7 +1,6 @@
 /** `get HOST PATH`: prints one value for scripts. The exit code is 1 if there is none to print. */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { dropOutranked, lookUpValue, plainText } from '../../query/show/look-up-value.js';
-import { findRivalValue } from '../../query/show/rival-values.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../../base/source/source.js';
 import { detectForHost } from '../inventory/inventory-of-host.js';
@@ -13,11 +12,12 @@ import { failure } from '../terminal/report-failure.js';
 import { withHostHelp } from '../inventory/suggest-host.js';
 import {
   withResolvedInventory,
+  findRivals,
   selectIfImplicit,
   type OpenResolution,
 } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
-import { viewAsPlay, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
+import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import { narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -66,17 +66,9 @@ export const getCommand = defineCommand({
       const [withoutFiles] = resolved.hosts;
       if (!valid || withoutFiles === undefined)
         return failure(system, withHostHelp(diagnostics, inventory, name), colour);
-      const later = context.environment?.typed.slice(1) ?? [];
-      const { playbookDir } = play;
-      const rival =
-        later.length > 0 &&
-        findRivalValue(inventory.files, viewAsPlay(inventory, resolved, { playbookDir }).value, {
-          later,
-          host: name,
-          path,
-          playbookDir,
-        });
-      if (rival) return failure(system, [rival], colour);
+      const [used = path] = path.split(/[.[]/);
+      const rivals = findRivals(inventory, resolved, { ...play, used });
+      if (rivals.length > 0) return failure(system, rivals, colour);
       const request = { path, evaluates: options.evaluate, reveals: reveal };
       const { value, warnings, notes } = await findValue(resolution, withoutFiles, play, request);
       if (value.ok) {

@@ -26,7 +26,7 @@ export const refreshCommand = defineCommand({
     'accept-loss': {
       kind: 'boolean',
       description:
-        'accept, this once, more lost hosts than `expect.max_loss`, or another Terraform state',
+        'accept, this once, records that a guard refuses, such as more lost hosts than `expect.max_loss`',
     },
     suggest: {
       kind: 'boolean',

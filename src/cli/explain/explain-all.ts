@@ -14,6 +14,7 @@ import {
   alikeHostsText,
   explainHosts,
 } from '../../query/explain/explain-hosts.js';
+import type { RivalRequest } from '../../query/show/rival-values.js';
 import { spelledKeys } from '../../ansible/layers/fold.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
@@ -26,6 +27,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { notAppliedText, besideValuesText } from '../terminal/beside-values.js';
 import { failure } from '../terminal/report-failure.js';
 import {
+  findRivals,
   listUnmerged,
   withResolvedInventory,
   type OpenResolution,
@@ -53,7 +55,8 @@ export function runExplainAll(
   const verbose = isVerbose(context.system);
   const isBrief = !verbose && !json;
   const named = pathKeys[0] === 'vars' ? pathKeys.slice(1, 2) : pathKeys.slice(0, 1);
-  return withResolvedInventory(context.system, context, everything, async (resolution) => {
+  return withResolvedInventory(context.system, context, everything, async (own) => {
+    const resolution = withRivals(own, { ...play, used: (name) => named.includes(name) });
     const { inventory, valid } = resolution;
     const view = await viewAsNamed(inventory, resolution.resolved, play, { isUsed, named });
     const resolved = view.value;
@@ -90,6 +93,13 @@ export function runExplainAll(
       ? result
       : { ...result, stderr: result.stderr + suggestRecursive(context.system, context) };
   });
+}
+
+function withRivals(own: OpenResolution, request: RivalRequest): OpenResolution {
+  const errors = findRivals(own.inventory, own.resolved, request);
+  return errors.length === 0
+    ? own
+    : { ...own, valid: false, diagnostics: [...own.diagnostics, ...errors] };
 }
 
 function describeNoHosts(

@@ -48,6 +48,7 @@ import {
 import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { withHostHelp, withInventoryName } from '../inventory/suggest-host.js';
+import { findRivals } from '../inventory/with-inventory.js';
 import { withRecursiveHint } from '../inventory/suggest-recursive.js';
 import { addIfImplicit } from '../../ansible/ordinary/implicit-localhost.js';
 import { isVerbose } from '../../base/platform/verbosity.js';
@@ -73,16 +74,14 @@ export async function runExplain(
   const isKnown = inventory !== listed || inventory.listHosts().includes(host);
   if (!isKnown) rejectPath(system, request);
   const { value: withoutFiles, diagnostics } = inventory.select({ ...everything, hosts: [host] });
-  const inPlays = await explainInPlays(
-    inventory,
-    withoutFiles,
-    findAskedKeys(withoutFiles, path),
-    play,
-  );
+  const asked = findAskedKeys(withoutFiles, path);
+  const inPlays = await explainInPlays(inventory, withoutFiles, asked, play);
+  const used = asked?.[0] ?? (() => asked !== undefined);
+  const rivals = findRivals(inventory, withoutFiles, { ...play, used });
   const { shown: resolved } = inPlays;
   if (!isKnown) rejectVariable(host, resolved.names);
   const [resolvedHost] = resolved.hosts;
-  const faults = sortDiagnostics(inventory, [...early, ...diagnostics]).filter(
+  const faults = sortDiagnostics(inventory, [...early, ...diagnostics, ...rivals]).filter(
     (fault) => fault.severity === 'error',
   );
   if (!isKnown || resolvedHost === undefined) {

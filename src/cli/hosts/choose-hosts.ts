@@ -13,15 +13,17 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import { hostsWhere } from '../../inventory/resolve/where.js';
 import type { System } from '../../base/platform/system.js';
+import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { CommandRequest } from '../arguments/context.js';
+import { findRivals } from '../inventory/with-inventory.js';
 import { withInventoryName } from '../inventory/suggest-host.js';
 import { limitPatterns, argumentSource } from '../inventory/limit-patterns.js';
 import { matchPatterns } from '../inventory/match-patterns.js';
 import { evaluateShownHosts } from '../inventory/evaluate-templates.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { viewAsNamed, type PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
-import { findUsed } from '../../query/hosts/used-variables.js';
+import { findAsked, findUsed } from '../../query/hosts/used-variables.js';
 import { once } from '../../base/data/memo.js';
 import { isDisabled } from '../../inventory/model/disabled-hosts.js';
 import type { Subject } from '../../analysis/questions/answers/ask-variable.js';
@@ -107,8 +109,11 @@ export async function chooseHosts(
     .filter(({ host }) => !options.disabled || isDisabled(host))
     .filter(({ services }) => request.services.length === 0 || services.length > 0);
   let shown: ResolvedInventory = { ...resolved, hosts };
-  if (isValid && usesValues(request, options))
+  if (isValid && usesValues(request, options)) {
+    const used = findAsked({ ...options, format: request.format });
+    pushAll(diagnostics, findRivals(inventory, shown, { ...options.play, used }));
     shown = collect(await viewAsNamed(inventory, shown, options.play, findUsed(options)));
+  }
   const subject = { inventory, shown, play: options.play };
   const filtered =
     isValid && !hasErrors(diagnostics)

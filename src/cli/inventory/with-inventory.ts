@@ -18,6 +18,8 @@ import {
   type OpenInventory,
 } from '../../ansible/layers/open-inventory.js';
 import { openFiles } from '../../ansible/files/files.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { findRivalValue, type RivalRequest } from '../../query/show/rival-values.js';
 import { openAnalysis } from '../../analysis/questions/analysis.js';
 
 type Run<Need> = (need: Need) => CommandResult | Promise<CommandResult>;
@@ -110,6 +112,15 @@ export function resolveOrdinary(
 /** The warnings about the sources beside a typed inventory, for an answer that shows hosts but no values. */
 export function listUnmerged({ format, warnings }: OpenInventory): readonly Diagnostic[] {
   return format === 'typed' ? warnings : [];
+}
+
+/** An error if a later typed inventory overrides a value that the answer uses. */
+export function findRivals(
+  inventory: OpenInventory,
+  selected: ResolvedInventory,
+  request: RivalRequest,
+): readonly Diagnostic[] {
+  return inventory.laterTyped?.length ? findRivalValue(inventory, selected, request) : [];
 }
 
 /** Selects `localhost` even if the inventory does not list it. */

@@ -1,12 +1,7 @@
-/**
- * Matches the hosts of both sides by name. A removed and an added host count as a rename only if
- * they have the same address and no other host on either side has it.
- */
+/** Matches the hosts of both sides by name, and a removed host with an added one by its address. */
 import { longestIncreasingSubsequence } from '../../base/data/increasing.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { connectionIn, publicText } from '../../inventory/resolve/connection-settings.js';
-import { receivedValues } from '../../inventory/resolve/received-values.js';
-import { groupedBy } from '../../base/data/grouped-by.js';
+import { findRenamed, type Rename } from '../../inventory/resolve/renames.js';
 import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import type { Host } from '../../inventory/model/inventory.js';
 import type { Both } from '../model/both.js';
@@ -22,7 +17,7 @@ export interface HostMatches {
   readonly pairs: readonly HostPair[];
   readonly added: readonly ResolvedHost[];
   readonly removed: readonly ResolvedHost[];
-  readonly renamed: readonly (HostPair & { readonly address: string })[];
+  readonly renamed: readonly Rename[];
   /** The hosts that each side disables, by name. Such a host is added or removed, but never renamed. */
   readonly disabled: Both<ReadonlyMap<string, Host>>;
 }
@@ -55,33 +50,6 @@ export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): 
 
 function indexDisabled({ inventory }: ResolvedInventory): ReadonlyMap<string, Host> {
   return new Map(listLeftOut(inventory).map((host) => [host.name, host]));
-}
-
-function findRenamed(
-  old: ResolvedInventory,
-  current: ResolvedInventory,
-  oldOnly: readonly ResolvedHost[],
-  newOnly: readonly ResolvedHost[],
-): HostMatches['renamed'] {
-  const [before, after] = [groupedBy(old.hosts, addressOf), groupedBy(current.hosts, addressOf)];
-  const newOnlySet = new Set(newOnly);
-  return oldOnly.flatMap((resolvedHost) => {
-    const address = addressOf(resolvedHost);
-    if (address === undefined || before.get(address)?.length !== 1) return [];
-    const [candidate, secondCandidate] = after.get(address) ?? [];
-    return candidate !== undefined && secondCandidate === undefined && newOnlySet.has(candidate)
-      ? [{ old: resolvedHost, new: candidate, address: address.split(' ')[0] ?? '' }]
-      : [];
-  });
-}
-
-/** The address and port that Ansible uses for a host, if they are defined. */
-function addressOf(resolvedHost: ResolvedHost): string | undefined {
-  const connection = connectionIn(receivedValues(resolvedHost));
-  const address = publicText(connection.get('address'));
-  return address === undefined || address === ''
-    ? undefined
-    : `${address} ${publicText(connection.get('port')) ?? ''}`;
 }
 
 /** Returns the smallest set of moved hosts that explains the new order. */

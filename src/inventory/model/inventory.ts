@@ -359,6 +359,8 @@ export interface Inventory {
   readonly allHosts?: readonly Host[] | undefined;
   /** What the sockets of its routes depend on; set during resolution. */
   readonly socketFolders?: readonly UsedSocketFolder[] | undefined;
+  /** Set if the project has `hash_behaviour = merge`. That is only looked up with `group_variables` and a marker. */
+  readonly mergesMaps?: true;
   /** The values that its jumps take from variables files; set during resolution. */
   readonly jumpValues?: ReadonlySet<Node> | undefined;
   readonly tags: ReadonlyMap<string, Tag>;

@@ -4,6 +4,7 @@
  * themselves, which overrides those of groups. Whatever could still change their values is omitted.
  * Loads late: only inventories with this setting need it.
  */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { withDisabled } from '../model/disabled-hosts.js';
@@ -25,11 +26,11 @@ export function findGroupVariables(
 ): ReadonlyMap<string, ReadonlyMap<string, Node>> {
   const { inventory } = resolved;
   const { vars, tags, ansible } = inventory;
-  const [unset, mixed] = [findUnset(inventory), findMixedTags(resolved)];
+  const [undone, mixed] = [findUndone(inventory), findMixedTags(resolved)];
   const collect = (layers: readonly (MapNode | undefined)[]): ReadonlyMap<string, Node> => {
     const values = new Map<string, Node>();
     for (const { key, value } of layers.flatMap((layer) => layer?.entries ?? [])) {
-      if (unset.has(key) || key === priority) continue;
+      if (undone.has(key) || key === priority) continue;
       const name = variableName(key, ansible);
       const peer = values.get(name);
       values.set(name, peer === undefined ? value : unify(peer, value));
@@ -59,16 +60,19 @@ export function findOmittedFromGroups(resolved: ResolvedInventory): Diagnostic[]
       .filter(({ value }) => value.kind !== 'unset')
       .map(({ key }) => key),
   );
-  const variables = [...findUnset(resolved.inventory)]
+  const variables = [...findUndone(resolved.inventory)]
     .filter(([name]) => shared.has(name))
-    .map(([name, entry]) =>
-      diagnostic(
+    .map(([name, entry]) => {
+      const [marker, cure] = isMap(entry)
+        ? ['`!replace`, since Ansible merges maps', 'remove `hash_behaviour = merge`']
+        : ['`!unset`', 'set another value instead of `!unset`'];
+      return diagnostic(
         'ansible/not-on-group',
         entry,
-        `hosts that a play adds do not get \`${name}\`: on a group, it would undo this \`!unset\``,
-        { help: 'set another value instead of `!unset`, or set the variable in the play' },
-      ),
-    );
+        `hosts that a play adds do not get \`${name}\`: on a group, it would undo this ${marker}`,
+        { help: `${cure}, or set the variable in the play` },
+      );
+    });
   const groups = [...findMixedTags(resolved)]
     .filter((tag) => (tag.vars?.entries.length ?? 0) > 0)
     .map((tag) =>
@@ -82,24 +86,41 @@ export function findOmittedFromGroups(resolved: ResolvedInventory): Diagnostic[]
   return [...variables, ...groups];
 }
 
-/** Variable → its first `!unset`, at any depth. */
-function findUnset(inventory: Inventory): ReadonlyMap<string, Entry> {
-  const { vars, tags, hosts } = withDisabled(inventory);
-  const owners = [...tags.values(), ...new Set(hosts.map(({ definition }) => definition))];
-  const unset = new Map<string, Entry>();
-  for (const layer of [...vars, ...owners.map((owner) => owner.vars)])
+/**
+ * Variable → the first marker, at any depth, that a value on a group would undo. That is any `!unset`. If Ansible merges
+ * maps, it is also a `!replace` of a variable that is a map in another shared layer.
+ */
+function findUndone(inventory: Inventory): ReadonlyMap<string, Entry> {
+  const { vars, tags, hosts, mergesMaps } = withDisabled(inventory);
+  const shared = [...vars, ...[...tags.values()].map((tag) => tag.vars)];
+  const own = [...new Set(hosts.map(({ definition }) => definition))].map((host) => host.vars);
+  const maps = groupedBy(
+    mergesMaps ? shared.flatMap((layer) => layer?.entries.filter(isMap) ?? []) : [],
+    ({ key }) => key,
+  );
+  const undone = new Map<string, Entry>();
+  for (const layer of [...shared, ...own])
     for (const entry of layer?.entries ?? []) {
-      const marked = unset.has(entry.key) ? undefined : findUnsetEntry(entry);
-      if (marked !== undefined) unset.set(entry.key, marked);
+      if (undone.has(entry.key)) continue;
+      const hasRival = maps.get(entry.key)?.some((other) => other !== entry) === true;
+      const marked = findMarked(entry, hasRival);
+      if (marked !== undefined) undone.set(entry.key, marked);
     }
-  return unset;
+  return undone;
 }
 
-function findUnsetEntry(entry: Entry): Entry | undefined {
+function isMap({ value }: Entry): boolean {
+  return value.kind === 'map';
+}
+
+function findMarked(entry: Entry, countsReplace: boolean): Entry | undefined {
   const { value } = entry;
   if (value.kind === 'unset') return entry;
   if (value.kind !== 'map') return undefined;
-  return value.entries.map(findUnsetEntry).find((marked) => marked !== undefined);
+  if (countsReplace && value.marker !== undefined) return entry;
+  return value.entries
+    .map((inner) => findMarked(inner, countsReplace))
+    .find((marked) => marked !== undefined);
 }
 
 /** The tags whose groups have hosts without the tag: parents of keyed groups, and the tags that they include. */

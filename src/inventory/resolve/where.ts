@@ -13,13 +13,14 @@ import {
   type Raw,
 } from '../../formats/jinja/expressions.js';
 import { rawOfData } from '../expr/convert.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { spanWithin } from '../../base/source/span-within.js';
 import type { Spanned } from '../../base/source/source.js';
 import { faultCollector, helpForFailure, isFurther, withoutValues } from './expression-faults.js';
 import { hostDescriber } from './host-list.js';
 import { composedOf, groupNames, scopeMaker, type HostScope } from './host-scope.js';
+import { valuesByAnsibleName } from './received-values.js';
 import type { ResolvedHost, ResolvedInventory } from './resolve.js';
 import { listNamesOfGroup } from '../model/tag-groups.js';
 
@@ -47,6 +48,7 @@ export function hostsWhere(
         host: host.host.name,
         error: scope.holdsSecret ? withoutValues(result.error) : result.error,
         cause: result.kind === 'neither' ? result.actualType : '',
+        lacked: result.error.kind === 'undefined' ? result.error.subject : undefined,
       });
     faults.failed({ subject: 'the condition', text: condition }, result, host.host.name, scope);
     return false;
@@ -56,7 +58,7 @@ export function hostsWhere(
     .diagnostics(describeHosts, hosts)
     .filter((fault) => fault.severity === 'error');
   if (!strict)
-    for (const skipped of skippedByCause(failures, hosts.length)) {
+    for (const skipped of skippedByCause(failures, resolved)) {
       const { error } = skipped.reduce((blamed, failure) =>
         isFurther(failure.error, blamed.error) ? failure : blamed,
       );
@@ -103,15 +105,22 @@ interface ConditionFailure {
   readonly host: string;
   readonly error: ExpressionError;
   readonly cause: string;
+  /** The undefined variable that it has read. */
+  readonly lacked: string | undefined;
 }
 
-/** Groups failures by cause. Undefined variables are reported only if they affect every host. */
+/** Groups failures by cause. Undefined variables are reported only if they affect every host, or if no host has them. */
 function skippedByCause(
   failures: readonly ConditionFailure[],
-  hostCount: number,
+  resolved: ResolvedInventory,
 ): readonly (readonly [ConditionFailure, ...ConditionFailure[]])[] {
-  const defined = failures.filter(({ error }) => error.kind !== 'undefined');
-  const reported = defined.length === 0 && failures.length === hostCount ? failures : defined;
+  const isUnknownName = unknownNameTester(resolved);
+  const lacksOnAll =
+    failures.length === resolved.hosts.length &&
+    failures.every(({ error }) => error.kind === 'undefined');
+  const reported = lacksOnAll
+    ? failures
+    : failures.filter(({ error, lacked }) => error.kind !== 'undefined' || isUnknownName(lacked));
   const causes = new Map<string, [ConditionFailure, ...ConditionFailure[]]>();
   for (const failure of reported) {
     const sameCause = causes.get(failure.cause);
@@ -119,6 +128,22 @@ function skippedByCause(
     else sameCause.push(failure);
   }
   return [...causes.values()];
+}
+
+/** Returns a test for a variable that no host has. That is probably a slip, even if `or` lets some hosts pass without it. */
+export function unknownNameTester({
+  inventory,
+  names,
+  hosts,
+}: ResolvedInventory): (name: string | undefined) => boolean {
+  const listKnown = once(() => {
+    const present = new Set(names);
+    for (const host of hosts)
+      for (const name of valuesByAnsibleName(host, inventory.ansible).keys()) present.add(name);
+    return present;
+  });
+  // The program's own variables, such as the definition of a service, are not among the values.
+  return (name) => name !== undefined && !name.startsWith('inventory_') && !listKnown().has(name);
 }
 
 /**

@@ -60,7 +60,7 @@ export function openFilesBeside(system: System, inventory: string): FilesBeside 
 }
 
 /** The settings of the nearest `ansible.cfg` at or above `folder`, within its repository. */
-function readProjectSettings(system: System, folder: string): FolderSettings {
+export function readProjectSettings(system: System, folder: string): FolderSettings {
   const has = (parent: string, name: string): boolean =>
     system.kindOf(join(parent, name)) !== undefined;
   const home = pathAndParents(folder).find((each) => has(each, 'ansible.cfg') || has(each, '.git'));

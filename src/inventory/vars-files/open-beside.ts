@@ -3,6 +3,7 @@
  * (`docs/ansible.md`, "The files beside the inventory"). Those beside a playbook are left to `lint`.
  * Loads late: an inventory that only lists hosts and `defaults` never meets these values.
  */
+import { dirname } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
@@ -12,7 +13,7 @@ import type { DescribeHosts } from '../resolve/host-list.js';
 import { warningCollector } from '../resolve/host-warnings.js';
 import type { ResolvedHost } from '../resolve/resolved-host.js';
 import type { ValuesBeside } from '../resolve/values-beside.js';
-import { openFilesBeside } from './files-beside.js';
+import { openFilesBeside, readProjectSettings } from './files-beside.js';
 import { lossChecker } from './lost-values.js';
 import { vaultOrderChecker } from './vault-order.js';
 import { viewHosts, type HostView, type HostViews } from './view-hosts.js';
@@ -32,6 +33,11 @@ export function openBeside(system: System, inventory: string): ValuesBeside {
       memo(names, name, () => files.listAll().some(({ vars }) => findEntry(vars, name))),
     isVarsFile: (source) => files.hasRead(source),
   };
+}
+
+/** Whether the project of the inventory at this path sets `hash_behaviour = merge`. */
+export function projectMergesMaps(system: System, inventory: string): boolean {
+  return readProjectSettings(system, dirname(inventory)).mergesMaps;
 }
 
 function getsMore(view: HostView): boolean {

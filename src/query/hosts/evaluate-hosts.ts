@@ -13,11 +13,12 @@ import { isConnectionVariable } from '../../inventory/model/connection.js';
 import { hostDescriber } from '../../inventory/resolve/host-list.js';
 import { ownValues } from '../../inventory/resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { hostsWhere } from '../../inventory/resolve/where.js';
+import { hostsWhere, unknownNameTester } from '../../inventory/resolve/where.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import { pathText, parsePath } from '../../base/text/path-text.js';
+import { pathText } from '../../base/text/path-text.js';
 import { withValue } from '../../inventory/resolve/overlay.js';
 import type { HostListFormat } from './host-lists.js';
+import { findShown, type ListShown } from './used-variables.js';
 import type { ResultNote } from '../../analysis/templates/notes.js';
 import type { HostEvaluator } from '../../analysis/questions/answers/evaluate-in-plays.js';
 import { agree, isDisagreement } from '../../analysis/questions/answers/agree.js';
@@ -30,23 +31,6 @@ export interface HostsEvaluation {
   readonly columns: readonly string[];
   /** True if all variables are shown. */
   readonly variables: boolean;
-}
-
-/** Gives the keys of the parts of a variable that the output shows; empty if it shows none. */
-type ListShown = (variable: string) => readonly (readonly string[])[];
-
-function findShown({ format, columns, variables }: HostsEvaluation): ListShown {
-  const paths = columns.map((column) => parsePath(column) ?? []);
-  const isInOutput = (name: string): boolean =>
-    format === 'ssh-config'
-      ? !/pass(?:word)?$/.test(name)
-      : format !== 'names' && /_(?:host|port|user|connection)$/.test(name);
-  return (name) =>
-    variables || (isConnectionVariable(name) && isInOutput(name))
-      ? [[]]
-      : paths.flatMap(([first, variable, ...keys]) =>
-          first === 'vars' && variable === name ? [keys] : [],
-        );
 }
 
 export interface EvaluatedHosts {
@@ -95,6 +79,7 @@ export function evaluateHosts(
       isEvaluated: false,
     };
   const run = startRun();
+  const isUnknownName = unknownNameTester(view);
   const undecided = new Map<string, Problem & { readonly isQuiet: boolean }>();
   const hosts = view.hosts.flatMap((host) => {
     const evaluator = open(host);
@@ -106,7 +91,8 @@ export function evaluateHosts(
     if (typeof answer === 'boolean')
       return answer ? withResults(run, evaluator, host, listShown) : [];
     // As without templates, it is normal that only some hosts have a variable of the condition.
-    const isQuiet = !strict && !hasTemplate && answer.kind === 'undefined';
+    const isQuiet =
+      !strict && !hasTemplate && answer.kind === 'undefined' && !isUnknownName(answer.subject);
     const key = isQuiet ? `${answer.message} ` : answer.message;
     memo(undecided, key, () => ({ span: where.span, hosts: [], isQuiet })).hosts.push(
       host.host.name,

@@ -145,6 +145,35 @@ describe('a typed inventory beside other sources', function () {
     expect((await run(own, 'get web2 db')).stdout).to.equal('new\n');
   });
 
+  const overriding = {
+    'b.yaml':
+      'plugin: inventory-script\ndefaults: {base: 2}\nhosts: [{name: web1, transport: {port: 2}, vars: {db: later, m: {a: 2}}}]\n',
+    'host_vars/web1.yml': 'm: {a: 1}\n',
+  };
+  for (const [line, overridden] of [
+    ['explain web1 db', 'db'],
+    ['explain web1', 'db'],
+    ['explain db', 'db'],
+    ['hosts --columns host,vars.db', 'db'],
+    ['hosts --where db=="new"', 'db'],
+    ['hosts --format ssh-config', 'ansible_port'],
+    ['explain web1 base', undefined],
+    ['explain web1 m.a', undefined],
+    ['explain web1 tags', undefined],
+    ['explain web2', undefined],
+    ['get web1 base', undefined],
+    ['hosts web2 --columns host,vars.db', undefined],
+    ['hosts --columns host,vars.base', undefined],
+    ['hosts --where base==1', undefined],
+  ] as const)
+    it(`${overridden ? 'fails' : 'answers'} \`${line}\` beside a later typed inventory`, async () => {
+      const { stderr, exitCode } = await run(create('inventory.yaml,b.yaml', overriding), line);
+      expect(/gives `web1` another value of `(\w+)`/.exec(stderr)?.[1], stderr).to.equal(
+        overridden,
+      );
+      expect(exitCode).to.equal(overridden ? 1 : 0);
+    });
+
   it('names a source that was left out if a host is not known', async () => {
     const { stderr, exitCode } = await run(create('inventory.yaml,cloud.sh'), 'get vm1 db');
     expect(stderr).to.include(

@@ -297,3 +297,25 @@ describe('the files beside an inventory', () => {
     }
   });
 });
+
+describe('group_variables in a project that merges maps', () => {
+  const inventory = `ansible: {group_variables: true}
+vars: {own: {a: 1}, deep: {in: {a: 1}}, plain: {a: 1}}
+tags: {web: {vars: {deep: {in: !replace {b: 2}}, alone: !replace {a: 1}}}}
+hosts: [{name: web1, tags: [web], vars: {own: !replace {b: 2}, plain: {b: 2}}}]
+`;
+  const listCarried = async (files: Files): Promise<string[]> => {
+    const { stdout } = await run(inventory, files, '--list');
+    const groups = JSON.parse(stdout) as Record<'all' | 'web', { vars: object }>;
+    return Object.keys({ ...groups.all.vars, ...groups.web.vars });
+  };
+
+  it('keeps a map off the groups if it would undo a !replace', async () => {
+    expect(await listCarried(merging)).to.have.members(['alone', 'plain']);
+    expect(await listCarried({})).to.have.members(['alone', 'deep', 'own', 'plain']);
+    expect((await run(inventory, merging, 'get web1 own')).stdout).to.equal('{"b": 2}\n');
+    expect((await run(inventory, merging, 'validate')).stderr).to.include(
+      'do not get `deep`: on a group, it would undo this `!replace`',
+    );
+  });
+});

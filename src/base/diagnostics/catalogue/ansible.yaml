@@ -148,8 +148,8 @@ ansible/not-on-group:
   severity: warning
   cause: >-
     `group_variables` cannot put a variable on its group, because a host of the inventory would then get a value that it
-    should not have. This happens if the variable has an `!unset` somewhere, or if its tag is the `parent_group` of
-    `keyed_groups`. The implicit `localhost` and the hosts that a play adds therefore lack the variable.
+    should not have. This happens if the variable has an `!unset` somewhere, or a `!replace` while `hash_behaviour` is
+    `merge`, or if its tag is the `parent_group` of `keyed_groups`. The implicit `localhost` and the hosts that a play adds therefore lack the variable.
   example: |
     ansible: {group_variables: true}
     vars: {proxy: proxy.example.org}
