@@ -14,6 +14,7 @@ export {
   inputsOf,
   listInputs,
   parseVariable,
+  volatile,
   walkExpressions,
   walkStatements,
   type Captured,

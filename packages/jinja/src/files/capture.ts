@@ -27,6 +27,7 @@ import { isMutation, type Mutations } from './mutations.js';
 import {
   isName,
   isOfHostvars,
+  isVolatile,
   listSettings,
   mayReadMore,
   namesFacts,
@@ -40,6 +41,7 @@ import {
   anything,
   decisive,
   formula,
+  volatile,
   type Input,
   failedFiles,
   type FileHost,
@@ -187,6 +189,7 @@ function reduce(context: Context, node: Node): Input {
   const parts = partsOf(node)
     .map((part) => (node.type === 'call' ? withShortName(part) : part))
     .map((part) => reduce(context, part));
+  if (isVolatile(node, codeOf(context, node))) parts.push(volatile);
   if (node.type !== 'call') return formula(operationOf(node), parts);
   const { callee } = node;
   if (isMutation(callee))

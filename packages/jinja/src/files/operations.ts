@@ -71,6 +71,36 @@ function isLookup(callee: Node): callee is Extract<Node, { type: 'name' }> {
   return callee.type === 'name' && /^(?:lookup|query|q)$/.test(callee.name);
 }
 
+/** These lookups run a command, ask a server or choose by chance. */
+const volatileLookup = /(?:^|\.)(?:pipe|lines|url|random_\w+)$/;
+
+/** The filters that use chance or the clock, unless they get the argument with this name or position. */
+const steadyingArguments = new Map<string, readonly [name: string, position: number]>([
+  ['random', ['seed', 2]],
+  ['shuffle', ['seed', 0]],
+  ['random_mac', ['seed', 0]],
+  ['password_hash', ['salt', 1]],
+  ['vault', ['salt', 1]],
+  ['strftime', ['second', 0]],
+]);
+
+/** Whether a node may give another result each time, although its parts stay the same. `code` is its text. */
+export function isVolatile(node: Node, code: string): boolean {
+  if (node.type === 'filter') {
+    const [name, position] = steadyingArguments.get(node.name.replace(/^.*\./, '')) ?? [];
+    const { positional, named } = node.args;
+    if (position === undefined) return false;
+    return positional.length <= position && !named.some((one) => one.name === name);
+  }
+  if (node.type !== 'call') return false;
+  const [plugin] = node.args.positional;
+  if (!isLookup(node.callee) || plugin?.type !== 'constant') return isName(node.callee, 'now');
+  const name = shortName(String(plugin.value));
+  // A password is kept in its file, so only `/dev/null` gives a new one each time.
+  const isDrawn = name === 'password' ? code.includes('/dev/null') : volatileLookup.test(name);
+  return isDrawn && !/\bseed\s*=/.test(code);
+}
+
 export interface Selection {
   /** It gives the variables of some hosts. */
   readonly hosts: Node;

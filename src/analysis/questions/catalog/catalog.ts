@@ -13,7 +13,7 @@ import type { Interpreter, PlayRun, RunFlags, Step, TaskStep } from '../../plays
 import { readController } from '../../templates/controller.js';
 import type { SecretOptions } from '../../templates/read-secret.js';
 import { segmentsOf } from '../host-files/arguments.js';
-import { nameOf, openRenderer } from '../host-files/contents.js';
+import { nameOf, openRenderer, type Renderer } from '../host-files/contents.js';
 import { createEngine, type Engine } from '../host-files/engine.js';
 import { listApplying, type Plays } from '../plays/open-plays.js';
 import { listCalls, type CallOptions } from './calls.js';
@@ -67,9 +67,10 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
       createEngine(interpreter, { ...question, controller }),
     );
     const list = (step: Step, host: string): readonly Entry[] => {
-      if (step.kind === 'role') return checkArguments(step, host);
+      const open = (): Renderer => openRenderer(access, engineOf(step.run), step);
+      if (step.kind === 'role') return checkArguments(open, step, host);
       if (step.kind !== 'task' && step.kind !== 'play') return [];
-      const renderer = openRenderer(access, engineOf(step.run), step);
+      const renderer = open();
       return step.task
         ? listCalls(renderer, step as TaskStep, host, question)
         : [startPlay(renderer, step, host)];

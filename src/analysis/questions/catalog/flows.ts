@@ -27,6 +27,7 @@ import { steers } from './calls.js';
 import type { Catalog } from './catalog.js';
 import { callOf } from './keywords.js';
 import { namesNoFile, isOwnAction, sourceKey, mayRender } from './named-files.js';
+import { listOptions } from './role-arguments.js';
 import { entryOf, type Stop } from './stops.js';
 import { checkTasks } from './unknown.js';
 import {
@@ -124,7 +125,7 @@ export function listOwnReads(catalog: Catalog, { kind, step, missed }: Stop): Wo
       ...(entry ? keywordReader(project)(entry) : []),
     ];
   }
-  if (kind !== 'components') return [];
+  if (kind !== 'components') return listOptions(step).map(({ key }) => key);
   const { ofTemplate, ofValue } = wordsIn(project);
   const services = [...(catalog.plays.inventory.loaded?.inventory.services.values() ?? [])];
   return services

@@ -2,9 +2,7 @@
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import { anything, decisive, type Inputs } from '../../../formats/jinja/template-files.js';
-import { textOf, flagOf } from '../../playbooks/fields.js';
 import { keyOfValue } from '../../playbooks/nodes.js';
-import { listPart } from '../../playbooks/roles.js';
 import { findDoubts } from '../../plays/conditions.js';
 import { describeDoubts } from '../../plays/open-conditions.js';
 import { findRefusal, listTags } from '../../plays/tags.js';
@@ -17,6 +15,7 @@ import { beforeTasks, readAnsibleVariables } from './ansible-variables.js';
 import { madeUpCall } from './make-call.js';
 import { playKeywords } from './keywords.js';
 import type { Call } from './model.js';
+import { entryPointOf, findSpec, traceArguments } from './role-arguments.js';
 
 /** Its arguments are the keywords of the play, such as `serial`. */
 export function startPlay(renderer: Renderer, step: Step, host: string): Call {
@@ -98,29 +97,11 @@ export function findGathering({
 }
 
 /** `step` is the start of a role. The check has the tag `always`. */
-export function checkArguments(step: Step, host: string): readonly Call[] {
-  const {
-    use,
-    run: {
-      interpreter: {
-        project: { files },
-        flags,
-      },
-    },
-  } = step;
-  if (use === undefined) return [];
-  const entryPoint = textOf(nodeAt(use.args, 'tasks_from')) ?? 'main';
-  const spec = listPart(files, use.role, 'meta')
-    .filter((path) => /[/\\](?:argument_specs|main)\.ya?ml$/.test(path))
-    .map((path) =>
-      nodeAt(
-        files.parseIf(path, (text) => text.includes('argument_specs')).root,
-        'argument_specs',
-        entryPoint,
-      ),
-    )
-    .find(Boolean);
-  if (spec === undefined || flagOf(nodeAt(use.args, 'rolespec_validate')) === false) return [];
+export function checkArguments(open: () => Renderer, step: Step, host: string): readonly Call[] {
+  const { use } = step;
+  const { flags } = step.run.interpreter;
+  const spec = findSpec(step);
+  if (use === undefined || spec === undefined) return [];
   const tags = [...listTags(step), 'always'];
   // The first file of the role knows whether the role has run before.
   const next = step.run.steps[step.time + 1 - (step.run.steps[0]?.time ?? 0)];
@@ -131,20 +112,23 @@ export function checkArguments(step: Step, host: string): readonly Call[] {
     ...doubt,
     inputs: [decisive('', doubt.written)],
   }));
-  const name = textArgument(`Validating arguments against arg spec '${entryPoint}'`);
+  const name = textArgument(`Validating arguments against arg spec '${entryPointOf(use)}'`);
   return [
     madeUpCall(
       { step, span: spec, role: use.role.name, name, module: 'validate_argument_spec', tags },
       {
         conditions,
-        inputs: collectFromNodes([spec], (node, entry) =>
-          entry && !entry.key.includes('description')
-            ? decisive(
-                'its specification',
-                entry.key + (node.kind === 'map' ? '' : keyOfValue(node)),
-              )
-            : undefined,
-        ),
+        inputs: [
+          collectFromNodes([spec], (node, entry) =>
+            entry && !entry.key.includes('description')
+              ? decisive(
+                  'its specification',
+                  entry.key + (node.kind === 'map' ? '' : keyOfValue(node)),
+                )
+              : undefined,
+          ),
+          traceArguments(open(), { step, host }),
+        ],
       },
     ),
   ];

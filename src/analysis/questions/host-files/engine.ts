@@ -74,6 +74,7 @@ export interface Engine extends Pick<Evaluator, 'openScope' | 'scopeInHostvars' 
   /** During the action, a name that nothing sets is a hole. */
   readonly leniently: <T>(action: () => T) => T;
   readonly convert: Converter;
+  readonly inputs: FileHost['inputs'];
   readonly note: (input: Input | Inputs) => void;
   /** `listUnread` gives the files that may set the name, if there are any. */
   readonly noteUnset: (input: Input, listUnread: () => Inputs) => void;
@@ -152,6 +153,7 @@ export function createEngine({ project, hosts }: Interpreter, options: EngineOpt
     noteUnset: inputs.noteUnset,
     findOwner: inputs.findOwner,
     observe: inputs.observe,
+    inputs: inputs.inputs,
     note: (input) => inputs.inputs().push(input),
     evaluate<T>(action: () => T) {
       let result: T | undefined;

@@ -33,6 +33,7 @@ import { asUnlogged } from '../../templates/origin.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import type { Engine } from './engine.js';
 import { knownText, type Inputs } from './model.js';
+import { pinResults } from './pinned-results.js';
 import { readItems, type LoopReader } from './read-items.js';
 import { traceTask, traceVariable, type Tools, type Tracer } from './trace-writers.js';
 
@@ -237,7 +238,7 @@ function followRecipe(
     return reader.engine.convert(
       hasFlag(step, 'no_log') ? asUnlogged(recipe.node) : recipe.node,
       [name],
-      reader.scopes.open({ step, host }),
+      pinResults(reader.engine, reader.scopes.open({ step, host })),
     );
   return readItems(reader, step, host)
     .passes.find(({ index, doubt }) => index === recipe.index && doubt === undefined)
