@@ -95,6 +95,7 @@ describe('the argument_specs of a role', () => {
   ])[] = [
     [{ type: 'int' }, 80, 81, 'abc'],
     [{ type: 'int' }, 80, '{{ 80 + 1 }}', "{{ 'a' ~ 1 }}"],
+    [{}, '{{ ansible_fqdn }}:80', '{{ ansible_fqdn }}:81', '{{ [] | first }}'],
     [{ type: 'bool' }, true, false, 'maybe'],
     [{ choices: ['a', 'b'] }, 'a', 'b', 'c'],
     [{ choices: ['a', 'b'] }, 'a', "{{ 'B' | lower }}", '{{ ansible_fqdn }}'],

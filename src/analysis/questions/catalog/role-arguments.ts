@@ -13,6 +13,7 @@ import { listPart } from '../../playbooks/roles.js';
 import { optionsOf } from '../../playbooks/value.js';
 import type { Step, Viewpoint } from '../../plays/trace.js';
 import { variablesAt } from '../../plays/read.js';
+import type { Cause } from '../../templates/causes.js';
 import { containsTemplate } from '../../templates/convert-value.js';
 import type { Renderer } from '../host-files/contents.js';
 
@@ -46,12 +47,15 @@ export function traceArguments({ engine, scopes }: Renderer, viewpoint: Viewpoin
     const template = templateAt(option, `{{ ${key} }}`);
     const written = variables.read(key);
     const isPlain = (node: Node | undefined): boolean => !node || !containsTemplate(node);
-    const values = optionsOf(
+    const value =
       written.kind !== 'unknown' && optionsOf(written).every(isPlain)
         ? written
-        : variables.compute(template),
-    );
-    if (values.length > 0 && values.every((value) => plainlyFits(value, option))) return [];
+        : variables.compute(template);
+    const fits =
+      value.kind === 'unknown'
+        ? causesOfSetValues.has(value.cause) && takesAnyValue(option)
+        : optionsOf(value).every((node) => plainlyFits(node, option));
+    if (fits) return [];
     const traced = engine.evaluate(() => scopes.traceValue(scopes.open(viewpoint), key, template));
     return [decisive(key, key), traced ?? anything];
   };
@@ -59,6 +63,20 @@ export function traceArguments({ engine, scopes }: Renderer, viewpoint: Viewpoin
     ({ key }) => !options.some((option) => option.key === key),
   );
   return [options.map(trace), strays.map(({ key }) => decisive(key, key))];
+}
+
+/** A value that is unknown for one of these causes has no known fault, such as an undefined name. */
+const causesOfSetValues = new Set<Cause>([
+  'fact',
+  'run-time',
+  'result',
+  'encrypted',
+  'unsupported',
+]);
+
+function takesAnyValue(option: Node): boolean {
+  const type = textOf(nodeAt(option, 'type')) ?? 'str';
+  return (type === 'str' || type === 'raw') && nodeAt(option, 'choices') === undefined;
 }
 
 /** For each type of an option, the kinds of values that Ansible always accepts. */
