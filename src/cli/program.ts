@@ -187,9 +187,9 @@ function addDisabled(system: System, options: DisabledOptions): System {
 /** The commands that read ordinary inventories keep Ansible's replies. */
 function addReplyStore(system: System, options: { readonly 'no-cache'?: boolean }): System {
   if (!('run-sources' in options) || options['no-cache'] === true) return system;
-  return withReplyStore(system, async () => {
+  return withReplyStore(system, async (scope) => {
     const { openReplies } = await import('../ansible/cache/replies.js');
-    return openReplies(system);
+    return openReplies(system, scope);
   });
 }
 

@@ -43,7 +43,7 @@ import { build } from './build.js';
 import { isUsableFolder, type Disk } from './disk.js';
 import { readEntry, writeEntry, type CacheEntry, type Header, type ListOptions } from './entry.js';
 import { extractHost } from './extract-host.js';
-import { revalidate, type Observation } from './observe.js';
+import { revalidate, withAttributes, type Observation } from './observe.js';
 import { recordEntry, type Chunk, type Delivery } from './record-entry.js';
 import { maxAgeSeconds, outputFile } from './tidy.js';
 import { digestEnvironment } from '../../inventory/host-sources/fetch-environment.js';
@@ -168,7 +168,7 @@ export function recordList(
     createdAt,
     timeout: secondsLeft < (configuredTimeout ?? Infinity) ? secondsLeft : configuredTimeout,
     enabledBy,
-    observations,
+    observations: withAttributes(system, observations),
     environments,
     socketFolders: run.socketFolders,
     ...(run.hasDefaults && { hasDefaults: true }),

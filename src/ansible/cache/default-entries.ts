@@ -4,7 +4,7 @@ import type { CacheAccess } from './cache.js';
 import { isUsableFolder } from './disk.js';
 import { readEntry } from './entry.js';
 import { mayStoreUnasked, type Provenance } from './may-store-unasked.js';
-import type { Observation } from './observe.js';
+import { listReadFiles, type Observation } from './observe.js';
 import { outputsOf } from './tidy.js';
 
 /** With fewer hosts, the cache saves little of the time until a play starts. */
@@ -23,13 +23,7 @@ export function mayCacheByDefault(
   { hosts, observations, ...provenance }: OutputOrigin,
 ): boolean {
   if (hosts < minHosts) return false;
-  const files = observations
-    .filter(
-      ({ question, answer }) =>
-        question === 'content' && answer !== 'missing' && answer !== 'folder',
-    )
-    .map(({ path }) => path);
-  return mayStoreUnasked(system, { ...provenance, files });
+  return mayStoreUnasked(system, { ...provenance, files: listReadFiles(observations) });
 }
 
 /**

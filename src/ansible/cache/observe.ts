@@ -3,6 +3,7 @@
  * so that a later run can repeat them. This includes missing files, folder listings and link
  * targets. `cache.ts` explains why equal answers mean equal output.
  */
+import { listAttributeFiles } from '../../base/git/attribute-files.js';
 import { ask, isSameAnswer, recordReads, type Read } from '../../base/platform/record-reads.js';
 import type { FileRead, Stamp, System } from '../../base/platform/system.js';
 
@@ -116,6 +117,24 @@ export function revalidate(
     currentObservations.push(isTrusted ? { question, path, answer } : observation);
   }
   return isRenewed ? currentObservations : observations;
+}
+
+/** The paths of the files that were read, without folders and missing files. */
+export function listReadFiles(observations: readonly Observation[]): readonly string[] {
+  return observations.flatMap(({ question, path, answer }) =>
+    question === 'content' && answer !== 'missing' && answer !== 'folder' ? path : [],
+  );
+}
+
+/** Adds the `.gitattributes` above the files that were read, so that an entry ends when one of those files gets a filter. */
+export function withAttributes(
+  system: System,
+  observations: readonly Observation[],
+): readonly Observation[] {
+  const added = listAttributeFiles(system, listReadFiles(observations)).map(
+    (path): Observation => ({ question: 'content', path, answer: ask(system, 'content', path) }),
+  );
+  return [...observations, ...added];
 }
 
 /** Whether a file changed so shortly before it was read that another change could go unnoticed. */

@@ -1,10 +1,12 @@
 /**
- * Keeps Ansible's replies about ordinary inventories, in a folder of their own inside the cache. An entry is named by a
- * digest of its key and of this program, and starts with a digest of that name and its text, which shows any damage.
+ * Keeps Ansible's replies about ordinary inventories, in a folder of their own inside the cache. An entry is named by three
+ * digests: of its sources, of the Git attributes of its files, and of its key and this program. It starts with a digest
+ * of its key and its text, which shows any damage.
  * Loads late: only a command that would start Ansible needs it.
  */
 import { join } from 'node:path';
-import type { ReplyStore } from '../ordinary/reply-store.js';
+import type { ReplyScope, ReplyStore } from '../ordinary/reply-store.js';
+import { listAttributeFiles } from '../../base/git/attribute-files.js';
 import type { System } from '../../base/platform/system.js';
 import { build } from './build.js';
 import { cacheFolder, ensureOwnFolder, planCache } from './cache.js';
@@ -23,14 +25,25 @@ export function removeUncheckedReplies(system: System, disk: Disk): void {
     clearFolder(disk, join(cache, 'ansible'));
 }
 
-/** Undefined if the cache is off. */
-export function openReplies(system: System, disk: Disk = nodeDisk): ReplyStore | undefined {
+/** Undefined if the cache is off. Removes the replies about the same sources that were stored under other attributes. */
+export function openReplies(
+  system: System,
+  scope: ReplyScope,
+  disk: Disk = nodeDisk,
+): ReplyStore | undefined {
   removeUncheckedReplies(system, disk);
   const cache = planCache(system, undefined)?.folder;
   if (cache === undefined) return undefined;
   const folder = replyFolder(cache);
   const digest = (text: string): string => system.machine().sha256(text);
-  const locate = (key: string): string => join(folder, entryFile(digest(`${build}\n${key}`)));
+  const prefixOf = (parts: readonly string[]): string =>
+    `${digest(JSON.stringify(parts)).slice(0, 16)}-`;
+  const ofSources = prefixOf(scope.sources);
+  const current = ofSources + prefixOf(readFilterAttributes(system, scope.files));
+  for (const { name, path } of listReplies(disk, cache))
+    if (name.startsWith(ofSources) && !name.startsWith(current)) disk.remove(path);
+  const locate = (key: string): string =>
+    join(folder, entryFile(current + digest(`${build}\n${key}`)));
   return {
     system,
     read(key) {
@@ -46,6 +59,15 @@ export function openReplies(system: System, disk: Disk = nodeDisk): ReplyStore |
       tidyFolder(disk, folder, system.now(), maxReplyBytes);
     },
   };
+}
+
+/** The path and text of each `.gitattributes` that may give one of the files a filter. */
+function readFilterAttributes(system: System, files: readonly string[]): readonly string[] {
+  return listAttributeFiles(system, files).flatMap((path) => {
+    const read = system.kindOf(path) === 'file' ? system.readFile(path) : undefined;
+    const text = read && 'bytes' in read ? Buffer.from(read.bytes).toString() : '';
+    return text.includes('filter') ? [path, text] : [];
+  });
 }
 
 /** The oldest first. */

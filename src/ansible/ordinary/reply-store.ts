@@ -15,7 +15,13 @@ export interface ReplyStore {
   write(key: string, text: string): void;
 }
 
-type Opener = () => Promise<ReplyStore | undefined>;
+/** The sources that Ansible is asked about, and the files whose content can reach its reply. */
+export interface ReplyScope {
+  readonly sources: readonly string[];
+  readonly files: readonly string[];
+}
+
+type Opener = (scope: ReplyScope) => Promise<ReplyStore | undefined>;
 
 const opener = Symbol('reply store');
 
@@ -28,6 +34,9 @@ export function withReplyStore(system: System, open: Opener): System {
 }
 
 /** Undefined if the cache is off, as it is for the library and the editor. */
-export async function openReplyStore(system: Storing): Promise<ReplyStore | undefined> {
-  return await system[opener]?.();
+export async function openReplyStore(
+  system: Storing,
+  scope: ReplyScope,
+): Promise<ReplyStore | undefined> {
+  return await system[opener]?.(scope);
 }

@@ -127,6 +127,12 @@ describe('the output cache, if nobody asks for it,', () => {
       },
     ],
     [
+      'has got a filter',
+      ({ write }) => {
+        write({ '.gitattributes': 'a/* filter=git-crypt' });
+      },
+    ],
+    [
       'has been encrypted',
       ({ write }) => {
         write({ 'a/b.yaml': '\0GITCRYPT' });
@@ -142,6 +148,15 @@ describe('the output cache, if nobody asks for it,', () => {
       await run(sandbox, few);
       expect(filesOf(sandbox)).to.deep.equal([]);
     });
+
+  it('is used with services if git-crypt protects only other files', async () => {
+    const sandbox = project({
+      'inventory.yaml': inventory('services: {app: {order: 1, roles: [app]}}'),
+      '.gitattributes': 'secret.* filter=git-crypt',
+    });
+    await run(sandbox, few);
+    expect((await run(sandbox, few)).from).to.equal('cache');
+  });
 
   it('is used with a variables file, a file of hosts and a state that are in Git', async () => {
     const withState = project(withUpstream('type: string'));

@@ -135,6 +135,17 @@ describe("Ansible's reply", () => {
       expect(listEntries(project)).to.have.length(count);
     });
 
+  it('is removed once a file gets a filter, also if it has an earlier content', async () => {
+    const project = create();
+    await project.run(question);
+    project.write({ 'group_vars/web.yml': 'size: 3\n' });
+    await project.run(question);
+    expect(listEntries(project)).to.have.length(2);
+    project.write({ 'group_vars/.gitattributes': '* filter=git-crypt\n' });
+    expect((await project.run(question)).starts).to.equal(1);
+    expect(listEntries(project)).to.deep.equal([]);
+  });
+
   it('is removed if it was stored without a look at the filters', async () => {
     const project = create({ '.gitattributes': 'web.yml filter=git-crypt\n' });
     const folder = join(project.cache, 'ansible');
