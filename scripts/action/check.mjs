@@ -13,7 +13,7 @@ import { git } from './checkout.mjs';
 import { files, findFormats, input, isOrdinary, linesOf, pathOf, requirements } from './inputs.mjs';
 import { installRequirements } from './install-requirements.mjs';
 import { explainFailure, reviewOf, updateComment } from './review-comment.mjs';
-import { joinChecks, withoutPrivate } from './sarif.mjs';
+import { describePublic, joinChecks, withoutPrivate } from './sarif.mjs';
 
 const program = fileURLToPath(new URL('../../bin/inventory-script', import.meta.url));
 const { env } = process;
@@ -43,9 +43,11 @@ const playFlags = new Map([
 /** For an ordinary inventory, `lint` reports all that `validate` does, and its unused files. */
 const validate = isOrdinary ? 'lint' : 'validate';
 const strict = input('STRICT') === 'true' ? ['--strict'] : [];
-/** What the checks say about an inventory that is kept out of Git stays in the log. */
+/** The log may be public, so it gets no message about an inventory that is kept out of Git. */
 const { hasTyped, needsAnsible, hasPrivate } = await findFormats();
 const annotations = isGithub && !hasPrivate ? ['--format', 'github'] : [];
+const withheld =
+  'The messages are not printed, because they could show an inventory that is kept out of Git. Run the command locally to read them.';
 const flagsByCheck = new Map([
   ['validate', [...strict, ...annotations]],
   ['lint', [...strict, ...annotations]],
@@ -119,9 +121,13 @@ function runCheck(check) {
   console.log(`inventory-script ${check}`);
   // A change of a play or role can cause a finding in any inventory.
   const checksAll = !selectsAffected || (check === 'lint' && playbooks.length > 0);
-  return (
-    run([check, ...flags, ...(checksAll ? [] : [`--affected=${range}`])], 'inherit').status ?? 1
-  );
+  const args = [check, ...flags, ...(checksAll ? [] : [`--affected=${range}`])];
+  if (!hasPrivate) return run(args, 'inherit').status ?? 1;
+  const hasSarif = check !== 'doctor';
+  const { status, stdout } = run(hasSarif ? [...args, '--format', 'sarif'] : args, 'pipe');
+  const findings = hasSarif && stdout !== '' ? describePublic(JSON.parse(stdout)) : [];
+  printVerbatim([...findings, `The exit code is ${status}. ${withheld}`].join('\n'));
+  return status ?? 1;
 }
 
 /** The value of `fail-on`. It stays empty only for a request, which then gets the default gate. */
@@ -182,10 +188,7 @@ function diffForGate(failOn, flags) {
 function printGate(failOn, flags) {
   console.log(`inventory-script diff --tasks --fail-on ${failOn}`);
   const { status, stdout, stderr } = diffForGate(failOn, flags);
-  const review = hasPrivate
-    ? 'The review is not printed, because it would show an inventory that is kept out of Git.\n'
-    : stdout;
-  printVerbatim(review + stderr);
+  printVerbatim(hasPrivate ? withheld : stdout + stderr);
   return status;
 }
 
@@ -250,7 +253,7 @@ function findChange() {
   const { stderr } = affected ?? history;
   log(
     'warning',
-    `the changes since ${base} are unknown, so all inventories are checked and no comment is written; if its history is missing, fetch it (${isGithub ? 'fetch-depth' : 'GIT_DEPTH'}: 0): ${stderr}`,
+    `the changes since ${base} are unknown, so all inventories are checked and no comment is written; if its history is missing, fetch it (${isGithub ? 'fetch-depth' : 'GIT_DEPTH'}: 0)${explain(stderr)}`,
   );
   return undefined;
 }
@@ -272,11 +275,11 @@ function lacksPullRequest(base) {
 async function comment() {
   const { status, stdout, stderr } = run(['diff', '--git', range, '--markdown'], 'pipe');
   const isIncomplete = stdout.endsWith('\n<!-- inventory-script: incomplete -->\n');
-  if (stdout === '') log('warning', `the revisions cannot be compared: ${stderr}`);
+  if (stdout === '') log('warning', `the revisions cannot be compared${explain(stderr)}`);
   else if (status === 2 || isIncomplete)
     log(
       'warning',
-      `the comment is incomplete, because not every inventory could be compared: ${stderr}`,
+      `the comment is incomplete, because not every inventory could be compared${explain(stderr)}`,
     );
   const text = stdout || 'The inventories could not be compared. See the log of the job.\n';
   if (env.GITHUB_STEP_SUMMARY) appendFileSync(env.GITHUB_STEP_SUMMARY, text);
@@ -292,11 +295,9 @@ async function comment() {
   }
 }
 
-/** The end of a message, which becomes an annotation. What may be about a private inventory only goes to the log. */
+/** The end of a message, which becomes an annotation. It leaves out what may be about a private inventory. */
 function explain(stderr) {
-  if (!hasPrivate) return `: ${stderr}`;
-  console.error(stderr);
-  return '; see the log';
+  return hasPrivate ? `. ${withheld}` : `: ${stderr}`;
 }
 
 function fail(message) {

@@ -39,3 +39,14 @@ export function withoutPrivate(sarif) {
   }));
   return { ...sarif, runs };
 }
+
+/** Lines for the log: one for each finding that `withoutPrivate` keeps, and one that counts the others. */
+export function describePublic(sarif) {
+  const resultsOf = ({ runs }) => runs.flatMap(({ results }) => results);
+  const lines = resultsOf(withoutPrivate(sarif)).map(({ ruleId, level, message, locations }) => {
+    const { artifactLocation, region } = locations[0].physicalLocation;
+    return `${artifactLocation.uri}:${region?.startLine ?? 1}: ${level}[${ruleId}]: ${message.text}`;
+  });
+  const others = resultsOf(sarif).length - lines.length;
+  return others === 0 ? lines : [...lines, `Findings in files outside Git: ${others}.`];
+}

@@ -86,15 +86,15 @@ describe('without hosts in Git,', function () {
     const inputs = { comment: 'true', tasks: 'true', sarif: 'all.sarif', report: 'report' };
     const { exitCode, log } = await runAction({ ...inputs, base: 'HEAD~1' }, machine);
     expect(exitCode, log).to.equal(0);
-    expect(log).to.include('planted1').and.include('::warning::no report is published');
+    expect(log).to.include('::warning::no report is published');
+    expect(log).to.match(/^host_vars\/plantee1\.yml:1: warning\[/m);
     expect(existsSync(join(repository.root, 'report'))).to.equal(false);
     const sarif = textOf(repository.root, 'all.sarif');
     expect(isSarif(JSON.parse(sarif))).to.equal(true);
     expect(sarif).to.include('host_vars/plantee1.yml');
     const body = server.comments[0]?.body;
     expect(body).to.include('enrol').and.include('kept out of Git');
-    const annotations = log.match(/^::.*/gm)?.join('\n');
-    for (const text of [body, textOf(runner, 'summary'), sarif, annotations])
+    for (const text of [body, textOf(runner, 'summary'), sarif, log])
       expect(text).to.not.match(/planted|192\.0\.2\.77|76007/);
   });
 
