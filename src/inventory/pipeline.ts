@@ -160,11 +160,12 @@ function check({
   diagnostics,
 }: Outcome<Definitions>): Outcome<LoadedInventory> {
   const { system, workspace, declarations, sourced } = definitions;
-  const { path, upstreams } = workspace;
+  const { path, upstreams, hasProtectedFiles } = workspace;
   const checked = assembleInventory(workspace, sourced);
   const enabled = withoutDisabled(checked.value);
   const hasDisabled = enabled.allHosts !== undefined;
-  const inventory = hasDisabled && definitions.keepsDisabled() ? checked.value : enabled;
+  const kept = hasDisabled && definitions.keepsDisabled() ? checked.value : enabled;
+  const inventory = hasProtectedFiles ? { ...kept, hasProtectedFiles } : kept;
   const exports =
     inventory.exports.length === 0
       ? noExports

@@ -118,6 +118,46 @@ ansible: {compose: {copy: licence ~ '!', next: port + 1}, groups: {paid: tier > 
     expect(await answer(repository, 'validate', 1)).to.include('secret.yaml');
   });
 
+  it('the commands hide the templates, role variables and exports in protected files', async () => {
+    const secret = (word: string): Record<string, string> => {
+      const components = (name: string): string =>
+        `configs: {env: {path: /etc/${name}, template: {inline: "k ${word}"}}}, roles: [{role: r, vars: {k: ${word}}}]`;
+      return {
+        'secret.yaml': `exports: {licence: {value: ${word}}}
+services: {app: {order: 1, ${components('app')}}, db: {order: 2, file: secret.db.yaml}}\n`,
+        'secret.db.yaml': `{${components('db')},
+  processes: {db: {type: systemd, unit: db.service, overrides: {env.conf: {template: {inline: ${word}}}}}}}\n`,
+      };
+    };
+    const repository = testRepository({
+      ...secret('plum-1'),
+      '.gitattributes': 'secret.* filter=git-crypt\n',
+      'roles/r/tasks/main.yml': '- command: echo {{ k }}\n',
+      'site.yml': '- {hosts: all, roles: [inventory_script.core.services]}\n',
+      'inventory.yaml': `plugin: inventory-script
+include: [secret.yaml]
+tags: {web: {services: {app: {}, db: {}}}}
+hosts: [{name: web1, tags: [web]}]
+ansible: {compose: {copy: inventory_service_db.configs.env.template.inline}}
+`,
+      'user/inventory.yaml':
+        'plugin: inventory-script\nupstreams: {up: {source: ..}}\nhosts: [{name: u, vars: {own: "${up.licence}"}}]\n',
+    });
+    repository.write(secret('plum-2'));
+    for (const line of ['diff -r --tasks --format markdown', 'diff --tasks --json'])
+      expect(await answer(repository, line, 1), line).to.include('licence');
+    for (const line of ['show --format json', 'graph --vars', 'report -o -', 'tasks web1'])
+      expect(await answer(repository, line, 0), line).to.include('/etc/db');
+    expect(await answer(repository, 'render web1 /etc/app', 0)).to.include('is a secret');
+    expect(await answer(repository, 'exports --declared', 0)).to.include('<redacted>');
+    expect(await answer(repository, 'explain u own -i user', 0)).to.include('<redacted>');
+    expect(await answer(repository, 'apply', 1)).to.include('password');
+    const { stdout } = await runCommandLine(server.systemIn(repository.root), ['--list']);
+    expect(stdout).to.include('"inline": "k plum-2"').and.include('"k": "plum-2"');
+    repository.write({ 'secret.yaml': 'vars: {licence: [plum-3}\n' });
+    expect(await answer(repository, '--list', 1)).to.include('secret.yaml');
+  });
+
   it('the commands read a locked clone', async () => {
     const repository = testRepository();
     repository.git('pull', '--quiet', createProject().root, 'main');

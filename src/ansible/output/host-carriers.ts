@@ -13,6 +13,7 @@ import { buildGroups, type Group } from '../../inventory/resolve/groups.js';
 import { HostEntries, variableOf } from './host-entries.js';
 import { entryMakers, interleave } from './host-variables.js';
 import { withUpstreamVariables } from './unknown.js';
+import { withSecretNames } from './secret-names.js';
 import { selectCarriers } from './select-carriers.js';
 
 const priority = 'ansible_group_priority';
@@ -147,7 +148,9 @@ export function carriedVariables(resolved: ResolvedInventory): CarriedVariables 
   return (host) => byHost.get(host) ?? new Map<string, string>();
 }
 
-/** Adds the variables that only inventories with upstreams need. */
+/** Adds the variables that only inventories with upstreams or with files of git-crypt need. */
 export function completeForAnsible(resolved: ResolvedInventory): ResolvedInventory {
-  return resolved.inventory.upstreams.length === 0 ? resolved : withUpstreamVariables(resolved);
+  const { upstreams, hasProtectedFiles, services } = resolved.inventory;
+  const complete = upstreams.length === 0 ? resolved : withUpstreamVariables(resolved);
+  return hasProtectedFiles && services.size > 0 ? withSecretNames(complete) : complete;
 }

@@ -8,7 +8,7 @@ import type { Config, Inventory } from '../../inventory/model/inventory.js';
 import { settingsOf } from '../../inventory/model/transport.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { locate } from '../sides/service-files.js';
-import { serviceFiles } from '../../inventory/model/service-files.js';
+import { hidesContent, serviceFiles } from '../../inventory/model/service-files.js';
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -145,7 +145,7 @@ function candidatesOf(side: Side): readonly Candidate[] {
   for (const { name, components } of inventory.services.values())
     for (const { keys, config } of serviceFiles(components)) {
       const path = [`service ${name}`, ...keys].join('\n');
-      if (config.sensitive) addSecret(path);
+      if (hidesContent(config)) addSecret(path);
       else collectTemplate(readTemplate(config, templates), { variable: '', path }, candidates);
     }
   return candidates;

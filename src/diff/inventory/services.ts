@@ -2,7 +2,7 @@
 import { componentData } from '../../inventory/model/component-data.js';
 import { secretSourceData } from '../../inventory/model/secret-source-data.js';
 import type { Service } from '../../inventory/model/inventory.js';
-import { serviceFiles } from '../../inventory/model/service-files.js';
+import { hidesContent, serviceFiles } from '../../inventory/model/service-files.js';
 import type { Assignment } from '../../inventory/resolve/services.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -101,7 +101,7 @@ function compareComponents(
   for (const { components } of [oldService, newService])
     for (const { keys, config } of serviceFiles(components)) {
       const path = pathText([...keys, 'template', 'inline']);
-      if (sensitiveByPath.get(path) !== true) sensitiveByPath.set(path, config.sensitive);
+      if (sensitiveByPath.get(path) !== true) sensitiveByPath.set(path, hidesContent(config));
     }
   return dataDifferences(
     { ...componentData(oldService.components), role_vars: undefined },

@@ -2,7 +2,11 @@
 import { locate } from '../sides/service-files.js';
 import { compareContents } from './contents.js';
 import type { Components, Config, Service } from '../../inventory/model/inventory.js';
-import { serviceFiles, type ServiceFile } from '../../inventory/model/service-files.js';
+import {
+  hidesContent,
+  serviceFiles,
+  type ServiceFile,
+} from '../../inventory/model/service-files.js';
 import type { Change, Side, TemplateFile } from '../model/model.js';
 
 /** One change for each file that both sides use, directly or included, with other content. */
@@ -20,7 +24,7 @@ export function compareTemplates(
     const [oldPath, newPath] = [oldFile && locate(oldFile.config), locate(newFile.config)];
     if (oldPath === undefined || newPath === undefined) return [];
     const [oldContent, newContent] = [old.templates?.get(oldPath), current.templates?.get(newPath)];
-    const isSensitive = oldFile?.config.sensitive === true || newFile.config.sensitive;
+    const isSensitive = [oldFile, newFile].some((file) => file && hidesContent(file.config));
     const compare = (
       keys: readonly string[],
       left?: TemplateFile,

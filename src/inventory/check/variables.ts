@@ -132,7 +132,7 @@ function exportedValues(files: readonly FileDefinitions[]): Node[] {
 }
 
 function isGeneratedName(name: string): boolean {
-  return /^inventory_(?:tags|services|secret_sources|secret_[^_]*_.+|unknown|service_.*)$/s.test(
+  return /^inventory_(?:tags|services|secret_sources|secret_variables|secret_[^_]*_.+|unknown|service_.*)$/s.test(
     safeName(name),
   );
 }

@@ -45,7 +45,7 @@ import { isGlob } from './paths.js';
 import { readDeclarations, peerReader } from './read-declarations.js';
 import type { SnapshotOptions } from '../model/host-source.js';
 import { withPlaceholders } from './record-placeholders.js';
-import { markVariables, withProtectedFiles } from './protected-values.js';
+import { buildProtected, markComponents, withProtectedFiles } from './protected-values.js';
 import { checkGlob } from './check-glob.js';
 
 /** All files of one inventory. */
@@ -74,6 +74,8 @@ export interface Workspace {
    * values.
    */
   readonly secrets: Secrets;
+  /** Set if git-crypt protects one of these files, or one of an upstream. */
+  readonly hasProtectedFiles?: true;
 }
 
 /** Optional inputs and caches for loading an inventory. */
@@ -195,10 +197,9 @@ function loadFiles(
   );
   const hidden = documents.filter(({ source }) => store.isProtected(source.path));
   const secrets = hidden.length === 0 ? declared : withProtectedFiles(declared, hidden);
-  return {
-    value: { path, files, inclusions, documents, complete, upstreams, members, secrets },
-    diagnostics,
-  };
+  const value = { path, files, inclusions, documents, complete, upstreams, members, secrets };
+  const hasProtectedFiles = hidden.length > 0 || upstreams?.hasProtectedFiles === true;
+  return { value: hasProtectedFiles ? { ...value, hasProtectedFiles } : value, diagnostics };
 }
 
 /**
@@ -242,9 +243,7 @@ function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: Pendi
   if (!hasAllDefinitions(root, kind)) loading.complete = false;
   if (kind === 'inventory') checkPlugin(loading, root);
   const definitions = memo(loading.store.derived.definitions, root, () =>
-    loading.store.isProtected(path)
-      ? { ...buildDefinitions(path, markVariables(root)), isProtected: true }
-      : buildDefinitions(path, root),
+    (loading.store.isProtected(path) ? buildProtected : buildDefinitions)(path, root),
   );
   const services = definitions.services.map((service) => withFile(loading, service));
   loading.files.push({ ...definitions, services });
@@ -330,8 +329,10 @@ function withFile(loading: Loading, service: Service): Service {
 function componentsIn(loading: Loading, path: string, from: Span): Components | undefined {
   return memo(loading.serviceFiles, path, () => {
     const root = readMap(loading, { path, from }, 'service_file');
-    return (
-      root && memo(loading.store.derived.components, root, () => buildComponents(path, root, true))
+    if (root === undefined) return undefined;
+    const { derived, isProtected } = loading.store;
+    return memo(derived.components, root, () =>
+      buildComponents(path, isProtected(path) ? markComponents(root) : root, true),
     );
   });
 }

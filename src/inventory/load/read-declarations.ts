@@ -16,6 +16,7 @@ import { memo } from '../../base/data/memo.js';
 import type { PeerReader } from '../upstream/graph.js';
 import type { FileStore } from './file-store.js';
 import { includeTree } from './named-files.js';
+import { buildProtected } from './protected-values.js';
 
 /** Whether consumers see a section. Only the entry file can have `state`. */
 function isPublic(key: string, kind: FileKind): boolean {
@@ -68,6 +69,7 @@ function readFile(
       ? { ...root, entries: root.entries.filter(({ key }) => isPublic(key, kind)) }
       : root;
   const faults = withoutOddBlanks(document, validateShape(visible, kind));
-  const definitions = visible.kind === 'map' ? buildDefinitions(path, visible) : undefined;
+  const build = store.isProtected(path) ? buildProtected : buildDefinitions;
+  const definitions = visible.kind === 'map' ? build(path, visible) : undefined;
   return { value: definitions, diagnostics: [...diagnostics, ...faults] };
 }

@@ -2,6 +2,7 @@
  * Builds a service's components from its definition or its file. Skips invalid fields, like
  * `build.ts`.
  */
+import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import type {
   Binary,
@@ -117,11 +118,16 @@ function buildTemplate(entry: Entry | undefined): Template | undefined {
   const broken = map?.entries.some((entry) => textOf(entry.value) === undefined) ?? false;
   if (broken) return undefined;
   const { source, start, end } = entry;
-  const template = { source, start, end, file: textAt(map, 'file'), inline: textAt(map, 'inline') };
   const text = map && findEntry(map, 'inline')?.value;
-  return text?.kind === 'unsafe' && text.hasForeignMarkers
-    ? { ...template, isLiteral: true }
-    : template;
+  return {
+    source,
+    start,
+    end,
+    file: textAt(map, 'file'),
+    inline: textAt(map, 'inline'),
+    ...(text?.kind === 'unsafe' && text.hasForeignMarkers && { isLiteral: true }),
+    ...(text !== undefined && isRedacted(text) && { protectedText: text }),
+  };
 }
 
 function buildProcess(entry: Entry): Process {

@@ -31,7 +31,7 @@ export type Data =
   | ReadonlyMap<string, Data>
   | SpecialData;
 
-/** A value that is not known yet, or a variable of a role. */
+/** A value that is not known yet, a variable of a role, or a template that git-crypt protects. */
 export interface SpecialData {
   readonly special: Node;
 }
@@ -126,7 +126,7 @@ function configData(
 }
 
 function templateData(template: Template | undefined, special: SpecialFields | undefined): Data {
-  const inline = special?.get('template.inline');
+  const inline = special?.get('template.inline') ?? template?.protectedText;
   return {
     file: absolutePath(template?.file),
     inline: inline === undefined ? template?.inline?.value : { special: inline },

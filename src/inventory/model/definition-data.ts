@@ -10,15 +10,19 @@ import { serviceFiles } from './service-files.js';
 const readsFile =
   /\{%[-+]?\s*(?:include|import|from|extends)\b|\b(?:lookup|query|q)\(\s*["'](?:ansible\.builtin\.)?(?:file|template|ini|csvfile|fileglob|first_found|unvault)["'](?!\s*,\s*["']\/)/;
 
-/** `source` is the declaring file, beside which templates find relative names. A definition that has no use for it stays without. */
+/**
+ * `source` is the declaring file. Templates find relative names beside it, and the role asks whether git-crypt protects it.
+ * A definition that has no use for it stays without.
+ */
 export function definitionData(components: Components): Data {
   const data = componentData(components);
   if (hasTasksOrOptions(components))
     return { ...data, ...literalRoleVars(components), source: components.path };
-  const hasRelativeNames = serviceFiles(components).some(({ config }) =>
-    readsFile.test(config.template?.inline?.value ?? ''),
+  const needsSource = serviceFiles(components).some(
+    ({ config: { template } }) =>
+      template?.protectedText ?? readsFile.test(template?.inline?.value ?? ''),
   );
-  return hasRelativeNames ? { ...data, source: components.path } : data;
+  return needsSource ? { ...data, source: components.path } : data;
 }
 
 function hasTasksOrOptions(components: Components): boolean {

@@ -179,6 +179,8 @@ export interface Template extends Span {
   readonly inline: Spanned<string> | undefined;
   /** Set if `inline` only looks like a template because of the text of an upstream. */
   readonly isLiteral?: true;
+  /** The node of `inline`, if git-crypt protects its file. */
+  readonly protectedText?: Node;
 }
 
 export interface Process extends Name {
@@ -213,6 +215,8 @@ export interface Export extends Name {
   /** Undefined if the value is supplied when the inventory is applied. */
   readonly value: Node | undefined;
   readonly sensitive: boolean;
+  /** True if git-crypt protects its written value, which makes it sensitive. */
+  readonly isProtected?: boolean;
   /** False if there is an unknown field, which may be a misspelt `type` or `value`. */
   readonly complete: boolean;
   /** The values of `value` and of any unknown fields. */
@@ -300,7 +304,7 @@ export interface CacheOptions {
 
 /** The definitions of one file. */
 export interface FileDefinitions {
-  /** True if git-crypt protects the file. Its variables are then sensitive. */
+  /** True if git-crypt protects the file. Its values are then sensitive. */
   readonly isProtected?: boolean;
   readonly path: string;
   /** The span of the `hosts` key; undefined if the file has none. */
@@ -355,6 +359,8 @@ export interface Inventory {
   readonly hosts: readonly Host[];
   /** Whether a file has an entry in `hosts` or in `host_sources`, even if that gives no host today. */
   readonly hasHostEntries?: boolean;
+  /** Set if git-crypt protects one of its files, or one of an upstream. */
+  readonly hasProtectedFiles?: true;
   /** Set if disabled hosts are left out of `hosts`: all hosts in file order, including those. */
   readonly allHosts?: readonly Host[] | undefined;
   /** What the sockets of its routes depend on; set during resolution. */

@@ -3,7 +3,7 @@
  * messages quote have errors. In case of doubt, a value is secret.
  */
 import type { Secrets } from '../../base/diagnostics/conceal.js';
-import { redacted } from '../../base/secrecy/secrecy.js';
+import { holdsSensitive, redacted } from '../../base/secrecy/secrecy.js';
 import { type Entry, type MapNode, type Node, type Document } from '../../formats/yaml/node.js';
 import { nearest } from '../../base/text/suggest.js';
 import { isSpecial, type Data } from './component-data.js';
@@ -61,7 +61,8 @@ export function isMarkedSensitive(entries: readonly Entry[]): boolean {
 
 /** The data of components as people may see it. */
 export function redactTemplates(data: Data): Data {
-  if (typeof data !== 'object' || Array.isArray(data) || isSpecial(data)) return data;
+  if (typeof data !== 'object' || Array.isArray(data)) return data;
+  if (isSpecial(data)) return holdsSensitive(data.special) ? redacted : data;
   if (data instanceof Map)
     return new Map(
       [...(data as ReadonlyMap<string, Data>)].map(([key, value]) => [key, redactTemplates(value)]),
@@ -77,9 +78,10 @@ export function redactTemplates(data: Data): Data {
   );
 }
 
-/** Whether any file of a service is sensitive and has its template in the inventory. */
+/** Whether any file of a service is sensitive and has its template in the inventory, or git-crypt protects a part. */
 export function hasSensitiveTemplate(data: Data): boolean {
-  if (typeof data !== 'object' || Array.isArray(data) || isSpecial(data)) return false;
+  if (typeof data !== 'object' || Array.isArray(data)) return false;
+  if (isSpecial(data)) return holdsSensitive(data.special);
   if (data instanceof Map)
     return [...(data as ReadonlyMap<string, Data>).values()].some(hasSensitiveTemplate);
   const fields = data as Fields;

@@ -38,3 +38,8 @@ export function serviceFiles({ configs, processes }: Components): readonly Servi
     ]),
   ];
 }
+
+/** Whether the content of the file must not be shown, whatever its template reads. */
+export function hidesContent({ sensitive, template }: Config): boolean {
+  return sensitive || template?.protectedText !== undefined;
+}

@@ -5,10 +5,10 @@
  */
 
 /**
- * The content of a field: variables, plugin options, a setting that may be secret, a value or type
- * that is checked elsewhere (`free`), or nested fields.
+ * The content of a field: variables, plugin options, a setting that may be secret, the text of a file,
+ * a value or type that is checked elsewhere (`free`), or nested fields.
  */
-export type FieldRole = 'variables' | 'options' | 'setting' | 'free' | FieldRoles;
+export type FieldRole = 'variables' | 'options' | 'setting' | 'text' | 'free' | FieldRoles;
 
 /** Roles by key. `*` matches any other key, or any list item. */
 export interface FieldRoles {

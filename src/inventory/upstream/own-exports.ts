@@ -55,7 +55,8 @@ export function ownExports(
     const withReferences = asReferences(declared, referenceTypeOf);
     const faults = typeFaults(ownExport, withReferences);
     for (const fault of faults) diagnostics.push(fault);
-    if (holdsUnencrypted(markSecrets(literalPart(declared, referenceTypeOf), original)))
+    const written = markSecrets(literalPart(declared, referenceTypeOf), original);
+    if (exported.isProtected !== true && holdsUnencrypted(written))
       diagnostics.push(plainSecret(ownExport));
     // In a value that does not match its type, any part may be the secret.
     const isUnclear = faults.length > 0 && hasSecrets(ownExport);

@@ -60,6 +60,8 @@ export interface Upstreams {
   withOrigins(diagnostics: readonly Diagnostic[]): readonly Diagnostic[];
   /** The secrets in the files of this inventory and its upstreams, and in the references resolved so far. */
   secrets(): Secrets;
+  /** True if git-crypt protects a file of this inventory or of an upstream. */
+  readonly hasProtectedFiles: boolean;
   /** True if states were not provided. */
   readonly isStatic: boolean;
   /** True if a state is not on this machine, so that changes to it cannot be watched. */
@@ -117,20 +119,20 @@ export function openUpstreams(
         waitingPeers(peer, declared.exportsOf),
         stateSource(reader.system, outside, sources),
       ),
-    withStates: (states) =>
-      withStates(reader, { ...graph, secrets: secretSpansOf(allFiles) }, declared, states),
+    withStates: (states) => withStates(reader, { ...graph, allFiles }, declared, states),
   };
 }
 
 function withStates(
   reader: PeerReader,
-  graph: Outcome<Peer> & { readonly secrets: readonly Span[] },
+  graph: Outcome<Peer> & { readonly allFiles: Peer['files'] },
   declared: ReturnType<typeof declarations>,
   states: UpstreamStates | undefined,
 ): Upstreams {
   const { value: peer } = graph;
   const declaredHere = upstreamsOf(peer.files);
   const problems = [...graph.diagnostics];
+  const spans = secretSpansOf(graph.allFiles);
   const consumer = consumerOf(
     peer,
     declared.exportsOf,
@@ -162,10 +164,8 @@ function withStates(
     states: markedStates(peer, declared.exportsOf, states),
     holdsSecrets,
     withOrigins: (diagnostics) => withOrigins(diagnostics, () => uses.map(originOf)),
-    secrets: () => ({
-      spans: graph.secrets,
-      texts: secrets,
-    }),
+    secrets: () => ({ spans, texts: secrets }),
+    hasProtectedFiles: graph.allFiles.some(({ isProtected }) => isProtected),
     isRemote: [...waitingPeers(peer, declared.exportsOf).values()].some(
       (state) => state.type === 's3',
     ),

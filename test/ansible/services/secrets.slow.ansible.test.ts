@@ -38,6 +38,12 @@ const rows: readonly (readonly [
   ["{% include 'crypt.txt' %}", true],
   [{ template: { file: 'crypt.txt' } }, true],
   [{ copy: { file: 'crypt.txt' } }, true],
+  ['{{ typed }}', true],
+  ['{{ typed_pin }}', true],
+  ['{{ typed_default }}', true],
+  ['{{ composed }}', true],
+  ['{{ hostvars.b.typed_overridden }}', true],
+  ['{{ typed_overridden }}', false],
   ['{{ hostvars.c.plain }}', false],
   ['{{ plain }}', false],
   ['{{ overridden }}', false],
@@ -63,6 +69,9 @@ const files = {
   '.gitattributes': 'crypt.* filter=git-crypt\n',
   'group_vars/all/crypt.yml': '{unlocked: s3cret, unlocked_pin: 4712}',
   'crypt.txt': 's3cret',
+  'crypt.yaml': `vars: {typed: s3cret, typed_pin: 4713, typed_overridden: s3cret}
+defaults: {typed_default: s3cret}
+services: {own: {order: 2, configs: {own: {"path": /own, template: {inline: s3cret}}}}}`,
   password: 'open-sesame',
   'part.j2': '{{ token }}',
   'group_vars/all/plain.yml':
@@ -82,7 +91,9 @@ const configs = rows.map(([inline], index) => [
 ]);
 const inventory = `#!/usr/bin/env inventory-script\n${JSON.stringify({
   plugin: 'inventory-script',
-  tags: { box: { services: { app: {} } } },
+  include: ['crypt.yaml'],
+  ansible: { compose: { composed: 'typed | upper' } },
+  tags: { box: { services: { app: {}, own: {} }, vars: { typed_overridden: 'own' } } },
   services: { app: { order: 1, configs: Object.fromEntries(configs) as object } },
   hosts: [{ name: 'a', tags: ['box'], transport: { type: 'local' } }, { name: 'b' }, { name: 'c' }],
 })}`;
@@ -104,11 +115,12 @@ for (const ansible of await ansibleVersions())
     const { code, output } = await runPlay(ansible, cwd, ['site.yml', ...options]);
     const refused = rows.filter((_, index) => output.includes(`/${index}/file is made from a`));
     expect(refused, output).to.deep.equal(rows.filter(([, isRefused]) => isRefused));
-    expect(output).to.not.include('s3cret');
+    expect(output).to.include('/own is made from a').and.not.include('s3cret');
     expect([code, existsSync(join(root, 'var'))]).to.deep.equal([2, false]);
-    const withModes = inventory.replaceAll('"path":', '"mode":"0640","path":');
-    write(join(cwd, 'inventory.yaml'), withModes, 0o755);
+    const withModes = (text: string): string => text.replaceAll('"path":', '"mode":"0640","path":');
+    write(join(cwd, 'inventory.yaml'), withModes(inventory), 0o755);
+    write(join(cwd, 'crypt.yaml'), withModes(files['crypt.yaml']));
     const diff = await runPlay(ansible, cwd, ['site.yml', ...options, '--check']);
     expect(diff.code, diff.output).to.equal(0);
-    expect(diff.output.match(/^\+(?!\+).*/gm)).to.deep.equal(['+80', '+80', '+open']);
+    expect(diff.output.match(/^\+(?!\+).*/gm)).to.deep.equal(['+own', '+80', '+80', '+open']);
   });

@@ -6,6 +6,7 @@ import { nowhere } from '../../../base/source/source.js';
 import { listIncludeFolders } from '../../../inventory/load/included-templates.js';
 import { overridePath, unitFilePath } from '../../../inventory/model/claims.js';
 import type { Components, Config } from '../../../inventory/model/inventory.js';
+import { hidesContent } from '../../../inventory/model/service-files.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { mapAt } from '../../playbooks/nodes.js';
 import { planForAnyHost } from '../../plays/run-playbooks.js';
@@ -138,8 +139,8 @@ function writeConfig(
     content: engine.evaluate(render) ?? notRendered('only Ansible can render it', []),
     attributes: new Map(attributes),
     conditions: [],
-    isPrivate: sensitive,
-    isSensitive: sensitive,
+    isPrivate: hidesContent(config),
+    isSensitive: hidesContent(config),
     used: sources.used,
     inputs: [],
   };

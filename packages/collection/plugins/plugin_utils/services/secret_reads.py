@@ -26,6 +26,9 @@ from .git_crypt import is_of_git_crypt
 LONE_VARIABLE = re.compile(r"\{\{\s*(\w+)\s*\}\}")
 SOPS_LOOKUP = "ansible_collections.community.sops.plugins.lookup.sops"
 
+# Lists the variables that a typed inventory has taken from its own files of git-crypt.
+SECRET_NAMES = "inventory_secret_variables"
+
 
 class Reads:
     """What one template has read. Each `note` method takes the arguments of a method of Ansible."""
@@ -53,9 +56,11 @@ class Reads:
 
     def add(self, name: str) -> None:
         """The map `vars` gives access to all variables."""
+        secret_names = self.variables.get(SECRET_NAMES, ())
         for each in self.variables if name == "vars" else [name]:
             if each in self.variables and each != "vars":
                 self.values[each, id(self.variables[each])] = self.variables[each]
+                self.has_decrypted |= each in secret_names
 
     @contextmanager
     def note_decryption(self, *_arguments: object) -> Iterator[None]:

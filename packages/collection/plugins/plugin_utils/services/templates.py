@@ -41,8 +41,13 @@ def render(modules: Modules, file: File) -> Content:
             data = read_copy(modules, file.copy_file)
         else:
             data = render_text(modules, file, has_read_secret).encode("utf-8", "surrogateescape")
-        is_protected = file.copy_file is not None and is_of_git_crypt(file.copy_file)
-        return Content(data, file.sensitive or is_protected or has_read_secret())
+        return Content(data, file.sensitive or is_protected(file) or has_read_secret())
+
+
+def is_protected(file: File) -> bool:
+    """Whether git-crypt protects text that Ansible's loader does not read from its own file."""
+    written_in = file.copy_file if file.template_text is None else file.declared_in
+    return written_in is not None and is_of_git_crypt(written_in)
 
 
 def read_copy(modules: Modules, path: str) -> bytes:
@@ -146,7 +151,7 @@ def describe_error(message: str, file: File, path: str, has_read_secret: bool) -
     secret_error = SECRET_ERROR.search(message)
     if secret_error:
         return secret_error[0]
-    if not (file.sensitive or has_read_secret):
+    if not (file.sensitive or is_protected(file) or has_read_secret):
         return message.replace(path, file.template_file or "the inline template")
     undefined = UNDEFINED_VARIABLE.search(message)
     if undefined:
