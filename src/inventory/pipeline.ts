@@ -160,12 +160,13 @@ function check({
   diagnostics,
 }: Outcome<Definitions>): Outcome<LoadedInventory> {
   const { system, workspace, declarations, sourced } = definitions;
-  const { path, upstreams } = workspace;
+  const { path, upstreams, hasProtectedFiles } = workspace;
   const checked = assembleInventory(workspace, sourced);
   const whole = withMergeSetting(checked.value, definitions);
   const enabled = withoutDisabled(whole);
   const hasDisabled = enabled.allHosts !== undefined;
-  const inventory = hasDisabled && definitions.keepsDisabled() ? whole : enabled;
+  const kept = hasDisabled && definitions.keepsDisabled() ? whole : enabled;
+  const inventory = hasProtectedFiles ? { ...kept, hasProtectedFiles } : kept;
   const exports =
     inventory.exports.length === 0
       ? noExports
