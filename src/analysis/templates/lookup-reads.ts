@@ -150,19 +150,15 @@ export function patternOfArgument(tokens: readonly JinjaToken[]): readonly strin
   return texts.join('').split(open);
 }
 
-/** Keeps the longest word of each alternative of a regular expression, which each match contains. */
+/** Keeps the longest word of each alternative of a regular expression, which each match contains, or starts with. */
 export function patternsOfExpression(parts: readonly string[]): readonly (readonly string[])[] {
   const expression = parts.join(' ');
   if (/\(\?[a-z]|\)[?*{]/.test(expression)) return [anyName];
   return expression.split('|').map((alternative) => {
-    const words =
-      alternative.replaceAll(/\\+.|\[[^\]]{0,200}\]|\w?\{[\d,]*\}|\w[?*]/g, ' ').match(/\w+/g) ??
-      [];
-    return [
-      '',
-      words.reduce((longest, word) => (word.length > longest.length ? word : longest), ''),
-      '',
-    ];
+    const fixed = alternative.replaceAll(/\\+.|\[[^\]]{0,200}\]|\w?\{[\d,]*\}|\w[?*]/g, ' ');
+    const words: readonly string[] = fixed.match(/\w+/g) ?? [];
+    const longest = words.reduce((best, word) => (word.length > best.length ? word : best), '');
+    return fixed.startsWith(`^${longest}`) ? [longest, ''] : ['', longest, ''];
   });
 }
 

@@ -10,6 +10,7 @@ export {
   checkSyntax,
   createFileInterpreter,
   hasFilter,
+  isPicking,
   isTemplateOption,
   inputsOf,
   listInputs,

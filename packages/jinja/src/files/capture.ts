@@ -32,11 +32,11 @@ import {
   namesFacts,
   operationOf,
   readSelection,
-  readsOnlyFiles,
+  unreadInputOf,
   withShortName,
 } from './operations.js';
 import {
-  anyPlainFile,
+  anyPickedBy,
   anything,
   decisive,
   formula,
@@ -192,9 +192,7 @@ function reduce(context: Context, node: Node): Input {
   if (isMutation(callee))
     context.mutations.giveUp(attempt(context, () => evaluateNode(context, callee.object)));
   if (mayReadMore(node, read, codeOf(context, node)) && !readsOneVariable(context, node))
-    context.host
-      .inputs()
-      .push(readsOnlyFiles(node, codeOf(context, node)) ? anyPlainFile : anything);
+    context.host.inputs().push(unreadInputOf(node, codeOf(context, node)));
   const settings = listSettings(node).map((name) => reduce(context, name));
   // A macro or a lookup reads more than its arguments.
   return formula(operationOf(node), [...parts, ...settings, read]);
@@ -257,6 +255,10 @@ function reduceAccess(
 ): Input | undefined {
   const { object } = node;
   const key = node.type === 'attribute' ? node.name : tryValue(context, node.key)?.value;
+  if (key === undefined && node.type === 'item' && isName(object, 'vars')) {
+    context.host.inputs().push(anyPickedBy(codeOf(context, node)));
+    return formula('item', [decisive('', 'vars'), reduce(context, node.key)]);
+  }
   if (key === undefined) return undefined;
   const fact = typeof key === 'string' ? reduceFact(context, object, key) : undefined;
   if (fact !== undefined) return fact;

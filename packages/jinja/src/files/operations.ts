@@ -3,7 +3,7 @@ import type { Node } from '../nodes.js';
 import { shortName } from '../registry.js';
 import { findSecretStore } from '../secret-stores.js';
 import { holdsTemplate } from '../template-markers.js';
-import type { Inputs } from './segments.js';
+import { anyPickedBy, anyPlainFile, anything, type Input, type Inputs } from './segments.js';
 
 export function isName(node: Node, name: string): boolean {
   return node.type === 'name' && node.name === name;
@@ -48,14 +48,15 @@ export function mayReadMore(
   return !hasReadFile && !isClosed;
 }
 
-/** Whether a lookup finds or reads files without rendering them. A template in its `code` may read more. */
-export function readsOnlyFiles({ args }: Extract<Node, { type: 'call' }>, code: string): boolean {
+/** What a lookup that is not known may read. Some only find or read files, unless their `code` has a template. */
+export function unreadInputOf({ args }: Extract<Node, { type: 'call' }>, code: string): Input {
   const [plugin] = args.positional;
   const name = plugin?.type === 'constant' ? shortName(String(plugin.value)) : '';
+  if (/^(?:vars|varnames|community\.general\.merge_variables)$/.test(name)) return anyPickedBy(code);
   const readsFiles =
     ['file', 'fileglob', 'first_found'].includes(name) ||
     findSecretStore(name)?.readsFiles === true;
-  return readsFiles && !holdsTemplate(code);
+  return readsFiles && !holdsTemplate(code) ? anyPlainFile : anything;
 }
 
 /** The variables that a lookup reads as its settings, as if the call named them. */

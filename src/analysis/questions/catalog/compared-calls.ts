@@ -7,6 +7,7 @@ import type { Raw } from '../../../formats/jinja/expressions.js';
 import {
   anything,
   inputsOf,
+  isPicking,
   listInputs,
   type Inputs,
   type Segment,
@@ -154,11 +155,18 @@ const inputsOfHole = oncePerObject((segment: Segment) => inputsOf([segment]));
 
 const readsAnything = createInputTest(({ kind }) => kind === 'anything');
 const readsAnyVariable = createInputTest((input) => input === anything);
+const picksVariables = createInputTest(isPicking);
 
 /** Whether a call may depend on more than we have evaluated. Two such calls may differ although they look the same. */
 export const isOpaque = oncePerObject((call: Call): boolean => readsAnything(listOpenInputs(call)));
 
-/** Whether what we have not evaluated may read variables, and not only files. */
-export function mayReadAnyVariable(call: Call): boolean {
-  return readsAnyVariable(listOpenInputs(call));
+/**
+ * The variables that the parts which we have not evaluated may read: any, or those that some expressions pick by name,
+ * such as `q('varnames', '^port_')`. The list is empty if these parts read only files.
+ */
+export function findVariableReads(call: Call): 'any' | readonly string[] {
+  const inputs = listOpenInputs(call);
+  if (readsAnyVariable(inputs)) return 'any';
+  if (!picksVariables(inputs)) return [];
+  return [...new Set(listInputs(inputs).flatMap((input) => (isPicking(input) ? input.text : [])))];
 }

@@ -4,16 +4,17 @@
  */
 import { basename, dirname } from 'node:path';
 import type { Catalog } from '../../../analysis/questions/catalog/catalog.js';
-import { mayReadAnyVariable } from '../../../analysis/questions/catalog/compared-calls.js';
+import { findVariableReads } from '../../../analysis/questions/catalog/compared-calls.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { mayReadFile } from '../../../analysis/questions/catalog/open-sources.js';
 import { listUnrendered } from '../../../analysis/questions/catalog/unknown.js';
 import type { Digests } from '../../../analysis/questions/host-files/digests.js';
-import { oncePerObject } from '../../../base/data/memo.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { Causes, Origin, Origins, Spread } from '../reach/causes.js';
 import { findChangedNames } from '../../plays/changed-names.js';
 import { entryOf, listLayersAt, traceName } from '../../../analysis/questions/catalog/stops.js';
+import type { Row } from '../reach/align-stops.js';
 import type { EditedFile } from '../reach/edits.js';
 import { folderWord, wordOfPath, wordsIn } from '../../../analysis/questions/catalog/words.js';
 import { listPossibleValues } from '../../../analysis/questions/catalog/possible-values.js';
@@ -22,6 +23,10 @@ import { judgeHanding } from '../../../analysis/questions/catalog/handed-files.j
 import type { Verdict } from '../../../analysis/playbooks/value.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { findGivenValue } from '../../../analysis/questions/plays/given-value.js';
+import { fitsPattern, hasFixedText } from '../../../analysis/playbooks/name-pattern.js';
+import { isInclude } from '../../../analysis/playbooks/tasks.js';
+import { listLookupReads } from '../../../analysis/templates/lookup-reads.js';
+import { scanJinja } from '../../../formats/jinja/scan-jinja.js';
 
 export interface Surroundings {
   readonly catalogs: Both<Catalog>;
@@ -29,6 +34,8 @@ export interface Surroundings {
   readonly spread: Spread;
   readonly digests: Digests;
   readonly files: readonly EditedFile[];
+  /** Those of the playbook. */
+  readonly rows: readonly Row[];
 }
 
 /** The most variables that are evaluated in the search for one that differs. The next one counts as changed. */
@@ -56,13 +63,32 @@ export function listSuspects(
     .flatMap((origin) => findSuspectFile(around, calls, host, origin) ?? []);
   const files = [...new Set(byFile.flatMap(({ suspects }) => suspects))];
   const handedBy = [...new Set(byFile.flatMap((file) => file.handedBy))];
-  if (!mayReadAnyVariable(calls.new)) return { suspects: files, handedBy };
+  const reads = findVariableReads(calls.new);
+  const ofReads =
+    reads === 'any'
+      ? causes
+      : reads.reduce((sum, code) => sum | (findPickedCauses(around, code) ?? causes), 0n) & causes;
+  if (ofReads === 0n) return { suspects: files, handedBy };
   const ofOthers = origins
-    .list(calls.new.gap ? 0n : causes & origins.fromOthers())
+    .list(calls.new.gap ? 0n : ofReads & origins.fromOthers())
     .filter((origin) => mayBeOfOthers(calls.new, host, origin))
     .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
-  const variables = listSuspectVariables(around, calls, host, causes);
+  const variables = listSuspectVariables(around, calls, host, ofReads);
   return { suspects: [...new Set([...variables, ...files, ...ofOthers])], handedBy };
+}
+
+const pickedCauses = oncePerObject((_spread: Spread) => new Map<string, Causes | undefined>());
+
+/** The causes that reach the variables whose names an expression may pick, on any host. Undefined if it may pick any name. */
+function findPickedCauses({ origins, spread }: Surroundings, code: string): Causes | undefined {
+  return memo(pickedCauses(spread), code, () => {
+    const patterns = listLookupReads(scanJinja(code, 'expression')).map(({ pattern }) => pattern);
+    if (patterns.length === 0 || !patterns.every(hasFixedText)) return undefined;
+    const names = [...spread.words].filter(
+      (word) => /^\w+$/.test(word) && patterns.some((pattern) => fitsPattern(pattern, word)),
+    );
+    return origins.widen(spread.causesOf(names));
+  });
 }
 
 const layersOutsideHostvars: ReadonlySet<string> = new Set([
@@ -100,10 +126,33 @@ function findSuspectFile(
   if (calls.new.gap)
     return findHandedFile(around, calls, host, { file, isByName: kind === 'file' });
   if (kind !== 'file' && !isCodeUnread(calls.new)) return undefined;
+  if (kind === 'file' && isOnlyIncluded(around, file)) return undefined;
   const mayRead =
     mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old);
   return mayRead ? { suspects: [file.name], handedBy: [] } : undefined;
 }
+
+/** Whether nothing but includes names a file of tasks. Its edits are then compared as tasks, and no lookup reads its text. */
+function isOnlyIncluded({ spread, rows }: Surroundings, { kind, paths }: EditedFile): boolean {
+  return (
+    kind === 'tasks' &&
+    [paths.old, paths.new]
+      .map(wordOfPath)
+      .every((word) => spread.readersOf(word).size === 0 && !listWordsOfTasks(rows).has(word))
+  );
+}
+
+/** What the tasks of a playbook name, apart from the includes. */
+const listWordsOfTasks = oncePerObject((rows: readonly Row[]): ReadonlySet<string> => {
+  const steps = rows.flatMap((row) => [row.old?.step ?? [], row.new?.step ?? []].flat());
+  return new Set(
+    steps.flatMap(({ task, node, run }) => {
+      if (task === undefined) return [];
+      const read = isInclude(task) ? task.vars : [node, ...task.vars];
+      return read.flatMap((one) => wordsIn(run.interpreter.project).ofValue(one));
+    }),
+  );
+});
 
 /**
  * A role or file that was not read gets a file of the project only if its own entry or a variable of the host names it.
