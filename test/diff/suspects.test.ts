@@ -68,3 +68,46 @@ describe('an unedited task in an edited file of tasks', () => {
       expect(exitCode === 0, stdout).to.equal(expected.length === 0);
     });
 });
+
+describe('a task beside an edited file of variables', () => {
+  const rows: readonly (readonly [string, readonly string[]])[] = [
+    ["lookup('fileglob', '/opt/keys/*')", []],
+    ["lookup('acme.web.ports')", ['port']],
+    ["lookup('pipe', 'cat vars/app.yml')", ['vars/app.yml']],
+  ];
+  for (const [code, expected] of rows)
+    it(code, async () => {
+      const tasks = [{ command: `echo {{ ${code} }}` }];
+      const { stdout } = await diffFolders(
+        {
+          'inventory.yaml': inventory({}),
+          'site.yml': JSON.stringify([{ hosts: 'all', vars_files: ['vars/app.yml'], tasks }]),
+          'vars/app.yml': 'port: 80',
+        },
+        { 'vars/app.yml': 'port: 81' },
+        ['--tasks'],
+      );
+      expect(listSuspects(stdout), stdout).to.deep.equal(expected);
+    });
+});
+
+describe('a condition with a template', () => {
+  const isSpared = /but no task or file changes/;
+  const rows: readonly (readonly [string, RegExp])[] = [
+    ["'f' in '{{ result.stdout }}'", isSpared],
+    [`not 'extension "{{ base }}" already exists' in '{{ result.stderr }}'`, isSpared],
+    [`not 'make: Nothing ' in """{{ result["stdout"] }}"""`, isSpared],
+    ["'{{ other }}' in '{{ result.stdout }}'", /may change, because other changed/],
+    ["'done' in {{ result.stdout }} ~ '.'", /may read `other`/],
+  ];
+  for (const [condition, expected] of rows)
+    it(condition, async () => {
+      const tasks = [{ command: 'make', register: 'result', changed_when: condition }];
+      const { stdout } = await diffFolders(
+        { 'inventory.yaml': inventory({}), 'site.yml': JSON.stringify([{ hosts: 'all', tasks }]) },
+        { 'inventory.yaml': inventory({ other: 2 }) },
+        ['--tasks'],
+      );
+      expect(stdout).to.match(expected);
+    });
+});

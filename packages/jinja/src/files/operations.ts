@@ -52,7 +52,8 @@ export function mayReadMore(
 export function unreadInputOf({ args }: Extract<Node, { type: 'call' }>, code: string): Input {
   const [plugin] = args.positional;
   const name = plugin?.type === 'constant' ? shortName(String(plugin.value)) : '';
-  if (/^(?:vars|varnames|community\.general\.merge_variables)$/.test(name)) return anyPickedBy(code);
+  if (/^(?:vars|varnames|community\.general\.merge_variables)$/.test(name))
+    return anyPickedBy(code);
   const readsFiles =
     ['file', 'fileglob', 'first_found'].includes(name) ||
     findSecretStore(name)?.readsFiles === true;

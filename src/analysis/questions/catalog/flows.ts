@@ -68,6 +68,14 @@ const withoutTasks = oncePerObject((node: Node): Node => {
   };
 });
 
+/** A string in a condition, whose templates may have quotes of their own. */
+const quoted = /(['"])(?:\{\{[^{}]*\}\}|\{(?!\{)|\\.|(?!\1)[^\\{])*\1/gs;
+
+/** False if all templates of a condition are in quotes and so give mere text, as in `'done' in '{{ result.stdout }}'`. */
+function computesCode(condition: Node): boolean {
+  return stringsIn([condition]).some((text) => isTemplated(text.replaceAll(quoted, '')));
+}
+
 const keywordReader = oncePerObject((project: Project) =>
   oncePerObject((node: Node): Words => {
     const { ofValue } = wordsIn(project);
@@ -83,7 +91,8 @@ const keywordReader = oncePerObject((project: Project) =>
       );
       // The result of a template in a condition is evaluated once more, as in `changed_when: "{{ check }}"`.
       const condition = /(?:when|until)$/.test(key) ? value : nodeAt(value, 'that');
-      if (condition && containsTemplate(condition)) return [...words, anyVariable];
+      if (condition && containsTemplate(condition) && computesCode(condition))
+        return [...words, anyVariable];
       // With a key such as `run_once` or `ansible.builtin.pause`, only the first host of the play runs the task.
       if (/(?:^|\.)(?:run_once|pause|add_host)$/.test(key)) return [...words, playHosts];
       return key.startsWith('with_')

@@ -126,29 +126,33 @@ function findSuspectFile(
   if (calls.new.gap)
     return findHandedFile(around, calls, host, { file, isByName: kind === 'file' });
   if (kind !== 'file' && !isCodeUnread(calls.new)) return undefined;
-  if (kind === 'file' && isOnlyIncluded(around, file)) return undefined;
+  if (kind === 'file' && isOnlyLoaded(around, file)) return undefined;
   const mayRead =
     mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old);
   return mayRead ? { suspects: [file.name], handedBy: [] } : undefined;
 }
 
-/** Whether nothing but includes names a file of tasks. Its edits are then compared as tasks, and no lookup reads its text. */
-function isOnlyIncluded({ spread, rows }: Surroundings, { kind, paths }: EditedFile): boolean {
+/** Whether a file of tasks or variables is named only to be loaded. What it holds is then compared, and no lookup reads its text. */
+function isOnlyLoaded(
+  { spread, rows }: Surroundings,
+  { kind, paths, hidden }: EditedFile,
+): boolean {
   return (
-    kind === 'tasks' &&
+    (kind === 'tasks' || (kind === 'variables' && hidden === undefined)) &&
     [paths.old, paths.new]
       .map(wordOfPath)
       .every((word) => spread.readersOf(word).size === 0 && !listWordsOfTasks(rows).has(word))
   );
 }
 
-/** What the tasks of a playbook name, apart from the includes. */
+/** What the tasks of a playbook name, apart from the files that they load. */
 const listWordsOfTasks = oncePerObject((rows: readonly Row[]): ReadonlySet<string> => {
   const steps = rows.flatMap((row) => [row.old?.step ?? [], row.new?.step ?? []].flat());
   return new Set(
     steps.flatMap(({ task, node, run }) => {
       if (task === undefined) return [];
-      const read = isInclude(task) ? task.vars : [node, ...task.vars];
+      const loads = isInclude(task) || task.action === 'include_vars';
+      const read = loads ? task.vars : [node, ...task.vars];
       return read.flatMap((one) => wordsIn(run.interpreter.project).ofValue(one));
     }),
   );
