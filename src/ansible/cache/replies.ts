@@ -19,10 +19,11 @@ export function replyFolder(cache: string): string {
 }
 
 /** The replies in the folder `ansible` were stored without `mayStoreUnasked`, and may have the plain text of encrypted files. */
-export function removeUncheckedReplies(system: System, disk: Disk): void {
+export function removeUncheckedReplies(system: System, disk: Disk): readonly FileInFolder[] {
   const cache = cacheFolder(system);
-  if (cache !== undefined && isUsableFolder(disk, join(cache, 'ansible')))
-    clearFolder(disk, join(cache, 'ansible'));
+  return cache !== undefined && isUsableFolder(disk, join(cache, 'ansible'))
+    ? clearFolder(disk, join(cache, 'ansible'))
+    : [];
 }
 
 /** Undefined if the cache is off. Removes the replies about the same sources that were stored under other attributes. */

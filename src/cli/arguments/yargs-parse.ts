@@ -39,7 +39,7 @@ function describeProgram(command: CommandUsage): Argv {
     .exitProcess(false)
     .version(false)
     .help(false)
-    // Yargs lays out its own help for each line that it parses, although it is never shown.
+    // Yargs lays out its own help for each line that it parses. It is never shown, so it is not wrapped and lists no flags.
     .wrap(null)
     .strict()
     .fail((message: string | null, error: Error | undefined) => {
@@ -65,7 +65,7 @@ function lineOf(command: CommandUsage): string {
 }
 
 function describeCommand(parser: Argv, command: CommandUsage): Argv {
-  for (const [name, flag] of flagsOf(command)) parser.option(name, optionOf(flag));
+  for (const [name, flag] of flagsOf(command)) parser.option(name, { ...optionOf(flag), hidden: true });
   for (const [name, { values }] of Object.entries(command.operands))
     if (values !== undefined) parser.positional(name, { choices: Object.keys(values) });
   return parser;

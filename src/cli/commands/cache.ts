@@ -71,12 +71,16 @@ function runCache(
       stdout: '',
       stderr: 'inventory-script: cannot locate the cache folder: HOME is not set\n',
     };
-  removeUncheckedReplies(system, disk);
+  const unchecked = removeUncheckedReplies(system, disk);
   const files = listCacheFiles(disk, folder, located?.value);
   if (action === 'clear') {
     const snapshots = findLiveFolder(system, located?.value);
     if (snapshots.ok) disk.removeTree(snapshots.value);
-    return clear(disk, folder, files, located?.value);
+    const removed =
+      located === undefined
+        ? clearAll(disk, folder)
+        : files.map(({ file }) => file).filter(({ path }) => disk.remove(path));
+    return reportRemoved([...unchecked, ...removed], folder);
   }
   const replies = located === undefined ? listReplies(disk, folder) : [];
   const contents: Contents = { folder, state: disk.folderStatus(folder), files, replies };
@@ -141,16 +145,7 @@ function sumSizes(files: readonly FileInFolder[]): number {
   return files.reduce((sum, { size }) => sum + size, 0);
 }
 
-function clear(
-  disk: Disk,
-  folder: string,
-  files: readonly CacheFile[],
-  inventory: string | undefined,
-): CommandResult {
-  const removed =
-    inventory === undefined
-      ? clearAll(disk, folder)
-      : files.map(({ file }) => file).filter(({ path }) => disk.remove(path));
+function reportRemoved(removed: readonly FileInFolder[], folder: string): CommandResult {
   const total = sumSizes(removed);
   return success(
     `removed ${counted(removed.length, 'entry', 'entries')}, ${sizeText(total)}, from ${escapeControls(folder)}\n`,

@@ -153,6 +153,8 @@ describe("Ansible's reply", () => {
     writeFileSync(join(folder, 'a.entry'), 'size: 1');
     await project.run(question);
     expect(readdirSync(folder)).to.deep.equal([]);
+    writeFileSync(join(folder, 'a.entry'), 'size: 1');
+    expect((await project.run(['cache', 'clear'])).stdout).to.match(/^removed 1 entry/);
   });
 
   for (const [versions, starts] of [
