@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { once } from '../../src/base/data/memo.js';
 import { nodeSystem, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder } from './ansible.js';
+import { relayGit } from './git-relay.js';
 
 /** Path relative to the root → text, a link, or undefined to delete the file. */
 export type Files = Readonly<Record<string, string | { readonly linkTo: string } | undefined>>;
@@ -50,13 +51,13 @@ const emptyRepository = once(() => {
 /** A new repository whose branch is `main`, with one commit of `files`, if there are any. */
 export function testRepository(files?: Files): TestRepository {
   const root = temporaryFolder('repository');
-  const git = (...args: readonly string[]): string =>
-    execFileSync('git', [...settings, ...args], {
-      cwd: root,
-      env: environment,
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
+  const git = (...args: readonly string[]): string => {
+    const run = relayGit([...settings, ...args], { cwd: root, env: environment });
+    if (run?.exitCode === 0) return run.stdout.toString();
+    throw new Error(
+      `git ${args.join(' ')} has failed: ${run?.stderr ?? 'it did not end by itself'}`,
+    );
+  };
   const write = (changed: Files): void => {
     writeFiles(root, changed);
   };

@@ -65,7 +65,8 @@ function lineOf(command: CommandUsage): string {
 }
 
 function describeCommand(parser: Argv, command: CommandUsage): Argv {
-  for (const [name, flag] of flagsOf(command)) parser.option(name, { ...optionOf(flag), hidden: true });
+  for (const [name, flag] of flagsOf(command))
+    parser.option(name, { ...optionOf(flag), hidden: true });
   for (const [name, { values }] of Object.entries(command.operands))
     if (values !== undefined) parser.positional(name, { choices: Object.keys(values) });
   return parser;

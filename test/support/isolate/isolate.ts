@@ -4,6 +4,7 @@
  * inherit, and hides the machine's Ansible from the code that runs in this process.
  */
 import { homedir } from 'node:os';
+import { useRelayForGit } from '../git-relay.js';
 import { createHome } from './home.js';
 import { hideMachineFiles } from './machine-files.js';
 import { createSearchPath } from './search-path.js';
@@ -14,4 +15,5 @@ for (const name of Object.keys(process.env))
   if (!isKept(name)) Reflect.deleteProperty(process.env, name);
 Object.assign(process.env, fixedVariables, replaced);
 process.umask(0o022);
+useRelayForGit();
 hideMachineFiles();
