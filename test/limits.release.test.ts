@@ -1,4 +1,4 @@
-/** With a heap of 2 GB, the commands handle the fixed limits that take long to reach. `limits.slow.ansible.test.ts` has the others. */
+/** With a heap of 2 GB, the commands handle the fixed limits that take long to reach. `fixed-limits.release.test.ts` has the others. */
 import { rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';

@@ -154,7 +154,7 @@ describe("Ansible's reply", () => {
     await project.run(question);
     expect(readdirSync(folder)).to.deep.equal([]);
     writeFileSync(join(folder, 'a.entry'), 'size: 1');
-    expect((await project.run('cache clear')).stdout).to.match(/^removed 1 entry/);
+    expect((await project.run('cache clear')).output.stdout).to.match(/^removed 1 entry/);
   });
 
   for (const [versions, starts] of [
