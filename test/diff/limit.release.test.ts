@@ -17,9 +17,11 @@ describe('diff past its limit on the work', function () {
   this.timeout(600_000);
 
   it('names the hosts that it has not compared', async () => {
-    const { stdout, exitCode } = await diffFolders(files, { 'inventory.yaml': inventory(2) }, []);
+    const { stdout, exitCode } = await diffFolders(files, { 'inventory.yaml': inventory(2) }, [
+      '--tasks',
+    ]);
     expect(exitCode).to.equal(1);
-    expect(stdout).to.include('It reaches 210 more hosts');
+    expect(stdout).to.match(/^1 task and 1 variable change on 1\d\d /);
     expect(stdout).to.match(/too many tasks to compare.* on web\[1\d\d:210\]/);
   });
 
