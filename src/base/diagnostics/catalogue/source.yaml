@@ -712,8 +712,8 @@ source/loss:
   cause: >-
     `refresh` refuses the new records of a host source, because too many hosts are missing or the old snapshot is too damaged
     to compare. Too many means at least three hosts and a larger share than `expect.max_loss`, either of all its hosts or of
-    those with one tag. It also refuses them if a disabled host has gone, and a new host has its address. The old snapshot
-    is kept.
+    those with one tag. It also refuses them if a disabled host has gone and a new host has its address, and it always keeps
+    the old snapshot.
   situation: >-
     An API token has lost access to one of two regions.
   fix: >-
