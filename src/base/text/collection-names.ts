@@ -5,3 +5,10 @@ export const pluginName = `${collectionName}.inventory`;
 
 /** Enables the plugin in the section `[inventory]` of `ansible.cfg`. The other names are Ansible's default. */
 export const enablingLine = `enable_plugins = ${pluginName}, host_list, script, auto, yaml, ini, toml`;
+
+/** What `init` adds to `ansible.cfg`. It changes how Ansible starts the inventory, and nothing on a host. */
+export const setUpLines: ReadonlySet<string> = new Set([
+  '[inventory]',
+  'any_unparsed_is_failed = true',
+  enablingLine,
+]);

@@ -17,7 +17,7 @@ import type { System } from '../../base/platform/system.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
 import { isNamedBy } from '../../ansible/environments/inventory-setting.js';
-import { enablingLine } from '../../base/text/collection-names.js';
+import { setUpLines } from '../../base/text/collection-names.js';
 import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { historyFolder } from '../../inventory/state/file-history.js';
@@ -78,9 +78,6 @@ export function listCandidates(
     (file) => !isCovered.old(file.old) && !isCovered.new(file.new) && !onlyNamesSides(sides, file),
   );
 }
-
-/** What `init` adds for a typed inventory. It changes how Ansible starts the inventory, and nothing on a host. */
-const setUpLines = new Set(['[inventory]', 'any_unparsed_is_failed = true', enablingLine]);
 
 /**
  * Whether an `ansible.cfg` only changes its `inventory`, from the sources of the old side to those of the new one,
