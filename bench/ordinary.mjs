@@ -1,4 +1,5 @@
 /** `explain` of an ordinary inventory, beside `ansible-inventory --list`. */
+import { execFileSync } from 'node:child_process';
 import {
   cpSync,
   mkdirSync,
@@ -62,9 +63,11 @@ function measureRepeated(bench, ansible, source, rounds) {
   if (ansible.kind !== 'venv') return 'not measured';
   const PATH = [mirrorEnvironment(bench, ansible), bench.env.PATH].join(delimiter);
   const env = bench.ansibleEnv({ ...bench.warm, PATH });
-  // Nothing is stored about files that Git ignores, such as those in the folder of the benchmark.
+  // Replies are stored only about files that Git tracks.
   const folder = mkdtempSync(join(tmpdir(), 'inventory-script-bench-'));
   cpSync(dirname(source), folder, { recursive: true });
+  for (const args of [['init'], ['add', '--all']])
+    execFileSync('git', args, { cwd: folder, stdio: 'ignore' });
   const explain = (host) => {
     const command = [bench.tool, '-i', join(folder, 'hosts.ini'), 'explain', host, 'http_port'];
     return { command, env, expected: 'wins' };

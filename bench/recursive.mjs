@@ -1,7 +1,9 @@
 /** `explain -r` and `hosts -r`, against the same question in each environment, one after the other. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { findAnsibles } from '../scripts/tools/ansible-core.mjs';
 import { measureInTurn, table } from './measure.mjs';
+import { provideCore } from './ordinary.mjs';
 import { describeFigure } from './verdict.mjs';
 
 /** The processor time with `-r`, divided by the sum of those of the environments. */
@@ -25,14 +27,15 @@ const questions = [
 ];
 
 /** Returns the section. */
-export function measureRecursive(bench, rounds) {
+export async function measureRecursive(bench, rounds) {
+  const env = provideCore(bench, (await findAnsibles()).cores.at(-1));
   const rows = projects.flatMap(({ format, count }) => {
     const cwd = writeProject(bench.work, format, count);
     const choices = [['-r'], ...Object.keys(shares).map((name) => ['-i', name])];
     return questions.map(([args, expected]) => {
       const commands = choices.map((choice) => ({
         command: [bench.tool, ...args, ...choice],
-        env: bench.env,
+        env,
         expected,
         cwd,
       }));
