@@ -84,6 +84,7 @@ export function useRelayForGit(): void {
   Object.assign(nodeSystem, changes);
 }
 
+/** `shellWord` would drop a line break at the end of a word. */
 function quote(word: string): string {
   return `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -93,13 +93,13 @@ export function findOmittedFromGroups(resolved: ResolvedInventory): Diagnostic[]
 function findUndone(inventory: Inventory): ReadonlyMap<string, Entry> {
   const { vars, tags, hosts, mergesMaps } = withDisabled(inventory);
   const shared = [...vars, ...[...tags.values()].map((tag) => tag.vars)];
-  const own = [...new Set(hosts.map(({ definition }) => definition))].map((host) => host.vars);
+  const ofHosts = [...new Set(hosts.map(({ definition }) => definition))].map((host) => host.vars);
   const maps = groupedBy(
     mergesMaps ? shared.flatMap((layer) => layer?.entries.filter(isMap) ?? []) : [],
     ({ key }) => key,
   );
   const undone = new Map<string, Entry>();
-  for (const layer of [...shared, ...own])
+  for (const layer of [...shared, ...ofHosts])
     for (const entry of layer?.entries ?? []) {
       if (undone.has(entry.key)) continue;
       const hasRival = maps.get(entry.key)?.some((other) => other !== entry) === true;

@@ -92,7 +92,7 @@ export function isVolatile(node: Node, code: string): boolean {
     const [name, position] = steadyingArguments.get(node.name.replace(/^.*\./, '')) ?? [];
     const { positional, named } = node.args;
     if (position === undefined) return false;
-    return positional.length <= position && !named.some((one) => one.name === name);
+    return positional.length <= position && !named.some((argument) => argument.name === name);
   }
   if (node.type !== 'call') return false;
   const [plugin] = node.args.positional;

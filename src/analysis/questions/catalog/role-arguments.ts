@@ -113,6 +113,8 @@ function plainlyFits(value: Node | undefined, option: Node, typeKey = 'type'): b
     inner === undefined ||
     (value.kind === 'map' &&
       value.entries.every(({ key }) => nodeAt(inner, key)) &&
-      entriesOf(inner).every((one) => plainlyFits(nodeAt(value, one.key), one.value)))
+      entriesOf(inner).every((suboption) =>
+        plainlyFits(nodeAt(value, suboption.key), suboption.value),
+      ))
   );
 }

@@ -50,6 +50,6 @@ function isVolatile(part: Input | Inputs): boolean {
 
 function listDeciding(part: Input | Inputs): Inputs {
   if ('kind' in part) return part.text === pinning ? [] : (part.parts ?? []);
-  const last = part.findLast((one) => 'kind' in one && one.kind === 'formula');
+  const last = part.findLast((input) => 'kind' in input && input.kind === 'formula');
   return last ? [last] : part;
 }

@@ -153,7 +153,7 @@ const listWordsOfTasks = oncePerObject((rows: readonly Row[]): ReadonlySet<strin
       if (task === undefined) return [];
       const loads = isInclude(task) || task.action === 'include_vars';
       const read = loads ? task.vars : [node, ...task.vars];
-      return read.flatMap((one) => wordsIn(run.interpreter.project).ofValue(one));
+      return read.flatMap((node) => wordsIn(run.interpreter.project).ofValue(node));
     }),
   );
 });
