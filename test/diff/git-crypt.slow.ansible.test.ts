@@ -114,6 +114,9 @@ ansible: {compose: {copy: licence ~ '!', next: port + 1}, groups: {paid: tier > 
     expect(await run('--list'))
       .to.include('plum-2!')
       .and.include('paid');
+    repository.write({ 'secret.yaml': `${secret('plum-2')}variables: {licence: {type: port}}\n` });
+    for (const line of ['--list', '--host web1', 'validate'])
+      expect(await answer(repository, line, 1)).to.include('[types/value]');
     repository.write({ 'secret.yaml': 'vars: {licence: [plum-3}\n' });
     expect(await answer(repository, 'validate', 1)).to.include('secret.yaml');
   });

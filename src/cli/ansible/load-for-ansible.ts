@@ -3,10 +3,10 @@
  * has no snapshot that is young enough, the source is fetched and the inventory is loaded again.
  */
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { hasErrors, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { createGitCryptTest } from '../../base/git/unlocked-files.js';
 import type { System } from '../../base/platform/system.js';
-import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
+import { createFileStore } from '../../inventory/load/file-store.js';
 import { loadApplied, type LoadedInventory } from '../../inventory/pipeline.js';
 import { planCache } from '../../ansible/cache/cache.js';
 import type { Disk } from '../../ansible/cache/disk.js';
@@ -89,18 +89,7 @@ async function load(
   // What is read through `system` itself, such as a remote state, is not recorded for the cache.
   const snapshots = { liveFolder, outside: system };
   const files = observer?.system ?? system;
-  const loadWith = async (isProtected: FileStore['isProtected']) => {
-    const store = { ...createFileStore(files), isProtected };
-    return await loadApplied(files, path, system, { store, snapshots, includeDisabled });
-  };
-  // Ansible gets every value as it is written, so only services and messages need to know what git-crypt protects.
-  const paths = new Set<string>();
-  const loaded = await loadWith((file) => {
-    paths.add(file);
-    return false;
-  });
-  if (loaded.value.inventory.services.size === 0 && !hasErrors(loaded.diagnostics))
-    return { loaded, observer };
-  const isProtected = createGitCryptTest(system);
-  return { loaded: [...paths].some(isProtected) ? await loadWith(isProtected) : loaded, observer };
+  const store = { ...createFileStore(files), isProtected: createGitCryptTest(system) };
+  const loaded = await loadApplied(files, path, system, { store, snapshots, includeDisabled });
+  return { loaded, observer };
 }
