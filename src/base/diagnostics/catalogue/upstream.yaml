@@ -211,7 +211,8 @@ upstream/sensitive:
       hosts: []
   fix: >-
     Assign the secret to a variable, and use that variable in a template. To accept sensitive Terraform outputs, add
-    `allow_sensitive: true` to the `state` of the upstream.
+    `allow_sensitive: true` to the `state` of the upstream. If an export is sensitive only because git-crypt protects its
+    file, move it to an included file that is not protected.
   corrected:
     inventory.yaml: |
       upstreams: {network: {source: network}}
