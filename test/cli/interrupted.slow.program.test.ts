@@ -25,7 +25,7 @@ interface Writer {
 
 const writers: readonly Writer[] = [
   { line: '--list', writesOnlyCache: true },
-  { line: '--list --plugin-format=2 --plugin-cache=60', writesOnlyCache: true },
+  { line: '--list --plugin-format=2 --refresh-cache', writesOnlyCache: true },
   { line: 'live.yml --list --no-cache' },
   { line: 'state unlock', findsLock: true },
   { line: 'state purge' },

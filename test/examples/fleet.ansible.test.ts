@@ -16,8 +16,8 @@ const folder = writeFolder({
   'cached.yaml*': `${inventory}ansible: {cache: true}\n`,
   'renamed.yaml*': `${inventory.replace('name: dc1,', 'name: dc0,')}ansible: {cache: true}\n`,
   'plugin.yml': pluginConfig,
-  'plugin-cached.yml': `${pluginConfig}cache: true\n`,
-  'plugin-renamed.yml': `${pluginConfig}inventory: renamed.yaml\ncache: true\n`,
+  'plugin-cached.yml': `${pluginConfig}inventory: cached.yaml\n`,
+  'plugin-renamed.yml': `${pluginConfig}inventory: renamed.yaml\n`,
 });
 
 const linux = (address: string, gate?: string) => ({

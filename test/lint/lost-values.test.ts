@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { openFiles } from '../../src/ansible/files/files.js';
 import { nodeSystem } from '../../src/base/platform/system.js';
-import { isIgnoredByGit } from '../../src/analysis/playbooks/ignore-files.js';
+import { isIgnoredByGit } from '../../src/ansible/files/ignore-rules.js';
 import {
   expectFindings,
   listFindings,

@@ -36,7 +36,7 @@ export const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   '@hpcc-js/wasm-graphviz': ['cli/graph/graphviz.ts'],
   papaparse: ['inventory/host-sources/read-csv.ts', 'query/hosts/hosts-csv.ts'],
   'https-proxy-agent': ['base/platform/proxy-request.ts'],
-  ignore: ['analysis/playbooks/ignore-files.ts'],
+  ignore: ['ansible/files/ignore-rules.ts'],
   'string-width': ['base/text/grapheme-width.ts'],
   re2js: ['inventory/types/pattern/pattern.ts'],
   '@eslint-community/regexpp': ['inventory/types/pattern'],

@@ -77,8 +77,7 @@ export function useRelayForGit(): void {
     machine: () => ({
       ...real.machine(),
       runNow: (program, args, options) =>
-        (program === 'git' ? relayGit(args, options)?.stdout : undefined) ??
-        runNow(program, args, options),
+        (program === 'git' ? relayGit(args, options) : undefined) ?? runNow(program, args, options),
     }),
   };
   Object.assign(nodeSystem, changes);

@@ -123,7 +123,7 @@ async function search(
   const { files } = analysis;
   const { system } = files;
   const environments = await analysis.listEnvironments(folder);
-  const searched = new Set(await listUnignored(files, folder));
+  const searched = new Set(listUnignored(files, folder));
   const typed = environments.flatMap((environment) =>
     environment.typed.map((path) => typedMember(system, path, environment)),
   );

@@ -11,6 +11,7 @@ import { findFormat } from '../../ansible/environments/source-format.js';
 import { readForeign } from '../../base/git/foreign-paths.js';
 import { openRepository } from '../../base/git/repository.js';
 import { readIgnored } from '../../base/git/unignored-tree.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
 import type { System } from '../../base/platform/system.js';
 import { expandOperands } from './expand-operands.js';
 import { locateQuietly } from './locate-quietly.js';
@@ -50,10 +51,12 @@ export async function findInventoryFormats(
 
 async function hasPrivateMember(system: System, members: readonly Member[]): Promise<boolean> {
   const repository = await openRepository(system, system.cwd);
-  if (!repository.ok) return false;
-  const isIgnored = await readIgnored(system, repository.value);
+  // If Git cannot tell, any file may be private.
+  if (!repository.ok) return workTreeOf(system, system.cwd) !== undefined;
+  const ignored = await readIgnored(system, repository.value);
+  if (!ignored.ok) return true;
   const isForeign = await readForeign(system, repository.value);
-  const isPrivate = (path: string): boolean => isForeign(path) || isIgnored?.(path) === true;
+  const isPrivate = (path: string): boolean => isForeign(path) || ignored.value?.(path) === true;
   return members.some(({ environment }) =>
     listSourceFiles(system, environment.sources.filter(isAbsolute))
       .filter((path) => system.kindOf(path) !== undefined)

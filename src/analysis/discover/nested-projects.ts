@@ -25,7 +25,7 @@ export async function listNestedProjects(
   root: string,
   members: readonly Member[],
 ): Promise<readonly NestedProject[]> {
-  const configs = pickNestedConfigs(files, root, await listUnignored(files, root));
+  const configs = pickNestedConfigs(files, root, listUnignored(files, root));
   const rolesPaths = listRolesPaths(files.system, files.config());
   return configs.flatMap((config) => {
     const folder = dirname(config);

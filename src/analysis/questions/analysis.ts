@@ -76,7 +76,7 @@ export function createAnalysis(
     },
     listEnvironments: (folder) =>
       files.keep(findEnvironments, folder, async () =>
-        findEnvironments(files, folder, await listUnignored(files, folder)),
+        findEnvironments(files, folder, listUnignored(files, folder)),
       ),
     openTyped: (path) =>
       files.keep(openTyped, path, async () => {

@@ -149,7 +149,7 @@ export function recordList(
   const createdAt = system.now();
   const secondsLeft = Math.floor((expiresAt - createdAt) / 1000);
   if (secondsLeft < 1 || observations === undefined || setting === 'never') return undefined;
-  const asker = isEnabledByUser(plan, options) ? 'environment' : 'default';
+  const asker = plan.isEnabledByUser ? 'environment' : 'default';
   const enabledBy = setting === 'none' ? asker : 'inventory';
   const hasFolder =
     enabledBy === 'default'
@@ -158,10 +158,8 @@ export function recordList(
   if (!hasFolder) return undefined;
   const key = entryKey(options);
   // Only the end of an entry makes a run ask Git again.
-  const configuredTimeout =
-    enabledBy === 'default'
-      ? maxAgeSeconds
-      : shorterTimeout(setting === 'none' ? undefined : setting.timeout, options);
+  const ownTimeout = setting === 'none' ? undefined : setting.timeout;
+  const configuredTimeout = enabledBy === 'default' ? maxAgeSeconds : (ownTimeout ?? null);
   const header: Omit<Header, 'hosts'> = {
     key,
     options,
@@ -174,16 +172,6 @@ export function recordList(
     ...(run.hasDefaults && { hasDefaults: true }),
   };
   return recordEntry(disk, entryPath(plan, options), chunks, header);
-}
-
-function isEnabledByUser(plan: CachePlan, { plugin }: ListOptions): boolean {
-  return plan.isEnabledByUser || plugin?.cacheTimeout !== undefined;
-}
-
-/** The timeout of the inventory or that of Ansible, whichever ends first. */
-function shorterTimeout(ofInventory: number | undefined, { plugin }: ListOptions): number | null {
-  const ofAnsible = plugin?.cacheTimeout ?? 0;
-  return ofAnsible === 0 ? (ofInventory ?? null) : Math.min(ofInventory ?? ofAnsible, ofAnsible);
 }
 
 /** Checks whether an entry is still up to date; `foreign` means that another version wrote it. */
@@ -255,11 +243,11 @@ function findEntry(
 }
 
 function mayBeUsed(
-  { enabledBy, timeout, createdAt, options }: Header,
+  { enabledBy, timeout, createdAt }: Header,
   plan: CachePlan,
   currentTime: number,
 ): boolean {
-  if (enabledBy === 'environment' && !isEnabledByUser(plan, options)) return false;
+  if (enabledBy === 'environment' && !plan.isEnabledByUser) return false;
   return isUnexpired(timeout, createdAt, currentTime);
 }
 

@@ -20,13 +20,8 @@ export interface ListOptions {
   readonly tags: readonly string[];
   readonly services: readonly string[];
   readonly includeDisabled?: boolean | undefined;
-  /** Set if the output is for the inventory plugin. */
-  readonly plugin?: PluginOptions | undefined;
-}
-
-export interface PluginOptions {
-  /** Set if Ansible's settings enable the cache: the lifetime of an entry in seconds, or 0 for no limit. */
-  readonly cacheTimeout: number | undefined;
+  /** True if the output is for the inventory plugin. */
+  readonly plugin?: true | undefined;
 }
 
 /** The request that an entry was recorded for, and the conditions under which it is valid. */

@@ -5,7 +5,7 @@
  */
 import { dirname, join } from 'node:path';
 import { memo } from '../../base/data/memo.js';
-import { runGitNow } from '../../base/git/run-git.js';
+import { listNamesNow } from '../../base/git/run-git.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
@@ -22,7 +22,7 @@ export interface Provenance {
 }
 
 /**
- * True only if Git tracks each file, none has a `filter` attribute, as git-crypt and transcrypt set, and others may read
+ * True only if each file equals that of the last commit, none has a `filter` attribute, as git-crypt and transcrypt set, and others may read
  * them all. A link counts as its target. If Git cannot answer, nothing may be stored.
  */
 export function mayStoreUnasked(system: System, provenance: Provenance): boolean {
@@ -42,16 +42,28 @@ export function mayStoreUnasked(system: System, provenance: Provenance): boolean
     // The top folder does not count, because many people close their whole project.
     const inTree = pathAndParents(path).filter((each) => each !== tree && isWithin(tree, each));
     if (!inTree.every(isReadable)) return false;
-    if (!memo(listings, tree, () => listUnfiltered(system, tree)).has(path)) return false;
+    if (!memo(listings, tree, () => listCommitted(system, tree)).has(path)) return false;
     // A repository inside another one must be its submodule.
     return tree === project || treeAround(tree) === undefined || isShared(tree);
   };
   return provenance.files.every((path) => isShared(system.realPath(path)));
 }
 
-/** The tracked files and submodules whose attribute `filter` is unspecified or unset. */
-function listUnfiltered(system: System, tree: string): ReadonlySet<string> {
-  const args = ['ls-files', '-z', '--', ':(attr:!filter)', ':(attr:-filter)'];
-  const names = Buffer.from(runGitNow(system, tree, args)).toString();
-  return new Set(names.split('\0').map((name) => join(tree, name)));
+/**
+ * The files and submodules that are as the last commit has them, and have no `filter`. An edit may be a password
+ * that is about to be encrypted, and a hook lints it while it is staged.
+ */
+function listCommitted(system: System, tree: string): ReadonlySet<string> {
+  const list = (...args: readonly string[]): readonly string[] | undefined =>
+    listNamesNow(system, tree, args);
+  // `--modified` compares contents, and would run the filter of a file that has one.
+  const unfiltered = [':(attr:!filter)', ':(attr:-filter)'];
+  const tagged = list('ls-files', '-z', '-v', '--cached', '--modified', '--', ...unfiltered);
+  const staged = tagged && list('diff-index', '-z', '--cached', '--name-only', 'HEAD', '--');
+  if (tagged === undefined || staged === undefined) return new Set();
+  // Any other tag than `H` is that of a modified file, or of one that Git is told not to compare.
+  const edited = tagged.filter((row) => !row.startsWith('H ')).map((row) => row.slice(2));
+  const changed = new Set([...edited, ...staged]);
+  const names = tagged.map((row) => row.slice(2)).filter((name) => !changed.has(name));
+  return new Set(names.map((name) => join(tree, name)));
 }

@@ -32,11 +32,11 @@ export function searchFolders(
 }
 
 /** The files that a command checks: not those that Git ignores, nor those in linked folders. */
-export async function listUnignored(files: Files, folder: string): Promise<readonly string[]> {
-  return await files.keep(walkUnignored, folder, () => walkUnignored(files, folder));
+export function listUnignored(files: Files, folder: string): readonly string[] {
+  return files.keep(walkUnignored, folder, () => walkUnignored(files, folder));
 }
 
-async function walkUnignored(files: Files, folder: string): Promise<readonly string[]> {
+function walkUnignored(files: Files, folder: string): readonly string[] {
   const ignored = new Set<string>();
   const asked = new Set<string>();
   // Each repository has its own rules, and may ignore the repositories inside it.
@@ -44,7 +44,8 @@ async function walkUnignored(files: Files, folder: string): Promise<readonly str
   for (let repositories = files.revision ? [] : [folder]; ;) {
     for (const repository of repositories) {
       asked.add(repository);
-      for (const path of await ignoredFiles(files.system, repository)) ignored.add(path);
+      // If Git fails, more files are checked, and none is missed.
+      for (const path of ignoredFiles(files.system, repository) ?? []) ignored.add(path);
     }
     const walk = files.walk([folder], { ignored });
     const unasked = walk.repositories.filter((repository) => !asked.has(repository));

@@ -22,10 +22,11 @@ export function fetchBlobs(
   { store, needed, likely }: BlobRequest,
   blobs: Blobs,
 ): Uint8Array | Unreadable {
+  // In a partial clone, Git stops at the first missing object. Those before it are whole, and the others stay unread.
   const ask = (option: string, ids: readonly string[]): Uint8Array =>
     ids.length === 0
       ? new Uint8Array()
-      : askStore(system, store, ['cat-file', option, '--buffer'], `${ids.join('\n')}\n`);
+      : askStore(system, store, ['cat-file', option, '--buffer'], `${ids.join('\n')}\n`).stdout;
   const sizes = readSizes(ask('--batch-check', [needed, ...likely]));
   const within = (ids: readonly string[], maxBytes: number): readonly string[] =>
     ids.filter((id) => (sizes.get(id) ?? Infinity) <= maxBytes);

@@ -4,7 +4,8 @@ import { fail, ok, type Result } from '../data/result.js';
 import type { System } from '../platform/system.js';
 import { relativePath } from '../source/relative-path.js';
 import { findRepository, openRepository, type GitFailure, type Repository } from './repository.js';
-import { runGit, runGitNow } from './run-git.js';
+import { listNamesNow } from './run-git.js';
+import { workTreeOf } from './work-tree.js';
 
 /**
  * Returns the absolute paths of files that were added, changed or removed between two commit IDs.
@@ -30,24 +31,22 @@ export async function changedFiles(
           to,
           '--',
         ]);
-  if (names === undefined)
+  const untracked =
+    to === undefined
+      ? await namesFrom(repository, ['ls-files', '-z', '--others', '--exclude-standard'])
+      : [];
+  if (names === undefined || untracked === undefined)
     return fail({ problem: `git cannot list the changed files in \`${repository.root}\`` });
   const paths = await enterSubmodules(system, repository, names, { from, to });
-  if (to !== undefined) return ok(paths);
-  const untracked = await namesFrom(repository, [
-    'ls-files',
-    '-z',
-    '--others',
-    '--exclude-standard',
-  ]);
-  return ok([...paths, ...(untracked ?? []).map((name) => resolve(repository.root, name))]);
+  return ok([...paths, ...untracked.map((name) => resolve(repository.root, name))]);
 }
 
-/** Lists the files that were removed from the working directory's repository since its last commit. */
-export async function removedFiles(system: System): Promise<readonly string[]> {
+/** Lists the files that were removed from the working directory's repository since its last commit; undefined if Git cannot tell. */
+export async function removedFiles(system: System): Promise<readonly string[] | undefined> {
+  if (workTreeOf(system, system.cwd) === undefined) return [];
   const lookup = await findRepository(system, system.cwd);
   const paths = lookup.ok ? await changedFiles(system, lookup.value.repository, 'HEAD') : lookup;
-  return paths.ok ? paths.value.filter((path) => system.kindOf(path) === undefined) : [];
+  return paths.ok ? paths.value.filter((path) => system.kindOf(path) === undefined) : undefined;
 }
 
 const diffOptions = [
@@ -104,43 +103,25 @@ async function changedInWorkTree(
   return [...names];
 }
 
-/** Returns the absolute paths of the untracked, Git-ignored files and folders below `folder`. */
-export async function ignoredFiles(system: System, folder: string): Promise<readonly string[]> {
-  const names = await namesFrom({ run: (args) => runGit(system, folder, args) }, ignoredListing);
-  return (names ?? []).map((name) => resolve(folder, name));
-}
-
-const ignoredListing = [
-  'ls-files',
-  '-z',
-  '--others',
-  '--ignored',
-  '--exclude-standard',
-  '--directory',
-];
-
-/** Like `ignoredFiles`, for a caller that cannot wait for a promise. */
-export function ignoredFilesNow(system: System, folder: string): readonly string[] {
-  const names = Buffer.from(runGitNow(system, folder, ignoredListing))
-    .toString()
-    .split('\0');
-  return names.filter((name) => name !== '').map((name) => resolve(folder, name));
+/** The absolute paths of the untracked files and folders below `folder` that Git ignores; undefined if it cannot tell. */
+export function ignoredFiles(system: System, folder: string): readonly string[] | undefined {
+  const args = ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'];
+  return listNamesNow(system, folder, args)?.map((name) => resolve(folder, name));
 }
 
 /**
  * Settings that prevent Git from running the filter commands in a repository's configuration;
- * undefined if the name of a filter cannot be expressed in a setting.
+ * undefined if Git fails, or if the name of a filter cannot be expressed in a setting.
  */
 async function withoutFilters(repository: Repository): Promise<readonly string[] | undefined> {
-  const keys =
-    (await namesFrom(repository, ['config', '-z', '--name-only', '--get-regexp', '^filter\\.'])) ??
-    [];
-  return keys.some((key) => key.includes('='))
+  const allKeys = await namesFrom(repository, ['config', '-z', '--name-only', '--list']);
+  const keys = allKeys?.filter((key) => key.startsWith('filter.'));
+  return keys?.some((key) => key.includes('='))
     ? undefined
-    : keys.flatMap((key) => ['-c', `${key}=`]);
+    : keys?.flatMap((key) => ['-c', `${key}=`]);
 }
 
-/** The submodules that are checked out. */
+/** The submodules that are checked out. One that Git cannot list counts as a foreign clone, and as changed whole. */
 export async function listSubmodules(
   system: System,
   repository: Repository,
@@ -177,24 +158,24 @@ async function enterSubmodules(
   return [...paths];
 }
 
-/** The commit of a submodule that `commit` records, or the empty tree if it has no submodule there. */
+/** The commit of a submodule that `commit` records, or the empty tree if it has no submodule there; '' if Git fails. */
 async function findRecorded(
   repository: Repository,
   commit: string,
   submodule: Repository,
 ): Promise<string> {
   const name = relativePath(repository.root, submodule.root);
-  const [entry = ''] =
-    (await namesFrom(repository, [
-      '--literal-pathspecs',
-      'ls-tree',
-      '-z',
-      '--full-tree',
-      commit,
-      '--',
-      name,
-    ])) ?? [];
-  const id = /^160000 commit (\w+)/.exec(entry)?.[1];
+  const entries = await namesFrom(repository, [
+    '--literal-pathspecs',
+    'ls-tree',
+    '-z',
+    '--full-tree',
+    commit,
+    '--',
+    name,
+  ]);
+  if (entries === undefined) return '';
+  const id = /^160000 commit (\w+)/.exec(entries[0] ?? '')?.[1];
   if (id !== undefined) return id;
   const empty = await submodule.run(['hash-object', '-t', 'tree', '--stdin'], { input: '' });
   return empty.ok ? empty.value.stdout.trim() : '';
@@ -202,7 +183,7 @@ async function findRecorded(
 
 /** The output of a command with `-z`; undefined if it fails. */
 async function namesFrom(
-  { run }: Pick<Repository, 'run'>,
+  { run }: Repository,
   args: readonly string[],
 ): Promise<readonly string[] | undefined> {
   const result = await run(args);

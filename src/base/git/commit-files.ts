@@ -128,20 +128,22 @@ export function openModule(tree: Tree, path: string, { id, store: parent }: Tree
   const folder = join(tree.root, path);
   const checkout: ObjectStore = { folder, prefix: `${path}/`, hasWorkTree: true };
   const top = askForText(base, checkout, ['rev-parse', '--show-toplevel']);
-  const isCheckedOut = top.replace(/\n$/, '').replaceAll('/', sep) === base.realPath(folder);
-  const hasCommit = (store: ObjectStore): boolean =>
-    askForText(base, store, ['cat-file', '-t', id]) === 'commit\n';
-  const open = (store: ObjectStore): true => {
+  const isCheckedOut = top?.replace(/\n$/, '').replaceAll('/', sep) === base.realPath(folder);
+  const list = (store: ObjectStore): string | undefined =>
+    askForText(base, store, listingArguments(id));
+  const open = (store: ObjectStore, listing: string): true => {
     tree.entries.delete(path);
     tree.folders.set(path, new Set());
-    addListing(tree, askForText(base, store, listingArguments(id)), store);
+    addListing(tree, listing, store);
     return true;
   };
-  if (isCheckedOut && hasCommit(checkout)) return open(checkout);
+  const ofCheckout = isCheckedOut ? list(checkout) : undefined;
+  if (ofCheckout !== undefined) return open(checkout, ofCheckout);
   const declarations = tree.entries.get(`${parent.prefix}.gitmodules`);
   const kept = declarations && findKeptStore(base, parent, declarations.id, path);
-  const isKept = kept !== undefined && hasCommit(kept);
-  if (isKept && base.listFolder(folder)?.length !== 0) return open(kept);
+  const ofKept = kept && list(kept);
+  const isKept = kept !== undefined && ofKept !== undefined;
+  if (isKept && base.listFolder(folder)?.length !== 0) return open(kept, ofKept);
   const state = isKept
     ? 'which is not checked out'
     : `whose commit ${id.slice(0, 10)} is missing locally`;

@@ -3,10 +3,12 @@
  * sparse checkout leaves out, and those that git-crypt encrypts. No filter is run.
  */
 import { join, resolve } from 'node:path';
+import { fail, ok, type Result } from '../data/result.js';
 import { overlay, type FileRead, type System } from '../platform/system.js';
 import { gitCryptHeader, isGitCrypt } from '../source/git-crypt.js';
 import type { Blobs } from './blobs.js';
-import type { Repository } from './repository.js';
+import { isGitCryptFilter, readFilters } from './filters.js';
+import type { GitFailure, Repository } from './repository.js';
 import { openListing } from './revision-tree.js';
 
 export interface CommitView {
@@ -16,43 +18,37 @@ export interface CommitView {
   readonly trustsModes: boolean;
 }
 
-const settingNames = String.raw`^(filter\.git-crypt.*\.clean|core\.(sparsecheckout|filemode))$`;
-
 export async function openCommitView(
   disk: System,
-  repository: Repository,
+  { root, run }: Repository,
   blobs: Blobs,
-): Promise<CommitView> {
-  const ask = async (...args: readonly string[]): Promise<string> => {
-    const result = await repository.run(args);
-    return result.ok ? result.value.stdout : '';
-  };
-  const lines = (await ask('config', '-z', '--get-regexp', settingNames)).split('\0');
+): Promise<Result<CommitView, GitFailure>> {
+  const failure = fail({ problem: `git cannot read the working tree of \`${root}\`` });
+  const config = await run(['config', '-z', '--list']);
+  if (!config.ok) return failure;
   const settings = new Map(
-    lines.map((line) => [line.replace(/\n.*/s, ''), !/\n(?:false|no|off|0|)$/i.test(line)]),
+    config.value.stdout
+      .split('\0')
+      .map((line) => [line.replace(/\n.*/s, ''), !/\n(?:false|no|off|0|)$/i.test(line)]),
   );
   const trustsModes = settings.get('core.filemode') !== false;
   const isSparse = settings.get('core.sparsecheckout') === true;
-  const isUnlocked = [...settings.keys()].some((key) => key.startsWith('filter.'));
-  if (!isSparse && !isUnlocked) return { system: disk, trustsModes };
-  const listing = toTreeListing(
-    await ask('ls-files', '-z', '-t', '--stage', '--deleted', '--cached'),
-  );
-  const index = openListing(disk, repository.root, listing, blobs).system;
+  const isUnlocked = [...settings.keys()].some((key) => /^filter\.git-crypt.*\.clean$/.test(key));
+  if (!isSparse && !isUnlocked) return ok({ system: disk, trustsModes });
+  const staged = await run(['ls-files', '-z', '-t', '--stage', '--deleted', '--cached']);
+  if (!staged.ok) return failure;
+  const index = openListing(disk, root, toTreeListing(staged.value.stdout), blobs).system;
   const whole = isSparse ? addLeftOut(disk, index) : disk;
-  if (!isUnlocked) return { system: whole, trustsModes };
-  const records = readRecords(
-    await ask('ls-files', '-z', '--debug', '--cached', '--others', '--exclude-standard'),
+  if (!isUnlocked) return ok({ system: whole, trustsModes });
+  const listed = await run(['ls-files', '-z', '--debug', '-c', '-o', '--exclude-standard']);
+  if (!listed.ok) return failure;
+  const records = readRecords(listed.value.stdout);
+  const filters = readFilters(disk, root, [...records.keys()]);
+  if (filters === undefined) return failure;
+  const encrypted = [...records].flatMap(([name, record]) =>
+    isGitCryptFilter(filters.get(name)) ? [[join(root, name), record] as const] : [],
   );
-  const input = [...records.keys()].map((name) => `${name}\0`).join('');
-  const filters = await repository.run(['check-attr', '-z', '--stdin', 'filter'], { input });
-  const rows = (filters.ok ? filters.value.stdout : '').matchAll(/([^\0]+)\0filter\0([^\0]*)\0/gy);
-  const encrypted = [...rows].flatMap(([, name = '', filter = '']) =>
-    filter.startsWith('git-crypt')
-      ? [[join(repository.root, name), records.get(name)] as const]
-      : [],
-  );
-  return { system: lockFiles(whole, index, new Map(encrypted)), trustsModes };
+  return ok({ system: lockFiles(whole, index, new Map(encrypted)), trustsModes });
 }
 
 /**

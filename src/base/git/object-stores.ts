@@ -1,7 +1,8 @@
 /** The places from which the objects of a commit are read: the repository, the checkout of a submodule, or `.git/modules`. */
 import { join, resolve } from 'node:path';
+import type { FinishedRun } from '../platform/run-now.js';
 import type { System } from '../platform/system.js';
-import { runGitNow } from './run-git.js';
+import { answerOf, runGitNow } from './run-git.js';
 
 export interface ObjectStore {
   /** The top folder of a work tree, or else a folder in `.git/modules`. */
@@ -17,14 +18,19 @@ export function askStore(
   { folder, hasWorkTree }: ObjectStore,
   args: readonly string[],
   input?: string,
-): Uint8Array {
+): FinishedRun {
   // The settings of a removed submodule still name its work tree, and Git fails if it cannot enter that.
   const options = hasWorkTree ? [] : ['--git-dir=.', '--work-tree=.'];
   return runGitNow(system, folder, [...options, ...args], input);
 }
 
-export function askForText(system: System, store: ObjectStore, args: readonly string[]): string {
-  return Buffer.from(askStore(system, store, args)).toString();
+/** Undefined if Git fails. */
+export function askForText(
+  system: System,
+  store: ObjectStore,
+  args: readonly string[],
+): string | undefined {
+  return answerOf(askStore(system, store, args));
 }
 
 /**
@@ -37,12 +43,13 @@ export function findKeptStore(
   declarations: string,
   path: string,
 ): ObjectStore | undefined {
-  const modules = askForText(system, parent, ['rev-parse', '--git-path', 'modules']).trimEnd();
+  const modules = askForText(system, parent, ['rev-parse', '--git-path', 'modules'])?.trimEnd();
+  if (modules === undefined) return undefined;
   const home = resolve(parent.folder, modules);
-  if (modules === '' || system.kindOf(home) !== 'folder') return undefined;
+  if (system.kindOf(home) !== 'folder') return undefined;
   const settings = askForText(system, parent, ['config', '-z', '--blob', declarations, '--list']);
   const name = settings
-    .split('\0')
+    ?.split('\0')
     .map((setting) => /^submodule\.(.+)\.path\n(.*)$/.exec(setting))
     .find((match) => match !== null && `${parent.prefix}${match[2] ?? ''}` === path)?.[1];
   // Git refuses such a name too, since it leads out of `.git/modules`.

@@ -3,6 +3,7 @@
  * monitors, contacts no remote, writes no index, and asks no question.
  */
 import { fail, ok, type Result } from '../data/result.js';
+import type { FinishedRun } from '../platform/run-now.js';
 import type { RunOptions, System } from '../platform/system.js';
 
 export type GitOptions = Pick<RunOptions, 'input'>;
@@ -60,13 +61,31 @@ export async function runGit(
   return exitCode === 0 ? ok(run) : fail({ exitCode, detail: stderr });
 }
 
-/** Blocks until Git ends, and returns what it printed. That is nothing, or only a part, if it fails. */
+/** Blocks until Git ends. After a failure, the output is empty or only a part. */
 export function runGitNow(
   system: System,
   folder: string,
   args: readonly string[],
   input?: string,
-): Uint8Array {
+): FinishedRun {
   const options = { cwd: folder, env: { ...system.env, ...variables }, input };
-  return system.machine().runNow?.('git', [...settings, ...args], options) ?? new Uint8Array();
+  const run = system.machine().runNow?.('git', [...settings, ...args], options);
+  return run ?? { exitCode: null, stdout: new Uint8Array() };
+}
+
+/** The whole output of a run. Undefined if Git has failed, which never means "no" or "none". */
+export function answerOf({ exitCode, stdout }: FinishedRun): string | undefined {
+  return exitCode === 0 ? Buffer.from(stdout).toString() : undefined;
+}
+
+/** The names that a command with `-z` prints; undefined if it fails. */
+export function listNamesNow(
+  system: System,
+  folder: string,
+  args: readonly string[],
+  input?: string,
+): readonly string[] | undefined {
+  return answerOf(runGitNow(system, folder, args, input))
+    ?.split('\0')
+    .slice(0, -1);
 }

@@ -1,27 +1,32 @@
 /** Exposes a work tree without the files that Git ignores, which are part of no commit. */
 import { dirname, resolve, sep } from 'node:path';
 import { memo } from '../data/memo.js';
+import { fail, ok, type Result } from '../data/result.js';
 import { overlay, type System } from '../platform/system.js';
 import { ignoredFiles, listSubmodules } from './changed-files.js';
-import type { Repository } from './repository.js';
+import type { GitFailure, Repository } from './repository.js';
 import type { RevisionTree } from './revision-tree.js';
 
 /** Whether Git ignores an absolute path, or a folder above it. Links are not followed. */
 export type IgnoreTest = (path: string) => boolean;
 
-/** Undefined if Git ignores nothing in the work tree and its submodules. */
+/** The value is undefined if Git ignores nothing in the work tree and its submodules. */
 export async function readIgnored(
   system: System,
   repository: Repository,
-): Promise<IgnoreTest | undefined> {
+): Promise<Result<IgnoreTest | undefined, GitFailure>> {
   const ignored = new Set<string>();
-  for (const { root } of [repository, ...(await listSubmodules(system, repository))])
-    for (const path of await ignoredFiles(system, root)) ignored.add(path);
-  if (ignored.size === 0) return undefined;
+  for (const { root } of [repository, ...(await listSubmodules(system, repository))]) {
+    const paths = ignoredFiles(system, root);
+    if (paths === undefined)
+      return fail({ problem: `git cannot list the ignored files in \`${root}\`` });
+    for (const path of paths) ignored.add(path);
+  }
+  if (ignored.size === 0) return ok(undefined);
   const folders = new Map<string, boolean>();
   const isIgnored: IgnoreTest = (path) =>
     ignored.has(path) || (dirname(path) !== path && memo(folders, dirname(path), isIgnored));
-  return isIgnored;
+  return ok(isIgnored);
 }
 
 /** `disk` should remember where links lead. */

@@ -1,12 +1,14 @@
 /**
  * Finds the files that git-crypt encrypts in commits, although the disk may have their plain text. Git is only asked
- * if a `.gitattributes` above the file names git-crypt, and then once for the whole work tree.
+ * if a `.gitattributes` above the file names git-crypt, and then once for the whole work tree. If Git fails, as in a
+ * clone that another user owns, every file below such a `.gitattributes` counts as protected.
  */
 import { dirname, join } from 'node:path';
 import { memo } from '../data/memo.js';
 import type { System } from '../platform/system.js';
 import { decodeLeniently } from '../source/decode.js';
-import { runGitNow } from './run-git.js';
+import { isGitCryptFilter, readFilters } from './filters.js';
+import { listNamesNow } from './run-git.js';
 
 interface FolderInGit {
   readonly workTree: string;
@@ -26,13 +28,14 @@ export function createGitCryptTest(system: System): (path: string) => boolean {
         ? { ...outer, mayBeProtected: namesGitCrypt(system, folder) }
         : outer;
     });
-  const byWorkTree = new Map<string, ReadonlySet<string>>();
+  const byWorkTree = new Map<string, ReadonlySet<string> | undefined>();
   return (path) => {
     const target = system.realPath(path);
     const folder = describe(dirname(target));
     return (
       folder?.mayBeProtected === true &&
-      memo(byWorkTree, folder.workTree, (root) => listProtected(system, root)).has(target)
+      memo(byWorkTree, folder.workTree, (root) => listProtected(system, root))?.has(target) !==
+        false
     );
   };
 }
@@ -47,15 +50,10 @@ function namesGitCrypt(system: System, folder: string): boolean {
   );
 }
 
-/** The filter of a named key is `git-crypt-NAME`. */
-function listProtected(system: System, workTree: string): ReadonlySet<string> {
-  const ask = (args: readonly string[], input?: string): string =>
-    Buffer.from(runGitNow(system, workTree, args, input)).toString();
-  const names = ask(['ls-files', '-z', '--cached', '--others', '--exclude-standard']);
-  const filters = ask(['check-attr', '-z', '--stdin', 'filter'], names);
-  return new Set(
-    [...filters.matchAll(/([^\0]+)\0filter\0([^\0]*)\0/gy)].flatMap(([, name = '', filter = '']) =>
-      filter.startsWith('git-crypt') ? join(workTree, name) : [],
-    ),
-  );
+function listProtected(system: System, workTree: string): ReadonlySet<string> | undefined {
+  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+  const names = listNamesNow(system, workTree, args);
+  const filters = names && readFilters(system, workTree, names);
+  const encrypted = filters && [...filters].filter(([, filter]) => isGitCryptFilter(filter));
+  return encrypted && new Set(encrypted.map(([name]) => join(workTree, name)));
 }

@@ -43,7 +43,7 @@ import {
 } from './machine-files.js';
 import { secretInput, type SecretInput } from './machine-secrets.js';
 import { describeParent, type ParentProcess } from './parent-process.js';
-import { runNow, type RunNowOptions } from './run-now.js';
+import { runNow, type FinishedRun, type RunNowOptions } from './run-now.js';
 import { holdSignals, type SignalHold } from './signals.js';
 import { refuseUndecodable } from './undecodable.js';
 
@@ -119,8 +119,8 @@ export interface Machine {
   sleep(milliseconds: number): Promise<void>;
   /** Delays the signals that end the process until the hold is released, or by at most `maxDelay` milliseconds. */
   holdSignals?(maxDelay?: number): SignalHold;
-  /** Runs a program to its end, and returns its standard output, whatever its exit code. */
-  runNow?(program: string, args: readonly string[], options: RunNowOptions): Uint8Array;
+  /** Runs a program to its end, and blocks until then. */
+  runNow?(program: string, args: readonly string[], options: RunNowOptions): FinishedRun;
   /** The process that has started this one; undefined if the system does not tell. */
   describeParent?(): ParentProcess | undefined;
 }

@@ -34,6 +34,6 @@ function readProc(): ParentProcess {
 
 function askPs(): ParentProcess {
   const args = ['-ww', '-o', 'args=', '-p', String(process.ppid)];
-  const line = Buffer.from(runNow('/bin/ps', args, { cwd: '/', env: {} })).toString();
+  const line = Buffer.from(runNow('/bin/ps', args, { cwd: '/', env: {} }).stdout).toString();
   return { command: line.trim().split(' '), mayPipeInput: fstatSync(0).isFIFO() };
 }

@@ -6,12 +6,17 @@ export interface RunNowOptions {
   readonly input?: string | undefined;
 }
 
-/** Returns all that the program wrote to standard output, whatever its exit code. */
+export interface FinishedRun {
+  /** Null if the program could not be started, or was ended by a signal. */
+  readonly exitCode: number | null;
+  readonly stdout: Uint8Array;
+}
+
 export function runNow(
   program: string,
   args: readonly string[],
   { cwd, env, input = '' }: RunNowOptions,
-): Uint8Array {
+): FinishedRun {
   const { spawnSync } = process.getBuiltinModule('node:child_process');
   const run = spawnSync(program, args, {
     cwd,
@@ -21,5 +26,5 @@ export function runNow(
     maxBuffer: Infinity,
   });
   // A program that could not be started has no output at all.
-  return run.pid > 0 ? run.stdout : new Uint8Array();
+  return { exitCode: run.status, stdout: run.pid > 0 ? run.stdout : new Uint8Array() };
 }

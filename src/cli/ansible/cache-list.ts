@@ -25,7 +25,7 @@ export function cacheList(
   const { upstreams } = loaded.value.workspace;
   const options = { path, compact, tags, services, includeDisabled, plugin };
   return recordList(system, { disk, plan }, options, {
-    setting: chooseCacheSetting(resolved, loaded.value, request),
+    setting: chooseCacheSetting(resolved, loaded.value),
     isCachedByDefault: (observations) =>
       resolved.inventory.ansible.cache !== false &&
       mayCacheByDefault(system, {
@@ -52,14 +52,12 @@ export function cacheList(
 function chooseCacheSetting(
   resolved: ResolvedInventory,
   { workspace: { upstreams } }: LoadedInventory,
-  { plugin }: ListRequest,
 ): CacheSetting {
   const { cache } = resolved.inventory.ansible;
   const setting = typeof cache === 'object' ? cache : 'none';
   if (upstreams === undefined) return setting;
   if (upstreams.holdsSecrets()) return 'never';
   // Nothing tells the cache when a remote state changes, so only a timeout can end such an output.
-  const hasTimeout =
-    (setting !== 'none' && setting.timeout !== undefined) || (plugin?.cacheTimeout ?? 0) > 0;
+  const hasTimeout = setting !== 'none' && setting.timeout !== undefined;
   return upstreams.isRemote && !hasTimeout ? 'never' : setting;
 }

@@ -7,8 +7,6 @@
  */
 import { parseArgs } from 'node:util';
 import type { CacheFlag } from '../../ansible/cache/cache.js';
-import type { PluginOptions } from '../../ansible/cache/entry.js';
-import { fail, ok, type Result } from '../../base/data/result.js';
 
 interface Request {
   /**
@@ -28,8 +26,8 @@ export interface ListRequest extends Request {
   readonly tags: readonly string[];
   readonly services: readonly string[];
   readonly cache: CacheFlag;
-  /** The options of the inventory plugin; undefined if the caller is not that plugin. */
-  readonly plugin?: PluginOptions | undefined;
+  /** True if the caller is the inventory plugin. */
+  readonly plugin?: true | undefined;
 }
 
 export interface HostRequest extends Request {
@@ -41,6 +39,9 @@ export interface HostRequest extends Request {
 }
 
 export type HotRequest = ListRequest | HostRequest;
+
+/** The version of the private format in which the program answers the plugin. */
+export const pluginFormat = '2';
 
 const flag = { type: 'boolean' } as const;
 const texts = { type: 'string', multiple: true } as const;
@@ -56,7 +57,6 @@ const options = {
   tag: texts,
   service: texts,
   'plugin-format': texts,
-  'plugin-cache': texts,
 } as const;
 
 /** Returns the request that the arguments make, or undefined if they need yargs. */
@@ -71,9 +71,9 @@ export function parseHotArguments(args: readonly string[]): HotRequest | undefin
   const files = [...(values.inventory ?? []), ...positionals];
   const hosts = values.host ?? [];
   const [tags, services] = [splitNames(values.tag), splitNames(values.service)];
-  const plugin = readPluginFlags(values['plugin-format']?.join(), values['plugin-cache']?.join());
-  if (tags === undefined || services === undefined || files.length > 1 || !plugin.ok)
-    return undefined;
+  const format = values['plugin-format']?.join();
+  if (tags === undefined || services === undefined || files.length > 1) return undefined;
+  if (format !== undefined && format !== pluginFormat) return undefined;
   if ([...files, ...hosts, ...tags, ...services].some((word) => /^(?:[-=]|$)/.test(word)))
     return undefined;
   const common = {
@@ -85,9 +85,9 @@ export function parseHotArguments(args: readonly string[]): HotRequest | undefin
   if (values.list === true)
     return hosts.length > 0
       ? undefined
-      : { kind: 'list', ...common, tags, services, ...(plugin.value && { plugin: plugin.value }) };
+      : { kind: 'list', ...common, tags, services, ...(format && { plugin: true }) };
   const [host] = hosts;
-  const hasFlagsOfList = tags.length + services.length > 0 || plugin.value !== undefined;
+  const hasFlagsOfList = tags.length + services.length > 0 || format !== undefined;
   if (host === undefined || hosts.length > 1 || hasFlagsOfList) return undefined;
   return { kind: 'host', host, ...common };
 }
@@ -106,21 +106,6 @@ export function chooseCacheFlag(
   if (isSet('no-cache')) return 'avoid';
   if (isSet('refresh-cache')) return 'refresh';
   return isSet('renew') ? 'renew' : undefined;
-}
-
-/** Reads the values of `--plugin-format` and `--plugin-cache`, which the inventory plugin passes. */
-export function readPluginFlags(
-  format: string | undefined,
-  timeout: string | undefined,
-): Result<PluginOptions | undefined> {
-  if (format === undefined)
-    return timeout === undefined ? ok(undefined) : fail('--plugin-cache requires --plugin-format');
-  // The plugin recognizes this message by the name of the flag.
-  if (format !== '2') return fail(`--plugin-format expects 2, got ${JSON.stringify(format)}`);
-  if (timeout === undefined) return ok({ cacheTimeout: undefined });
-  return /^\d+$/.test(timeout)
-    ? ok({ cacheTimeout: Number(timeout) })
-    : fail(`--plugin-cache expects a number of seconds, got ${JSON.stringify(timeout)}`);
 }
 
 /** Lists the names in values such as `web,db`. Returns undefined if a name is empty. */

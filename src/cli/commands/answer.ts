@@ -3,7 +3,7 @@
  * does not parse.
  */
 import { answerAnsible } from '../ansible/hot.js';
-import { chooseCacheFlag, readPluginFlags, type HotRequest } from '../ansible/hot-arguments.js';
+import { chooseCacheFlag, pluginFormat, type HotRequest } from '../ansible/hot-arguments.js';
 import { answerFromCache } from '../ansible/stored.js';
 import type { Context } from '../arguments/context.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -47,12 +47,6 @@ export const answerCommand = defineCommand({
       description: 'print the private format of the plugin',
       isInternal: true,
     },
-    'plugin-cache': {
-      kind: 'text',
-      value: 'SECONDS',
-      description: 'cache the output for this long (0: no limit)',
-      isInternal: true,
-    },
   },
   examples: ['inventory-script inventory.yaml --list --tag net'],
   prints: 'verbatim',
@@ -61,13 +55,16 @@ export const answerCommand = defineCommand({
     const { file, commandNames } = context;
     const { compact, host: hosts, tag: tags, service: services } = options;
     const cache = chooseCacheFlag((name) => options[name]);
-    const plugin = readPluginFlags(options['plugin-format'], options['plugin-cache']);
-    if (!plugin.ok) throw new Misuse(plugin.error);
-    if (plugin.value && !options.list) throw new Misuse('--plugin-format requires --list');
+    const format = options['plugin-format'];
+    // The plugin recognizes this message by the name of the flag.
+    if (format !== undefined && format !== pluginFormat)
+      throw new Misuse(`--plugin-format expects ${pluginFormat}, got ${JSON.stringify(format)}`);
+    const plugin = format === undefined ? undefined : true;
+    if (plugin && !options.list) throw new Misuse('--plugin-format requires --list');
     if (options.list) {
       if (hosts.length > 0) throw new Misuse('--list and --host cannot be used together');
       const common = { file, commandNames, compact, cache };
-      return answer(context, { kind: 'list', ...common, tags, services, plugin: plugin.value });
+      return answer(context, { kind: 'list', ...common, tags, services, plugin });
     }
     const [host] = hosts;
     if (host === undefined && file === undefined && isVerbose(context.system))

@@ -26,7 +26,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { isOfEncryptedFile, lacksPassword } from '../../analysis/questions/missing-values.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { version } from '../../base/platform/version.js';
-import { notWritten, planOutput, writeText } from '../files/write-output.js';
+import { notWritten, writeText } from '../files/write-output.js';
 import { openResults } from '../inventory/evaluate-templates.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { disabledFlag, flags, selected, selection } from '../flags.js';
@@ -142,11 +142,11 @@ async function runReport(
       diagnosticsText(system, listUnmerged(inventory), request.colour);
     const exitCode = hasErrors(diagnostics) ? 1 : 0;
     if (output === '-') return { exitCode, stdout: page, stderr };
-    const failed = await writeText(system, output, page, {
+    const errors = await writeText(system, output, page, {
       force: availability === 'replaceable',
       origin: withQuotedFiles(originOf(inventory, resolved.hosts), findings),
     });
-    if (failed !== undefined) return failure(system, [failed], request.colour);
+    if (errors.length > 0) return failure(system, errors, request.colour);
     return {
       exitCode,
       stdout: `wrote ${escapeControls(output)}: ${summary(resolution)}\n`,
@@ -223,8 +223,7 @@ async function writePages(
     .map(({ output }) => checkOutputPath(system, output, force))
     .filter((availability) => typeof availability !== 'string');
   if (obstacles.length > 0) return obstacles;
-  const files = pages.map(({ output, text, origin }) => planOutput(system, output, text, origin));
-  return await replacePages(system, files, stalePages);
+  return await replacePages(system, pages, stalePages);
 }
 
 /** Adds the values of `group_vars` and `host_vars`, and the warnings about them. */

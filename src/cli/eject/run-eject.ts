@@ -6,18 +6,16 @@
 import { dirname, join, resolve } from 'node:path';
 import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
 import { undoKilledWrite } from '../../base/platform/file-copies.js';
-import { writeFiles } from '../../base/platform/write-files.js';
 import type { System } from '../../base/platform/system.js';
 import { readAnsibleConfig, startWithConfig } from '../../formats/ansible-config/read-config.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { ejectInventory, type Ejected } from '../../tools/eject/eject.js';
-import { checkProtection } from '../../tools/eject/protection.js';
+import { ejectInventory } from '../../tools/eject/eject.js';
 import type { EjectedFile } from '../../tools/eject/write/write-files.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { originOf, permissionsFrom, type FileOrigin } from '../files/derived-file.js';
+import { originOf, writeDerived, type FileOrigin } from '../files/derived-file.js';
 import { withInventoryPath, withResolvedInventory } from '../inventory/with-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
@@ -84,32 +82,21 @@ async function ejectAndWrite(
   // An unencrypted secret comes from the state of an upstream, or from the file with its export.
   const ownFiles = new Set(inventory.sourceFiles.map(({ path }) => path));
   const outsideFiles = origin.files.filter((path) => !ownFiles.has(path));
-  const transfers = ejected.plan.files.map(({ name, sources, hasPlainSecret }) => ({
-    path: join(folder, name),
-    sources: hasPlainSecret ? [...sources, ...outsideFiles] : sources,
-  }));
-  let errors = await checkProtection(system, transfers);
-  if (errors.length === 0) errors = await writeAll(system, folder, ejected, origin);
-  return errors.length > 0
-    ? { value: undefined, diagnostics: errors }
-    : { value: { ...ejected, inventory, output }, diagnostics };
-}
-
-/** `hosts.yml` comes last, so it never exists without its variables. */
-async function writeAll(
-  system: System,
-  folder: string,
-  { plan }: Ejected,
-  origin: FileOrigin,
-): Promise<Diagnostic[]> {
-  const files = plan.files.map((file) => ({
+  // `hosts.yml` comes last, so it never exists without its variables.
+  const files = ejected.plan.files.map((file) => ({
     path: join(folder, file.name),
     text: file.text,
     makesFolders: true,
-    ...permissionsFrom(system, 0o644, originOfFile(file, origin)),
+    origin: originOfFile(file, origin),
+    sources: file.hasPlainSecret ? [...file.sources, ...outsideFiles] : file.sources,
   }));
-  const failed = await writeFiles(system, files);
-  return failed === undefined ? [] : [notWritten(system, failed.file.path, failed.detail)];
+  const errors = await writeDerived(system, files, {
+    leakCode: 'eject/unprotected',
+    describeFailure: ({ file, detail }) => notWritten(system, file.path, detail),
+  });
+  return errors.length > 0
+    ? { value: undefined, diagnostics: errors }
+    : { value: { ...ejected, inventory, output }, diagnostics };
 }
 
 /** A copy may be read by those who can read the original, and enter the folders on the way to it. */

@@ -1,10 +1,13 @@
 /**
- * Chooses the permissions of a file derived from other files, so that it is readable only by users who can read all of
- * its sources. As with any new file, access is also limited by the folder and the user's umask.
+ * Writes files that are derived from other files, and keeps the protection of those. Only users who can read all sources
+ * may read such a file, and Git commits no text in it that it ignores or encrypts in a source.
  */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { findLeaks } from '../../base/git/protection.js';
 import type { System } from '../../base/platform/system.js';
+import { writeFiles, type FailedWrite, type FileWrite } from '../../base/platform/write-files.js';
+import { nowhere } from '../../base/source/source.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 
@@ -17,7 +20,44 @@ export interface FileOrigin {
   readonly isDecrypted?: boolean;
 }
 
-export interface Permissions {
+export interface DerivedFile extends FileWrite {
+  readonly origin: FileOrigin;
+  /** The files whose text it has; by default all those of its origin. */
+  readonly sources?: readonly string[];
+  /** True if it shows no value of an encrypted file. */
+  readonly hidesSecrets?: boolean;
+}
+
+export interface DerivedWrite<File> {
+  /** The code of the error for text that would lose its protection. */
+  readonly leakCode: Diagnostic['code'];
+  readonly describeFailure: (failed: FailedWrite<File>) => Diagnostic;
+  /** As for `writeFiles`. */
+  readonly confirm?: () => boolean;
+}
+
+/** Writes all files or none, and returns the errors. */
+export async function writeDerived<File extends DerivedFile>(
+  system: System,
+  files: readonly File[],
+  { leakCode, describeFailure, confirm }: DerivedWrite<File>,
+): Promise<readonly Diagnostic[]> {
+  const leaks = findLeaks(
+    system,
+    files.map((file) => ({ sources: file.origin.files, ...file })),
+  );
+  if (leaks.length > 0)
+    return leaks.map(({ message, help }) => diagnostic(leakCode, nowhere, message, { help }));
+  const restricted = files.map((file) => ({
+    ...file,
+    ...permissionsFrom(system, file.mode ?? 0o644, file.origin),
+    ...(file.replaces && { allowedMode: allowedModeFor(system, file.path, file.origin) }),
+  }));
+  const failed = await writeFiles(system, restricted, confirm);
+  return failed === undefined ? [] : [describeFailure(failed)];
+}
+
+interface Permissions {
   readonly mode: number;
   /** The only group that may read it; undefined if any group may. */
   readonly group: number | undefined;
@@ -64,14 +104,14 @@ const groupBits = 0o070;
 const othersBits = 0o007;
 
 /** The permission bits that an existing file may keep if its content is replaced by derived text. */
-export function allowedModeFor(system: System, path: string, origin: FileOrigin): number {
+function allowedModeFor(system: System, path: string, origin: FileOrigin): number {
   const { mode, group } = permissionsFrom(system, 0o7777, origin);
   const hasOtherGroup = group !== undefined && system.machine().metadataOf(path)?.group !== group;
   return hasOtherGroup ? mode & ~groupBits : mode;
 }
 
 /** The permissions of a new file, which are at most `mode`. */
-export function permissionsFrom(system: System, mode: number, origin: FileOrigin): Permissions {
+function permissionsFrom(system: System, mode: number, origin: FileOrigin): Permissions {
   const { files, folders = [], isDecrypted = false } = origin;
   const access = [
     ...files.map(accessTo(system, 0o4)),

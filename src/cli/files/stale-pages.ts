@@ -7,8 +7,7 @@ import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { writeFiles } from '../../base/platform/write-files.js';
-import { describeFailure, notWritten, type OutputFile } from './write-output.js';
+import { notWritten, writeOutputFiles, type OutputFile } from './write-output.js';
 
 /**
  * Returns the pages that the existing index in `folder` lists, except for `currentPages`. A page only counts if it is
@@ -40,11 +39,11 @@ export async function replacePages(
   const files = pages.map((page) => ({ ...page, replaces: true, makesFolders: true }));
   let removalErrors: readonly Diagnostic[] = [];
   // Removal comes before the renaming: if the file system ignores case, a stale page and a new one can be the same file.
-  const failed = await writeFiles(system, files, () => {
+  const errors = await writeOutputFiles(system, files, () => {
     removalErrors = removePages(system, stalePages);
     return removalErrors.length === 0;
   });
-  return failed === undefined ? removalErrors : [describeFailure(system, failed)];
+  return [...errors, ...removalErrors];
 }
 
 /** Removes pages and the folders that become empty. Returns an error for each page that remains. */

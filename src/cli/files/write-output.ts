@@ -11,9 +11,8 @@ import { nowhere } from '../../base/source/source.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import { isReadOnly } from '../../base/platform/replace-file.js';
-import { writeFiles, type FailedWrite, type FileWrite } from '../../base/platform/write-files.js';
 import { shellWord } from '../../base/text/shell-word.js';
-import { permissionsFrom, type FileOrigin, allowedModeFor } from './derived-file.js';
+import { writeDerived, type DerivedFile, type FileOrigin } from './derived-file.js';
 
 export interface OutputRequest {
   readonly output: string | undefined;
@@ -32,54 +31,51 @@ export async function writeOutput(
   result: CommandResult & { readonly stdout: string },
 ): Promise<CommandResult> {
   if (output === undefined || output === '-') return result;
-  const fault = await writeText(system, output, result.stdout, { force, origin });
-  if (fault === undefined) return { ...result, stdout: '' };
+  const faults = await writeText(system, output, result.stdout, { force, origin });
+  if (faults.length === 0) return { ...result, stdout: '' };
   return {
     exitCode: 1,
     stdout: '',
-    stderr: result.stderr + diagnosticsText(system, [fault], colour),
+    stderr: result.stderr + diagnosticsText(system, faults, colour),
   };
 }
 
-/**
- * Writes `text` to a new file, or with `force` replaces an existing one. Returns a diagnostic on
- * failure.
- */
+/** Writes `text` to a new file, or with `force` replaces an existing one. Returns the errors. */
 export async function writeText(
   system: System,
   output: string,
   text: string,
   { force, origin }: Pick<OutputRequest, 'force' | 'origin'>,
-): Promise<Diagnostic | undefined> {
+): Promise<readonly Diagnostic[]> {
   const path = resolve(system.cwd, output);
   if (system.kindOf(path) === 'folder')
-    return notWritten(system, output, 'it is a folder', 'choose a file in it');
+    return [notWritten(system, output, 'it is a folder', 'choose a file in it')];
   const replaces = force && system.kindOf(path) === 'file';
-  const failed = await writeFiles(system, [
-    { ...planOutput(system, output, text, origin), replaces },
-  ]);
-  return failed && describeFailure(system, failed);
+  return await writeOutputFiles(system, [{ output, text, origin, replaces }]);
 }
 
-export interface OutputFile extends FileWrite {
+export interface OutputFile extends Omit<DerivedFile, 'path'> {
   /** The path as the user has named it. */
   readonly output: string;
 }
 
-export function planOutput(
+/** Writes answers for people, in which secrets are hidden. */
+export async function writeOutputFiles(
   system: System,
-  output: string,
-  text: string,
-  origin: FileOrigin,
-): OutputFile {
-  const path = resolve(system.cwd, output);
-  const allowedMode = allowedModeFor(system, path, origin);
-  return { output, path, text, allowedMode, ...permissionsFrom(system, 0o644, origin) };
-}
-
-export function describeFailure(system: System, failed: FailedWrite<OutputFile>): Diagnostic {
-  const { output, path } = failed.file;
-  return notWritten(system, output, failed.detail, helpFor(system, path, failed));
+  files: readonly OutputFile[],
+  confirm: () => boolean = () => true,
+): Promise<readonly Diagnostic[]> {
+  const located = files.map((file) => ({
+    ...file,
+    path: resolve(system.cwd, file.output),
+    hidesSecrets: true,
+  }));
+  return await writeDerived(system, located, {
+    leakCode: 'report/not-written',
+    describeFailure: ({ file, ...failure }) =>
+      notWritten(system, file.output, failure.detail, helpFor(system, file.path, failure)),
+    confirm,
+  });
 }
 
 function helpFor(system: System, path: string, { failure }: WriteFailure): string | undefined {

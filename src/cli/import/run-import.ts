@@ -14,11 +14,10 @@ import {
 } from '../../tools/import/import.js';
 import { chooseFolders, type SplitFolders } from '../../tools/import/write/split.js';
 import { isWithoutFiles, undoKilledWrite } from '../../base/platform/file-copies.js';
-import { writeFiles, type FileWrite } from '../../base/platform/write-files.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { nowhere } from '../../base/source/source.js';
-import { permissionsFrom } from '../files/derived-file.js';
+import { writeDerived, type DerivedFile } from '../files/derived-file.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import { markdownReport } from './markdown-report.js';
@@ -40,18 +39,21 @@ export async function runImport(system: System, options: ImportOptions): Promise
     folders,
     check: options.check ? target : undefined,
   });
-  const inventoryFiles =
-    options.output === undefined ? [] : listInventoryFiles(system, target, result);
+  const inventoryFiles = options.output === undefined ? [] : listInventoryFiles(target, result);
   const files = [...inventoryFiles, ...listReport(system, options, result)];
-  const failed = await writeFiles(
+  const errors = await writeDerived(
     system,
     files.map((file) => ({ ...file, makesFolders: true })),
+    {
+      leakCode: 'import/not-written',
+      describeFailure: ({ file, detail }) => notWritten(system, file.path, detail),
+    },
   );
-  if (failed === undefined) return print(system, options, result);
+  if (errors.length === 0) return print(system, options, result);
   return print(system, options, {
     ...result,
     inventory: inventoryFiles.length === 0 ? result.inventory : undefined,
-    diagnostics: [...result.diagnostics, notWritten(system, failed.file.path, failed.detail)],
+    diagnostics: [...result.diagnostics, ...errors],
   });
 }
 
@@ -90,28 +92,23 @@ function findObstacles(
 }
 
 /** The main file comes last, so that it never exists without the files that it includes. */
-function listInventoryFiles(
-  system: System,
-  target: string,
-  { inventory, origin }: ImportResult,
-): FileWrite[] {
+function listInventoryFiles(target: string, { inventory, origin }: ImportResult): DerivedFile[] {
   if (inventory === undefined) return [];
-  const permissions = permissionsFrom(system, 0o644, origin);
   const included = [...inventory.included].map(([name, text]) => ({
     path: join(dirname(target), name),
     text,
-    ...permissions,
+    origin,
   }));
-  const main = { path: target, text: inventory.text, ...permissionsFrom(system, 0o755, origin) };
+  const main = { path: target, text: inventory.text, mode: 0o755, origin };
   return [...included, main];
 }
 
 /** There is no report if the import writes nothing, so that the same command can be run again. */
-function listReport(system: System, options: ImportOptions, result: ImportResult): FileWrite[] {
+function listReport(system: System, options: ImportOptions, result: ImportResult): DerivedFile[] {
   if (options.report === undefined || (result.inventory === undefined && !options.check)) return [];
   const path = resolve(system.cwd, options.report);
   const text = markdownReport(options, result);
-  return [{ path, text, ...permissionsFrom(system, 0o644, result.origin) }];
+  return [{ path, text, origin: result.origin }];
 }
 
 function notWritten(system: System, path: string, detail: string, help?: string): Diagnostic {

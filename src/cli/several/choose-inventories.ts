@@ -43,8 +43,10 @@ async function listChanges(
   { operands, revisions, changed }: Targets,
 ): Promise<readonly string[] | undefined> {
   // Git hooks do not pass removed files as arguments.
-  if (changed !== undefined)
-    return [...changed.map((file) => resolve(system.cwd, file)), ...(await removedFiles(system))];
+  if (changed !== undefined) {
+    const removed = await removedFiles(system);
+    return removed && [...changed.map((file) => resolve(system.cwd, file)), ...removed];
+  }
   if (revisions === undefined) return undefined;
   const range = await resolveRange(system, operands, revisions);
   if (!range.ok) throw new Misuse(failureText(range.error));

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { createAnalysis } from '../../analysis/questions/analysis.js';
-import { isIgnoredByGit } from '../../analysis/playbooks/ignore-files.js';
+import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';

@@ -10,7 +10,7 @@ import { throughProgramLink } from '../../ansible/environments/configured-source
 import { listSourceFiles } from '../../ansible/environments/source-folders.js';
 import { findFormat, isProgramLink } from '../../ansible/environments/source-format.js';
 import type { Files } from '../../ansible/files/files.js';
-import { isIgnoredByGit } from '../../analysis/playbooks/ignore-files.js';
+import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';
 import { varsKinds } from '../../inventory/vars-files/vars-folder.js';
 import type { ForeignTest } from '../../base/git/foreign-paths.js';

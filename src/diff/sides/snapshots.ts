@@ -82,11 +82,15 @@ export async function openSnapshots(
   const { system } = machine;
   const disk = machine.analysis.files.system;
   const blobs: Blobs = new Map();
-  const [isIgnored, isForeign, view] = await Promise.all([
+  const [ignored, isForeign, viewed] = await Promise.all([
     readIgnored(system, repository),
     readForeignToBoth(system, repository),
     commits.old && commits.new ? undefined : openCommitView(disk, repository, blobs),
   ]);
+  if (!ignored.ok) return ignored;
+  if (viewed?.ok === false) return viewed;
+  const isIgnored = ignored.value;
+  const view = viewed?.value;
   const workTree = view?.system ?? disk;
   const [before, after] = await Promise.all(
     [commits.old, commits.new].map(

@@ -8,7 +8,7 @@ import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { FileUse } from '../../analysis/file-use/file-use.js';
 import { isNotForAnsible } from '../../analysis/file-use/project-text.js';
 import { findKind, isNeverInventory } from '../../ansible/files/file-kind.js';
-import { isIgnoredByGit } from '../../analysis/playbooks/ignore-files.js';
+import { isIgnoredByGit } from '../../ansible/files/ignore-rules.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 import { walkProject } from '../../analysis/playbooks/project-walk.js';
 import { findSourceFolders } from '../../ansible/vars-files/play-settings.js';

@@ -47,9 +47,7 @@ export async function searchEnvironments(
   const { cwd } = analysis.files.system;
   const roots = folders.length > 0 ? folders : [cwd];
   const searched = (await Promise.all(roots.map((root) => listAround(analysis, root)))).flat();
-  const unignored = new Set(
-    (await Promise.all(roots.map((root) => listUnignored(analysis.files, root)))).flat(),
-  );
+  const unignored = new Set(roots.flatMap((root) => listUnignored(analysis.files, root)));
   const configured = [
     ...(inventory === undefined ? [] : [inventory]),
     ...(environment === '' ? [] : environment.split(', ').map((name) => resolve(cwd, name))),

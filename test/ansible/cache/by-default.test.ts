@@ -8,7 +8,7 @@ import { createSandbox, filesOf, list, run, systemOf } from '../../support/cache
 import { testRepository, type Files } from '../../support/repository.js';
 
 const day = 24 * 60 * 60 * 1000;
-const ofPlugin = { ...list, plugin: { cacheTimeout: undefined } };
+const ofPlugin = { ...list, plugin: true as const };
 /** Few hosts are printed much sooner than all. */
 const few = { ...list, tags: ['few'] };
 

@@ -10,14 +10,16 @@ function sandboxWith(settings = ''): Sandbox {
   return sandbox;
 }
 
-function ask(cacheTimeout?: number, cache?: 'renew'): ListRequest {
-  return { ...list, cache, plugin: { cacheTimeout } };
+function ask(cache?: 'renew'): ListRequest {
+  return { ...list, cache, plugin: true };
 }
+
+const forOneMinute = 'ansible: {cache: {timeout: 60}}\n';
 
 describe('the output for the plugin', () => {
   it('is not cached unless a setting asks for it, even if it is renewed', async () => {
     const sandbox = sandboxWith();
-    for (const request of [ask(), ask(undefined, 'renew')]) await run(sandbox, request);
+    for (const request of [ask(), ask('renew')]) await run(sandbox, request);
     expect(filesOf(sandbox)).to.deep.equal([]);
   });
 
@@ -30,33 +32,27 @@ describe('the output for the plugin', () => {
     );
   });
 
-  for (const [settings, timeout, lifetime] of [
-    ['', 60, 60],
-    ['ansible: {cache: {timeout: 600}}\n', 60, 60],
-    ['ansible: {cache: {timeout: 60}}\n', 600, 60],
-    ['ansible: {cache: {timeout: 60}}\n', 0, 60],
-  ] as const)
-    it(`lasts ${lifetime} s with a cache_timeout of ${timeout} and ${settings.trim() || 'no setting'}`, async () => {
-      const sandbox = sandboxWith(settings);
-      const sources = [];
-      for (const seconds of [0, lifetime - 20, lifetime + 1])
-        sources.push((await run(sandbox, ask(timeout), { later: seconds * 1000 })).from);
-      expect(sources).to.deep.equal(['computed', 'cache', 'computed']);
-    });
+  it('lasts as long as the inventory says', async () => {
+    const sandbox = sandboxWith(forOneMinute);
+    const sources = [];
+    for (const seconds of [0, 40, 61])
+      sources.push((await run(sandbox, ask(), { later: seconds * 1000 })).from);
+    expect(sources).to.deep.equal(['computed', 'cache', 'computed']);
+  });
 
   it('starts a new lifetime when it is renewed, and follows an edit at once', async () => {
-    const sandbox = sandboxWith();
-    await run(sandbox, ask(60));
-    expect((await run(sandbox, ask(60, 'renew'), { later: 50_000 })).from).to.equal('computed');
-    expect((await run(sandbox, ask(60), { later: 90_000 })).from).to.equal('cache');
+    const sandbox = sandboxWith(forOneMinute);
+    await run(sandbox, ask());
+    expect((await run(sandbox, ask('renew'), { later: 50_000 })).from).to.equal('computed');
+    expect((await run(sandbox, ask(), { later: 90_000 })).from).to.equal('cache');
     writeFileSync(sandbox.pathOf('inventory.yaml'), 'hosts: [{name: lanst}]\n');
-    expect((await run(sandbox, ask(60), { later: 90_000 })).text).to.include('lanst');
+    expect((await run(sandbox, ask(), { later: 90_000 })).text).to.include('lanst');
   });
 
   it('is not cached if the environment turns the cache off', async () => {
-    const sandbox = sandboxWith();
+    const sandbox = sandboxWith(forOneMinute);
     sandbox.env.INVENTORY_SCRIPT_CACHE = '0';
-    for (const request of [ask(60), ask(60, 'renew')]) await run(sandbox, request);
+    for (const request of [ask(), ask('renew')]) await run(sandbox, request);
     expect(filesOf(sandbox)).to.deep.equal([]);
   });
 });

@@ -101,11 +101,14 @@ for (const ansible of versions)
       const cwd = writeFolder({
         'program*': `#!/bin/sh\necho "$*" >> calls\nexec '${tool}' "$@"\n`,
         'ansible.cfg':
-          '[defaults]\ncollections_path = here\n[inventory]\ncache = true\n[inventory_script]\nexecutable = ./program\n',
+          '[defaults]\ncollections_path = here\n[inventory_script]\nexecutable = ./program\n',
         'play.json': JSON.stringify([{ hosts: 'web1', gather_facts: false, tasks }]),
       });
       expect((await runTool(['init', '--plugin'], cwd)).code).to.equal(0);
-      const options = { cwd, env: { INVENTORY_SCRIPT_CACHE_DIR: join(cwd, 'cache') } };
+      const options = {
+        cwd,
+        env: { INVENTORY_SCRIPT_CACHE: '1', INVENTORY_SCRIPT_CACHE_DIR: join(cwd, 'cache') },
+      };
       for (const flags of [[], ['--flush-cache']])
         await quietly(
           ansible,
@@ -115,8 +118,8 @@ for (const ansible of versions)
         );
       const calls = readFileSync(join(cwd, 'calls'), 'utf8').trim().split('\n');
       expect(calls.map((call) => call.replace(cwd, '.').replace(/ --list.*/, ''))).to.deep.equal([
-        './inventory.yaml --plugin-cache=3600',
-        ...Array.from({ length: 3 }, () => './inventory.yaml --plugin-cache=3600 --renew'),
+        './inventory.yaml',
+        ...Array.from({ length: 3 }, () => './inventory.yaml --renew'),
       ]);
       expect(
         readdirSync(join(cwd, 'cache')).filter((name) => name.endsWith('.entry')),
@@ -169,6 +172,6 @@ for (const ansible of versions)
         ['-t', 'inventory', pluginName],
         options,
       );
-      expect(manual).to.match(/cache_timeout[^]*executable[^]*EXAMPLES[^]*tags: \[web\]/);
+      expect(manual).to.match(/executable[^]*EXAMPLES[^]*tags: \[web\]/);
     });
   });

@@ -140,10 +140,10 @@ const rows: Readonly<Record<string, Row>> = {
     },
     hosts: passed('--service=s', '--tag=c'),
   },
-  'passes the cache settings of Ansible': {
+  'ignores the cache settings of Ansible, which are meant for other plugins': {
     files: withProgram(echoing),
     env: { ANSIBLE_INVENTORY_CACHE: 'true', ANSIBLE_INVENTORY_CACHE_TIMEOUT: '5' },
-    hosts: passed('--plugin-cache=5'),
+    hosts: passed(),
   },
   'shows what a successful run prints': {
     files: withProgram(`${echoing}echo 'an old answer' >&2\n`),

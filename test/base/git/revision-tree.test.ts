@@ -16,7 +16,7 @@ async function open(files: Files) {
       ...system().machine(),
       runNow(program, args, options) {
         const output = runNow(program, args, options);
-        if (args.includes('--batch')) fetched.push(Buffer.from(output).toString());
+        if (args.includes('--batch')) fetched.push(Buffer.from(output.stdout).toString());
         return output;
       },
     }),

@@ -57,7 +57,7 @@ for (const ansible of await exampleVersions())
 
     it('refuses a file that Git ignores', () =>
       move(
-        { files: { '.gitignore': 'group_vars\n' }, says: ['Git ignores that file'] },
+        { files: { '.gitignore': 'group_vars\n' }, says: ['Git ignores `group_vars/web.yml`'] },
         1,
         (cwd) => {
           execFileSync('git', ['init', '--quiet'], { cwd });

@@ -50,31 +50,6 @@ options:
     description: Selects these services, instead of C(--service) in the shebang.
     type: list
     elements: str
-  cache:
-    description:
-      - Turns on the output cache of the program, which a large inventory in Git uses anyway.
-        Ansible's cache plugins are not used.
-      - A change to a file of the inventory takes effect at once. C(--flush-cache) and
-        M(ansible.builtin.meta) with C(refresh_inventory) renew the cache.
-    type: bool
-    default: false
-    env:
-      - name: ANSIBLE_INVENTORY_CACHE
-    ini:
-      - section: inventory
-        key: cache
-  cache_timeout:
-    description: The greatest age of a cached output, in seconds. C(0) sets no limit.
-    type: int
-    default: 3600
-    env:
-      - name: ANSIBLE_CACHE_PLUGIN_TIMEOUT
-      - name: ANSIBLE_INVENTORY_CACHE_TIMEOUT
-    ini:
-      - section: defaults
-        key: fact_caching_timeout
-      - section: inventory
-        key: cache_timeout
 """
 
 EXAMPLES = r"""
@@ -87,13 +62,11 @@ EXAMPLES = r"""
 # Without settings, as in AWX: save this as inventory_script.yml beside inventory.yaml.
 plugin: inventory_script.core.inventory
 ---
-# Only the web servers of fleet.yaml, with the program of the project and a cache.
+# Only the web servers of fleet.yaml, with the program of the project.
 plugin: inventory_script.core.inventory
 inventory: fleet.yaml
 executable: node_modules/.bin/inventory-script
 tags: [web]
-cache: true
-cache_timeout: 600
 """
 
 import os
@@ -105,6 +78,7 @@ from ansible.errors import AnsibleParserError
 from ansible.inventory.data import InventoryData
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.inventory import BaseInventoryPlugin
+from ansible.utils.display import Display
 
 from ..plugin_utils.choose_program import choose_program
 from ..plugin_utils.collector import collector
@@ -115,7 +89,7 @@ from ..plugin_utils.program import UnfitProgram, run_program
 from ..plugin_utils.shebang import PROGRAM, read_shebang, replace_flag
 from ..plugin_utils.stop_ansible import is_own_command, stop_ansible
 
-CONFIG_FILE_KEYS = "plugin", "inventory", "executable", "tags", "services", "cache", "cache_timeout"
+CONFIG_FILE_KEYS = "plugin", "inventory", "executable", "tags", "services"
 
 
 class InventoryModule(BaseInventoryPlugin):
@@ -151,8 +125,6 @@ class InventoryModule(BaseInventoryPlugin):
 
     def _read(self, inventory: InventoryData, loader: DataLoader, path: str, renew: bool) -> None:
         program, arguments = self._build_command(loader, os.path.abspath(path))
-        if self.get_option("cache"):
-            arguments.append(f"--plugin-cache={max(0, self.get_option('cache_timeout'))}")
         if renew:
             arguments.append("--renew")
         variables = read_source_variables(inventory)
@@ -182,6 +154,10 @@ class InventoryModule(BaseInventoryPlugin):
 def read_config_file(loader: DataLoader, path: str) -> dict[str, Any]:
     with open(path, encoding="utf-8-sig") as file:
         options = dict(loader.load(file.read(), file_name=path))
+    # Every plugin's file may have Ansible's cache keys, but only the inventory decides what is stored.
+    if options.get("cache"):
+        Display().warning(f"`cache` in {path} has no effect; set it below `ansible:` in the inventory")
+    options = {key: value for key, value in options.items() if not str(key).startswith("cache")}
     for key in options:
         if key not in CONFIG_FILE_KEYS:
             raise AnsibleParserError(

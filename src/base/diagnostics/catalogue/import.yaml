@@ -151,7 +151,8 @@ import/mismatch:
 import/not-written:
   severity: error
   cause: >-
-    The imported inventory cannot be written. An existing file is never replaced.
+    The imported inventory cannot be written. An existing file is never replaced. Text that Git ignores or encrypts is not written
+    where Git would commit it as it is.
   example:
     hosts: |
       web1

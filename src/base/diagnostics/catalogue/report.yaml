@@ -30,6 +30,7 @@ report/not-written:
   severity: error
   cause: >-
     A result cannot be written to the file that `--output` names. An existing file is not replaced unless you ask for it.
+    Text from a file that Git ignores is not written where Git would commit it.
   example:
     inventory.yaml: |
       hosts: [{name: web1}]

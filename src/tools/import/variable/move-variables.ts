@@ -7,6 +7,7 @@ import { openTyped } from '../../../ansible/layers/open-inventory.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { stopsPlays } from '../../../base/diagnostics/likely-mistakes.js';
+import { findLeaks } from '../../../base/git/protection.js';
 import type { System } from '../../../base/platform/system.js';
 import { nowhere, type Source } from '../../../base/source/source.js';
 import { editedFiles, type FixedFile } from '../../../inventory/fix/edited-files.js';
@@ -103,7 +104,16 @@ function rewrite(scene: Scene, plan: MovePlan): Result<readonly Rewritten[], Fai
       return cause ? refuse(definition.entry, cause) : [];
     }),
   );
-  return exposures.length > 0 ? fail(exposures) : files;
+  const transfers = files.value.map(({ source, received }) => ({
+    path: source.path,
+    sources: received.flatMap(({ entry }) =>
+      entry.value.kind === 'vault' ? [] : entry.source.path,
+    ),
+  }));
+  const leaks = findLeaks(scene.open.files.machine, transfers).map(({ message }) =>
+    diagnostic('import/cannot-move', nowhere, message, { help: 'leave this variable where it is' }),
+  );
+  return exposures.length + leaks.length > 0 ? fail([...exposures, ...leaks]) : files;
 }
 
 /** The errors are told without their lines, which are in no file yet. */

@@ -132,17 +132,15 @@ export function findOutsiders({ inventory, around }: Scene, holder: Holder): str
   return undefined;
 }
 
-/** Why more people could read the value in `target` than today. */
+/** Why more users of this machine could read the value in `target` than today. */
 export function findExposure(
-  { open, around }: Scene,
+  { open }: Scene,
   { entry, place }: Definition,
   target: Source,
 ): Cause | undefined {
   const machine = open.files.system.machine();
   const { path } = entry.source;
   if (entry.value.kind === 'vault') return undefined;
-  if (around.isIgnored(path) && !around.isIgnored(target.path))
-    return { reason: `Git ignores that file, but not \`${target.name}\``, help: leave };
   const readers = (file: string): number => (machine.modeOf(file) ?? 0) & 0o044;
   const folders = pathAndParents(dirname(path))
     .filter((folder) => place.kind === 'file' && folder.startsWith(place.file.folder.path))

@@ -6,9 +6,7 @@ import { listProjectFiles } from '../../../analysis/playbooks/all-files.js';
 import { listCreated, listFillers, type Created } from '../../../analysis/playbooks/run-time.js';
 import { listSourceFiles, readIgnoredNames } from '../../../ansible/environments/source-folders.js';
 import { findKind } from '../../../ansible/files/file-kind.js';
-import { createIgnoreTest } from '../../../ansible/files/ignored-paths.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
-import { pathAndParents } from '../../../base/source/path-and-parents.js';
 import { isWithin } from '../../../base/source/relative-path.js';
 import { textAt, type Source } from '../../../base/source/source.js';
 import { settings } from '../../../formats/ansible-config/settings.js';
@@ -32,7 +30,6 @@ export interface Surroundings {
   /** A task that may put a host into the group. */
   findFiller(group: string): Created | undefined;
   isEditable(path: string): boolean;
-  isIgnored(path: string): boolean;
 }
 
 export function openSurroundings(open: OpenInventory, playbookDir?: string): Surroundings {
@@ -52,7 +49,6 @@ export function openSurroundings(open: OpenInventory, playbookDir?: string): Sur
     .map((source) => ({ name: source.name, names: readSourceNames(files, source) }));
   const sharers = indexSharers(open, use, own);
   const groups = new Map(open.listGroups().map((group) => [group.name, group]));
-  const isIgnored = createIgnoreTest(files, [project.root]);
   return {
     use,
     playFolders: findPlayFolders(open, playbookDir),
@@ -74,7 +70,6 @@ export function openSurroundings(open: OpenInventory, playbookDir?: string): Sur
         ({ isOpen, isOfFacts }) => !isOpen || !isOfFacts || !groups.get(group)?.hosts.length,
       ),
     isEditable: editableFiles(system, path),
-    isIgnored: (file) => pathAndParents(system.realPath(file)).some(isIgnored),
   };
 }
 
