@@ -21,8 +21,8 @@ import { loadWorkspace, startLoading, type LoadOptions, type Workspace } from '.
 import type { FileDefinitions, Inventory } from './model/inventory.js';
 import { layersLackedBy, type LacksLayer } from './resolve/broken-layers.js';
 import { resolveInventory, type ResolvedInventory } from './resolve/resolve.js';
-import type { FindSocketFolder } from './resolve/route-sockets.js';
-import { findSocketFolder } from '../formats/ansible-config/socket-folder.js';
+import type { SshConfiguration } from './resolve/route-sockets.js';
+import { findSocketFolder, readSshSettings } from '../formats/ansible-config/ssh-settings.js';
 import { everything, type Selection } from './resolve/select.js';
 import type { System } from '../base/platform/system.js';
 import type { StateRead } from './state/state.js';
@@ -60,8 +60,7 @@ export interface LoadedInventory {
   readonly sound: boolean;
   /** Identifies the hosts that lack a layer because loading or checking found an error. */
   readonly lacksLayer: LacksLayer;
-  /** Reads Ansible's settings, and so is called only for a host with a route. */
-  readonly findSocketFolder: FindSocketFolder;
+  readonly ssh: SshConfiguration;
   /** Undefined if there are neither `defaults` nor variables files beside the inventory. */
   readonly openBeside: () => ValuesBeside | undefined;
 }
@@ -113,7 +112,7 @@ interface Definitions {
   readonly sourced: SourcedDefinitions | undefined;
   /** Whether disabled hosts stay. It is a function because it may read the environment, which keeps an output from being cached. */
   readonly keepsDisabled: () => boolean;
-  readonly findSocketFolder: FindSocketFolder;
+  readonly ssh: SshConfiguration;
 }
 
 /** Reads the records of host sources. Their fields can have declared types, so those come first. */
@@ -131,6 +130,7 @@ function readHostSources(
   const sourced = files.some(usesHostSources)
     ? addSourceHosts(workspace, { system, inventory: path, ...snapshots }, types)
     : undefined;
+  const outside = snapshots?.outside ?? system;
   const keepsDisabled = (): boolean => includeDisabled ?? includesDisabled(system);
   return {
     value: {
@@ -139,7 +139,10 @@ function readHostSources(
       declarations: declared?.value,
       sourced: sourced?.value,
       keepsDisabled,
-      findSocketFolder: (variable) => findSocketFolder(snapshots?.outside ?? system, variable),
+      ssh: {
+        readSettings: once(() => readSshSettings(outside)),
+        findFolder: (variable) => findSocketFolder(outside, variable),
+      },
     },
     diagnostics: [loaded, sourced, declared].flatMap((step) => step?.diagnostics ?? []),
   };
@@ -199,7 +202,7 @@ function check({
           : undefined,
       ),
       lacksLayer: layersLackedBy(documents, allDiagnostics, complete),
-      findSocketFolder: definitions.findSocketFolder,
+      ssh: definitions.ssh,
     },
     diagnostics: finish(allDiagnostics, workspace),
   };
@@ -250,7 +253,7 @@ export function resolveHosts(
     declared,
     referenceTypeOf: workspace.upstreams?.referenceTypeOf,
     isStatic: workspace.upstreams?.isStatic ?? false,
-    findSocketFolder: loaded.findSocketFolder,
+    ssh: loaded.ssh,
   });
   return { value, diagnostics: finish(diagnostics, workspace) };
 }

@@ -37,9 +37,9 @@ export interface Choice extends Operands {
   readonly readsPlays?: boolean;
 }
 
-export async function chooseInventories(analysis: Analysis, choice: Choice): Promise<Inventories> {
+export function chooseInventories(analysis: Analysis, choice: Choice): Inventories {
   const { files } = analysis;
-  const { value: repeated, diagnostics: errors } = await expandOperands(analysis, choice);
+  const { value: repeated, diagnostics: errors } = expandOperands(analysis, choice);
   const alike = [...groupedBy(repeated, ({ name }) => name).values()];
   const allMembers = alike.map(([first]) => first);
   const causes = choice.changedPaths && findCauses(files, alike, choice.changedPaths, choice);

@@ -27,17 +27,14 @@ export interface Operands extends Pick<Targets, 'operands' | 'flagCount' | 'isRe
 }
 
 /** The result may have repeats. There is one error for each operand that leads to no inventory. */
-export async function expandOperands(
-  analysis: Analysis,
-  request: Operands,
-): Promise<Outcome<readonly Member[]>> {
+export function expandOperands(analysis: Analysis, request: Operands): Outcome<readonly Member[]> {
   const { system } = analysis.files;
   const expansions: Expansion[] = [];
   for (const [index, operand] of request.operands.entries()) {
     const path = resolve(system.cwd, operand);
     const outcome =
       request.isRecursive && system.kindOf(path) === 'folder'
-        ? await expandFolder(analysis, path, request)
+        ? expandFolder(analysis, path, request)
         : expandName(system, operand, request);
     expansions.push({ ...outcome, path, isFlag: index < (request.flagCount ?? 0) });
   }
@@ -83,13 +80,9 @@ type Contents = Pick<Expansion, 'members' | 'diagnostics'>;
  * A folder in which the search finds nothing may be a source itself, such as one with only a plugin's
  * file and no playbook. In the working directory, the inventory of a command without `--recursive` always counts.
  */
-async function expandFolder(
-  analysis: Analysis,
-  folder: string,
-  request: Operands,
-): Promise<Contents> {
+function expandFolder(analysis: Analysis, folder: string, request: Operands): Contents {
   const { system } = analysis.files;
-  const all = await search(analysis, folder, request);
+  const all = search(analysis, folder, request);
   const members = all.filter(({ environment }) => environment.isOnlyDynamic !== true);
   const isHere = folder === runFolder(system);
   const isProject = !isHere && all.length > 0 && holdsPlaybook(system, folder);
@@ -115,14 +108,14 @@ function isNew({ environment }: Member, others: readonly Member[]): boolean {
 }
 
 /** A typed inventory that `ansible.cfg` names outside the search counts only if the search has none. */
-async function search(
+function search(
   analysis: Analysis,
   folder: string,
   { takesOrdinary = false }: Operands,
-): Promise<readonly Member[]> {
+): readonly Member[] {
   const { files } = analysis;
   const { system } = files;
-  const environments = await analysis.listEnvironments(folder);
+  const environments = analysis.listEnvironments(folder);
   const searched = new Set(listUnignored(files, folder));
   const typed = environments.flatMap((environment) =>
     environment.typed.map((path) => typedMember(system, path, environment)),

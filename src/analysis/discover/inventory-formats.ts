@@ -31,7 +31,7 @@ export async function findInventoryFormats(
   system: System,
   files: readonly string[],
 ): Promise<InventoryFormats> {
-  const { value: members } = await expandOperands(openAnalysis(system), {
+  const { value: members } = expandOperands(openAnalysis(system), {
     operands: files.length === 0 ? ['.'] : files,
     flagCount: files.length,
     isRecursive: true,

@@ -20,11 +20,11 @@ export interface NestedProject {
 }
 
 /** `members` are the inventories that the search in `root` has found. */
-export async function listNestedProjects(
+export function listNestedProjects(
   files: Files,
   root: string,
   members: readonly Member[],
-): Promise<readonly NestedProject[]> {
+): readonly NestedProject[] {
   const configs = pickNestedConfigs(files, root, listUnignored(files, root));
   const rolesPaths = listRolesPaths(files.system, files.config());
   return configs.flatMap((config) => {

@@ -21,7 +21,7 @@ import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
 export interface Analysis {
   readonly files: Files;
   /** The environments below a folder, without those that Git ignores. */
-  listEnvironments(folder: string): Promise<readonly Environment[]>;
+  listEnvironments(folder: string): readonly Environment[];
   /**
    * Reads an environment with the settings of its `ansible.cfg`, and merges its sources as Ansible does.
    * The diagnostics are those of loading. `loadTyped` takes the place of `openTyped`, which reads states.
@@ -75,7 +75,7 @@ export function createAnalysis(
       );
     },
     listEnvironments: (folder) =>
-      files.keep(findEnvironments, folder, async () =>
+      files.keep(findEnvironments, folder, () =>
         findEnvironments(files, folder, listUnignored(files, folder)),
       ),
     openTyped: (path) =>

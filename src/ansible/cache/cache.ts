@@ -14,7 +14,7 @@
  * is not recorded: it only affects file names in messages, and a successful run prints none.
  *
  * Live sources add a third: the environment, because it decides whether their snapshots may be used.
- * Jump hosts add Ansible's folder for ssh sockets, which a hit looks up again.
+ * Routes add Ansible's ssh settings and its folder for sockets, which a hit looks up again.
  *
  * If the key matches and every call still has the same result, a new run would therefore print the
  * same bytes.
@@ -34,11 +34,12 @@
  * prints anything.
  */
 import { dirname, join } from 'node:path';
+import { shortHash } from '../../base/data/short-hash.js';
 import { cacheFolder } from '../../base/platform/cache-folder.js';
 import type { System } from '../../base/platform/system.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { parseYesNo } from '../../base/text/parse-yes-no.js';
-import { findSocketFolder } from '../../formats/ansible-config/socket-folder.js';
+import { findSocketFolder, readSshSettings } from '../../formats/ansible-config/ssh-settings.js';
 import { build } from './build.js';
 import { isUsableFolder, type Disk } from './disk.js';
 import { readEntry, writeEntry, type CacheEntry, type Header, type ListOptions } from './entry.js';
@@ -169,6 +170,7 @@ export function recordList(
     observations: withAttributes(system, observations),
     environments,
     socketFolders: run.socketFolders,
+    sshSettings: digestSshSettings(system),
     ...(run.hasDefaults && { hasDefaults: true }),
   };
   return recordEntry(disk, entryPath(plan, options), chunks, header);
@@ -251,18 +253,23 @@ function mayBeUsed(
   return isUnexpired(timeout, createdAt, currentTime);
 }
 
-/** Whether the variables of the environment that live sources depend on, and the folders for sockets, are the same as when the entry was written. */
+/** Whether the variables of the environment that live sources depend on, and the settings for ssh, are the same as when the entry was written. */
 function fitsEnvironment(
   system: System,
-  { environments = [], socketFolders = [] }: Header,
+  { environments = [], socketFolders = [], sshSettings }: Header,
 ): boolean {
   return (
+    sshSettings === digestSshSettings(system) &&
     environments.every((each) => each.digest === digestEnvironment(system, each)) &&
     socketFolders.every(({ variable, path, room }) => {
       const current = findSocketFolder(system, variable);
       return current.path === path && current.room === room;
     })
   );
+}
+
+function digestSshSettings(system: System): number {
+  return shortHash(JSON.stringify(readSshSettings(system)));
 }
 
 function isUnexpired(timeout: number | null, createdAt: number, currentTime: number): boolean {

@@ -17,7 +17,7 @@ export interface OutputOrigin extends Omit<Provenance, 'files'> {
   readonly observations: readonly Observation[];
 }
 
-/** Every file that was read counts, also a state, a snapshot or a variables file, and also if none of its values is printed. */
+/** Every file of the observations counts, also a state, a snapshot or a variables file, and also if none of its values is printed. */
 export function mayCacheByDefault(
   system: System,
   { hosts, observations, ...provenance }: OutputOrigin,

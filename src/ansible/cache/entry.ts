@@ -7,7 +7,7 @@
  *
  * The checksum detects damage, not tampering: whoever can write to the user's private folder already has the user's access.
  */
-import type { UsedSocketFolder } from '../../formats/ansible-config/socket-folder.js';
+import type { UsedSocketFolder } from '../../formats/ansible-config/ssh-settings.js';
 import type { Disk } from './disk.js';
 import type { Observation } from './observe.js';
 import type { FetchPlace } from '../../inventory/host-sources/fetch-environment.js';
@@ -51,6 +51,8 @@ export interface Header {
   readonly environments?: readonly FetchEnvironment[] | undefined;
   /** The entry is used only where Ansible's settings give the same folders. */
   readonly socketFolders?: readonly UsedSocketFolder[] | undefined;
+  /** A hash of Ansible's settings for ssh, which may have a route. */
+  readonly sshSettings?: number;
 }
 
 export interface FetchEnvironment extends FetchPlace {

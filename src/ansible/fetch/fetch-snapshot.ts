@@ -25,6 +25,8 @@ import { withStableIds } from './record-ids.js';
 export interface SnapshotDraft {
   /** The file to write. */
   readonly file: Source;
+  /** The same file with other renames than those of the earlier snapshot. */
+  readonly withRenames: (renames: Snapshot['renames']) => Source;
   /** False if the earlier snapshot has the same records, and still fits the declaration. */
   readonly isChanged: boolean;
   /** The number of its records. */
@@ -58,8 +60,15 @@ export async function fetchSnapshot(
   if (answer === undefined || picked === undefined || hasErrors(diagnostics))
     return { value: undefined, diagnostics };
   const { state } = answer;
-  const { doubts, others } = takeDoubts(hostSource, answer, picked.value, diagnostics);
   const isLive = hostSource.maxAgeMilliseconds !== undefined;
+  // Every play would print them for a live source, so a hint does not count there.
+  const nullFields = findNullFields(hostSource, picked.value, answer.records).filter(
+    ({ severity }) => !isLive || severity !== 'hint',
+  );
+  const { doubts, others } = takeDoubts(hostSource, answer, picked.value, [
+    ...diagnostics,
+    ...nullFields,
+  ]);
   const time = isLive ? start : start.replace(/\.\d+Z$/, 'Z');
   const environment = isLive ? digestEnvironment(system, hostSource) : undefined;
   const head = {
@@ -71,21 +80,21 @@ export async function fetchSnapshot(
     doubts,
   };
   const path = located.value;
-  const text = writeSnapshot(hostSource, head, withStableIds(hostSource, picked.value));
+  const withRenames: SnapshotDraft['withRenames'] = (renames) => ({
+    path,
+    name: displayName(system, path),
+    text: writeSnapshot(hostSource, { ...head, renames }, withStableIds(hostSource, picked.value)),
+  });
   const isChanged =
     earlier === undefined ||
     findChange(system, hostSource, earlier) !== undefined ||
     !isContinuedBy(earlier.state, state) ||
     JSON.stringify(earlier.doubts ?? []) !== JSON.stringify(doubts) ||
     !haveSameRecords(hostSource, earlier.records, picked.value);
-  // Every play would print them for a live source, so only a likely mistake counts there.
-  const nullFields = findNullFields(hostSource, picked.value, answer.records).filter(
-    ({ severity }) => !isLive || severity !== 'hint',
-  );
-  const file = { path, name: displayName(system, path), text };
+  const file = withRenames(earlier?.renames);
   return {
-    value: { file, isChanged, count: picked.value.length, state },
-    diagnostics: [...others, ...nullFields],
+    value: { file, withRenames, isChanged, count: picked.value.length, state },
+    diagnostics: others,
   };
 }
 

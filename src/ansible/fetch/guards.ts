@@ -4,8 +4,8 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import type { StateVersion } from '../../inventory/host-sources/answer.js';
 import { isDisabled, locateDisabling } from '../../inventory/model/disabled-hosts.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
-import { findRenamed } from '../../inventory/resolve/renames.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import type { HostRename } from './renames.js';
 
 /** The names of a source's hosts, each with the names of its tags. */
 export type SourceHosts = ReadonlyMap<string, readonly { readonly name: string }[]>;
@@ -90,35 +90,24 @@ function isTolerated({ maxLossPercent }: HostSource, lost: number, total: number
   return lost < minLoss || lost * 100 <= maxLossPercent * total;
 }
 
-/**
- * An amendment disables a host by its name, and only the earlier snapshot shows that a new name is the same machine.
- * A live source is not checked, because its refusal would stop every play.
- */
+/** A live source is not checked, because its refusal would stop every play. Its snapshot keeps the host out instead. */
 export function checkDisabledHosts(
   hostSource: HostSource,
-  before: ResolvedInventory,
-  after: ResolvedInventory,
-  acceptHelp: string,
+  renames: readonly HostRename[],
 ): Diagnostic[] {
   if (hostSource.maxAgeMilliseconds !== undefined) return [];
-  const [old, current] = [before.withDisabled ?? before, after.withDisabled ?? after];
-  const listOnlyIn = ({ hosts }: ResolvedInventory, other: ResolvedInventory) => {
-    const names = new Set(other.hosts.map(({ host }) => host.name));
-    return hosts.filter(({ host }) => !names.has(host.name));
-  };
-  const gone = listOnlyIn(old, current).filter(
-    ({ host }) => isDisabled(host) && host.definition.record?.hostSource.name === hostSource.name,
-  );
-  if (gone.length === 0) return [];
-  const fresh = listOnlyIn(current, old).filter(({ host }) => !isDisabled(host));
-  return findRenamed(old, current, gone, fresh).map(({ old: { host }, new: { host: renamed } }) =>
-    diagnostic(
-      'source/loss',
-      locateDisabling(host).span,
-      `the source \`${hostSource.name}\` has lost the disabled \`${host.name}\`, and plays would reach its address as \`${renamed.name}\``,
-      { help: `write \`name: ${renamed.name}\` in the amendment; ${acceptHelp}` },
-    ),
-  );
+  return renames
+    .filter((rename) => isDisabled(rename.old) && !isDisabled(rename.new))
+    .map(({ old: host, new: renamed }) =>
+      diagnostic(
+        'source/loss',
+        locateDisabling(host).span,
+        `the source \`${hostSource.name}\` has lost the disabled \`${host.name}\`, and plays would reach it as \`${renamed.name}\``,
+        {
+          help: `write \`name: ${renamed.name}\` in the amendment, or remove the amendment if that is another machine`,
+        },
+      ),
+    );
 }
 
 export function checkStateVersion(

@@ -31,6 +31,7 @@ import {
   checkStateVersion,
   listSourceHosts,
 } from './guards.js';
+import { listRenames, rememberRenames } from './renames.js';
 import { writeSnapshots, type NewSnapshot } from './write-snapshots.js';
 import { isFromOtherEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 
@@ -104,18 +105,19 @@ export async function updateSnapshots(
     attempts.map((each) => describeAttempt(inventory, each, after));
   if (hasErrors(diagnostics))
     return { value: { sources: summarize(), isWritten: false }, diagnostics };
-  const changed = attempts.flatMap(listNewSnapshot);
-  const drafts = new Map(changed.map(({ hostSource, file }) => [hostSource.name, file]));
-  const after = resolvePath(system, inventory, everything, {
-    store,
-    snapshots: { areOptional: true, drafts, liveFolder },
+  const { changed, after } = resolveWithRenames(attempts, before, (snapshots) => {
+    const drafts = new Map(snapshots.map(({ hostSource, file }) => [hostSource.name, file]));
+    return resolvePath(system, inventory, everything, {
+      store,
+      snapshots: { areOptional: true, drafts, liveFolder },
+    });
   });
   const findings = listFindings(after, changed);
   const refusals =
     after.valid && !acceptsLoss
       ? attempts.flatMap((each) => checkGuards(context, each, before, after))
       : [];
-  const shouldWrite = after.valid && !hasErrors(refusals) && !isDryRun && drafts.size > 0;
+  const shouldWrite = after.valid && !hasErrors(refusals) && !isDryRun && changed.length > 0;
   const unwritten = shouldWrite ? await writeSnapshots(system, changed) : undefined;
   return {
     value: {
@@ -127,11 +129,33 @@ export async function updateSnapshots(
   };
 }
 
-/** The snapshot of a live source is replaced even without a change, because its age counts. */
-function listNewSnapshot({ hostSource, draft }: Attempt): NewSnapshot[] {
-  return draft && (draft.isChanged || hostSource.maxAgeMilliseconds !== undefined)
-    ? [{ hostSource, file: draft.file }]
-    : [];
+/** Only the resolved hosts show a rename, so the inventory is resolved again if a snapshot has to remember another one. */
+function resolveWithRenames(
+  attempts: readonly Attempt[],
+  before: Resolution,
+  resolveWith: (snapshots: readonly NewSnapshot[]) => Resolution,
+): { readonly changed: readonly NewSnapshot[]; readonly after: Resolution } {
+  // The snapshot of a live source is replaced even without a change, because its age counts.
+  const drafted = attempts.flatMap(({ hostSource, earlier, draft }) =>
+    draft && (draft.isChanged || hostSource.maxAgeMilliseconds !== undefined)
+      ? { ...draft, hostSource, earlier }
+      : [],
+  );
+  const after = resolveWith(drafted);
+  const sides = { before: before.resolved, after: after.resolved };
+  const changed = drafted.map((snapshot) => {
+    const { hostSource, earlier, withRenames } = snapshot;
+    const renames = rememberRenames(
+      earlier?.renames,
+      listRenames(hostSource.name, sides.before, sides.after),
+      sides,
+    );
+    return [...renames].join() === [...(earlier?.renames ?? [])].join()
+      ? snapshot
+      : { hostSource, file: withRenames(renames) };
+  });
+  const isSame = changed.every((snapshot, index) => snapshot === drafted[index]);
+  return { changed, after: isSame ? after : resolveWith(changed) };
 }
 
 function listFindings(
@@ -235,7 +259,7 @@ function checkGuards(
     ...(hosts.size === 0
       ? checkRecordLoss(hostSource, earlier?.records.length ?? 0, draft.count, help)
       : checkLoss(hostSource, hosts, listSourceHosts(after.resolved, name), help)),
-    ...checkDisabledHosts(hostSource, before.resolved, after.resolved, help),
+    ...checkDisabledHosts(hostSource, listRenames(name, before.resolved, after.resolved)),
   ];
   if (!isForeign) return refusals;
   return refusals.map((refusal) => ({

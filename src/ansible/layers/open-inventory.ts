@@ -63,6 +63,8 @@ export interface OpenInventory {
   readonly merged?: MergedSources;
   /** The paths of the typed inventories that Ansible reads after this one. They are not merged. */
   readonly laterTyped?: readonly string[];
+  /** The scripts and plugins beside a typed inventory that were not run, and whether Ansible reads them after it. */
+  readonly notRun?: readonly { readonly error: Diagnostic; readonly isLater: boolean }[];
   /** Set if the question is about the `localhost` that Ansible makes up. It is not among the hosts. */
   readonly implicitHost?: string;
   /** The variables files that have been read so far, by path. */

@@ -1,15 +1,19 @@
 /**
  * Finds an address that two typed inventories reach by different routes, but with one ssh control socket.
- * A play on the second then reuses the open connection to the first. A route in the inventory brings a
- * socket of its own, so this concerns jumps in `group_vars` and `host_vars`, and sockets that a user chooses.
+ * A play on the second then reuses the open connection to the first. A route brings a socket of its own,
+ * so this concerns sockets that a user chooses, and jumps in the variables files of a playbook.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
+import type { SshSettings } from '../../formats/ansible-config/ssh-settings.js';
 import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
-import { findField } from '../../inventory/model/transport.js';
-import { connectionIn } from '../../inventory/resolve/connection-settings.js';
-import { findEndpoint, socketKey, type Endpoint } from '../../inventory/resolve/control-sockets.js';
+import {
+  adviseOnSocket,
+  findEndpoint,
+  socketKey,
+  type Endpoint,
+} from '../../inventory/resolve/endpoints.js';
 import { hostDescriber } from '../../inventory/resolve/host-list.js';
 import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -37,13 +41,12 @@ export function findSharedSockets(
 ): ReadonlyMap<string, readonly Diagnostic[]> {
   if (inventories.size < 2) return new Map();
   const files = openFiles(system);
-  const views = [...inventories].map(([file, { loaded, resolved }]) => ({
-    file,
-    view: viewAsPlay(openTyped(files, loaded), resolved.merged?.typed ?? resolved, { playbookDir })
-      .value,
-  }));
-  if (!views.some(({ view }) => mayShareRoutes(view))) return new Map();
-  const endpoints = views.flatMap(({ file, view }) => listEndpoints(file, view));
+  const endpoints = [...inventories].flatMap(([file, { loaded, resolved }]) => {
+    const view = viewAsPlay(openTyped(files, loaded), resolved.merged?.typed ?? resolved, {
+      playbookDir,
+    });
+    return listEndpoints(file, view.value, loaded.ssh.readSettings());
+  });
   const clashes = [...groupedBy(endpoints, socketKey).values()].flatMap(findClashes);
   const byFile = groupedBy(clashes, ({ later }) => later.file);
   return new Map(
@@ -55,25 +58,14 @@ export function findSharedSockets(
   );
 }
 
-/** False if every route is a `proxy_jump` with the socket that it brings. */
-function mayShareRoutes({ names, hosts }: ResolvedInventory): boolean {
-  const isForSsh = (name: string): boolean =>
-    /^ansible_(?:ssh_\w*args|control_path(?:_dir)?)$/.test(name);
-  return (
-    names.some(isForSsh) ||
-    hosts.some(
-      ({ host: { definition }, composed }) =>
-        definition.transport?.type === 'plugin' ||
-        findField(definition.transport, 'extra_args') !== undefined ||
-        composed.some(({ name }) => isForSsh(name)),
-    )
-  );
-}
-
-function listEndpoints(file: string, { hosts, inventory }: ResolvedInventory): Located[] {
+function listEndpoints(
+  file: string,
+  { hosts, inventory }: ResolvedInventory,
+  settings: SshSettings,
+): Located[] {
   return hosts.flatMap((host) => {
-    const connection = connectionIn(valuesByAnsibleName(host, inventory.ansible));
-    const endpoint = findEndpoint(host.host, connection);
+    const values = valuesByAnsibleName(host, inventory.ansible);
+    const endpoint = findEndpoint(host.host, (name) => values.get(name), settings);
     return endpoint ? { ...endpoint, file } : [];
   });
 }
@@ -105,10 +97,12 @@ function report(
       related: [
         { span: earlier.host.definition.name, message: `\`${earlier.host.name}\` is defined here` },
       ],
-      help:
-        (later.socket ?? '') === ''
-          ? 'move the jump into the inventory, as `proxy_jump` in a transport, or give each inventory its own `ansible_control_path`, such as `"%(directory)s/staging-%%C"`'
-          : 'give each inventory its own path for the socket',
+      help: adviseOnSocket(
+        later,
+        later.socket
+          ? 'give each inventory its own path for the socket'
+          : 'move the jump into the inventory, or into the `group_vars` beside it',
+      ),
     },
   );
 }

@@ -18,6 +18,7 @@ import { listTypedSources } from '../environments/configured-sources.js';
 import { findKind } from '../files/file-kind.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import { buildGroups, groupOfAll } from '../../inventory/resolve/groups.js';
+import { withFixedOrder } from '../output/group-order.js';
 import { emitHost } from '../output/list.js';
 import type { OrdinaryRequest } from './ask-ansible.js';
 import type { KeptAnswers } from './kept-answers.js';
@@ -47,8 +48,11 @@ export async function loadMixed(
   const paths = [...roles.keys()];
   const earlier = new Set(paths.slice(0, [...roles.values()].lastIndexOf('typed')));
   const laterTyped = list('other-typed').filter((path) => !earlier.has(path));
+  const notRun = unread
+    .filter(({ code }) => code === 'import/needs-running')
+    .map((error) => ({ error, isLater: !earlier.has(error.span.source.path) }));
   const alone = (warnings: readonly Diagnostic[]): Outcome<OpenInventory> => ({
-    value: { ...withGaps(typed, request, [...separate, ...warnings]), laterTyped },
+    value: { ...withGaps(typed, request, [...separate, ...warnings]), laterTyped, notRun },
     diagnostics,
   });
   if (unread.length === others.length)
@@ -66,7 +70,7 @@ export async function loadMixed(
   const gaps = [...separate, ...other.value.unreadSources.map(asWarning)];
   const merged = mergeSources(typed, other.value, earlier);
   return {
-    value: { ...withGaps(merged, request, gaps, other.value.warnings), laterTyped },
+    value: { ...withGaps(merged, request, gaps, other.value.warnings), laterTyped, notRun },
     diagnostics: [...diagnostics, ...other.diagnostics],
   };
 }
@@ -129,7 +133,7 @@ function assignRoles(
 
 /** Only a plugin such as `constructed` needs the values. */
 function describeTyped(resolved: ResolvedInventory, withValues: boolean): StandIn {
-  const own = buildGroups(resolved);
+  const own = withFixedOrder(buildGroups(resolved));
   const groups = [...own, groupOfAll(resolved, own)]
     .sort((left, right) => byCodePoint(left.name, right.name))
     .map(({ name, hosts, children, priority }) => ({ name, hosts, children, priority }));

@@ -107,5 +107,5 @@ const withoutOwnFormat: Omit<ResolveOptions, 'selection' | 'complete'> = {
   referenceTypeOf: undefined,
   isStatic: false,
   // These hosts have no transports or `vars`, and so no routes.
-  findSocketFolder: () => ({ path: '', room: 0 }),
+  ssh: { readSettings: () => ({}), findFolder: () => ({ path: '', room: 0 }) },
 };

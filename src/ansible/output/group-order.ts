@@ -6,9 +6,19 @@
  *     [choir:children]  high, low
  *     [high:children]   altos
  *     [low:children]    basses
+ *
+ * A typed inventory leaves nothing to chance: it lists all members of such a group as the group's own hosts.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import type { ReadInventory } from './read-back.js';
+import { reachableFrom } from '../../base/data/reachable.js';
+import { findParents, type GroupLinks } from '../../inventory/vars-files/group-ranks.js';
+
+/** The groups of an inventory, as Ansible has read them. */
+interface ReadInventory {
+  readonly groups: ReadonlyMap<string, GroupLinks>;
+  readonly isOrderFixed?: boolean;
+  membersOf(group: string): readonly string[];
+}
 
 const unorderedByGroup = oncePerObject(
   (_inventory: ReadInventory) => new Map<string, ReadonlySet<string>>(),
@@ -16,7 +26,9 @@ const unorderedByGroup = oncePerObject(
 
 /** The hosts of a group that have no fixed position. Empty if Ansible always lists them in the same order. */
 export function findUnorderedHosts(inventory: ReadInventory, group: string): ReadonlySet<string> {
-  return memo(unorderedByGroup(inventory), group, () => walkLevels(inventory, group));
+  return memo(unorderedByGroup(inventory), group, () =>
+    inventory.isOrderFixed ? new Set() : walkLevels(inventory.groups, group),
+  );
 }
 
 export function hasFixedOrder(inventory: ReadInventory, group: string): boolean {
@@ -41,7 +53,34 @@ export function isPickedByChance(
   return count > 0 && count < unordered.size;
 }
 
-function walkLevels({ groups }: ReadInventory, group: string): ReadonlySet<string> {
+/** The distinct hosts of a group and its descendants, level by level. */
+export function listMembers(groups: ReadonlyMap<string, GroupLinks>, name: string): string[] {
+  const descendants = reachableFrom([name], (group) => groups.get(group)?.children);
+  return [...new Set([...descendants].flatMap((group) => groups.get(group)?.hosts ?? []))];
+}
+
+/** Gives each group whose order would be chance all its members as `hosts`. The groups above it follow, since they list its hosts. */
+export function withFixedOrder<Group extends GroupLinks>(
+  groups: readonly Group[],
+): readonly Group[] {
+  const byName = new Map(groups.map((group) => [group.name, group]));
+  const hasGrandchildren = ({ children }: Group): boolean =>
+    children.some((child) => byName.get(child)?.children.length);
+  const unordered = groups.filter(
+    (group) => hasGrandchildren(group) && walkLevels(byName, group.name).size > 0,
+  );
+  if (unordered.length === 0) return groups;
+  const parents = findParents(groups);
+  const fixed = reachableFrom(
+    unordered.map(({ name }) => name),
+    (name) => parents.get(name),
+  );
+  return groups.map((group) =>
+    fixed.has(group.name) ? { ...group, hosts: listMembers(byName, group.name) } : group,
+  );
+}
+
+function walkLevels(groups: ReadonlyMap<string, GroupLinks>, group: string): ReadonlySet<string> {
   const unordered = new Set<string>();
   const seenGroups = new Set([group]);
   const seenHosts = new Set<string>();

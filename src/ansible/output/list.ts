@@ -16,6 +16,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { buildGroups, groupOfAll, type Group } from '../../inventory/resolve/groups.js';
 import { carriersOf, completeForAnsible } from './host-carriers.js';
 import { entriesWriter, hostVariablesWriter } from './host-variables.js';
+import { withFixedOrder } from './group-order.js';
 import { withGroupVariables } from './group-entries.js';
 
 /** Indentation by 4 spaces, or everything on one line. */
@@ -37,11 +38,26 @@ export interface ListChunk {
  * point order. A chunk with all variables of a host names that host, for the cache.
  */
 export function* emitListChunks(
-  resolvedInventory: ResolvedInventory,
+  resolved: ResolvedInventory,
   compact: boolean,
 ): Generator<ListChunk> {
   const style = styleFor(compact);
-  const plan = planList(resolvedInventory, style);
+  yield* emitPlan(planList(resolved, style), style);
+}
+
+/** The output for a comparison with an ordinary inventory. A group lacks the members that it only lists to fix their order. */
+export function emitForProof(resolved: ResolvedInventory): string {
+  const style = styleFor(true);
+  return Array.from(
+    emitPlan(
+      planList(resolved, style, (groups) => groups),
+      style,
+    ),
+    ({ text }) => text,
+  ).join('');
+}
+
+function* emitPlan(plan: ListPlan, style: JsonStyle): Generator<ListChunk> {
   const members: Member[] = plan.groups.map((group) => [group.name, emitGroup(group, style)]);
   members.push(['_meta', emitMeta(plan.resolved, hostWriter(plan, style), style)]);
   members.sort(([left], [right]) => byCodePoint(left, right));
@@ -80,14 +96,18 @@ export interface ListPlan {
  * Decides which groups Ansible receives, and which values they carry for their hosts. With `variables: groups`,
  * they include carriers: groups that exist only to hold the values that their hosts share.
  */
-export function planList(resolvedInventory: ResolvedInventory, style: JsonStyle): ListPlan {
+export function planList(
+  resolvedInventory: ResolvedInventory,
+  style: JsonStyle,
+  fixOrder: (groups: readonly Group[]) => readonly Group[] = withFixedOrder,
+): ListPlan {
   const resolved = completeForAnsible(resolvedInventory);
   const definedGroups = buildGroups(resolved);
   const { carriers, ownEntries } =
     resolved.inventory.ansible.variables === 'groups'
       ? withCarriers(resolved, definedGroups, style)
       : { carriers: [], ownEntries: undefined };
-  const groups = [...definedGroups, ...carriers].sort(byName);
+  const groups = [...fixOrder(definedGroups), ...carriers].sort(byName);
   const withAll = [...groups, groupOfAll(resolved, groups)].sort(byName);
   return {
     resolved,

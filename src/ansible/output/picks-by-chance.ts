@@ -26,17 +26,9 @@ export function findPicksInPatterns(
   });
 }
 
-/** Makes the warning for a pick. `isTyped` is true for a typed inventory, in which the group is a tag. */
-export function reportPick(
-  inventory: ReadInventory,
-  { group, span }: PickByChance,
-  isTyped: boolean,
-): Diagnostic {
+export function reportPick(inventory: ReadInventory, { group, span }: PickByChance): Diagnostic {
   const hosts = someNames(findUnorderedHosts(inventory, group));
   const message = `Ansible does not fix the order of the grandchildren of \`${group}\`, so which of ${hosts} this picks may differ between runs`;
-  const cure =
-    isTyped && group !== 'all'
-      ? 'give the tag all its members in `hosts` or `match`, which fixes their order'
-      : 'list the host that should come first in the group itself';
-  return diagnostic('ansible/unfixed-order', span, message, { help: `${cure}, or name a host` });
+  const help = 'list the host that should come first in the group itself, or name a host';
+  return diagnostic('ansible/unfixed-order', span, message, { help });
 }

@@ -3,7 +3,7 @@
  * value printed once. The format is private. Each line is a JSON object:
  *
  *   {"format": 2}
- *   {"groups": {NAME: {"children", "hosts", "vars"}}, "copied": {GROUP: [NAME]}}
+ *   {"groups": {NAME: {"children", "hosts", "vars"}}, "copied": {GROUP: [NAME]}, "second_names": [GROUP]}
  *   {"parts": [VALUE], "entries": [{NAME: VALUE}], "models": {HOST: [ENTRY]}, "copies": [[HOST, MODEL, {NAME: VALUE}]]}   repeated
  *
  * The groups are as in `--list`, and `copied` names those of their variables that `group_variables` has put there.
@@ -13,6 +13,7 @@
  */
 import { memo } from '../../base/data/memo.js';
 import type { JsonStyle } from '../../inventory/model/json.js';
+import { indexSecondNames } from '../../inventory/model/tag-groups.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { transportVariables } from '../../inventory/resolve/transport.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
@@ -39,7 +40,10 @@ export function* emitForPlugin(resolved: ResolvedInventory): Generator<ListChunk
   const copied = resolved.inventory.ansible.groupVariables
     ? listCopiedVariables(plan.resolved)
     : [];
-  yield { text: `}, "copied": ${JSON.stringify(Object.fromEntries(copied))}}\n` };
+  const secondNames = JSON.stringify([...indexSecondNames(resolved.inventory).keys()]);
+  yield {
+    text: `}, "copied": ${JSON.stringify(Object.fromEntries(copied))}, "second_names": ${secondNames}}\n`,
+  };
   yield* emitHosts(plan);
 }
 

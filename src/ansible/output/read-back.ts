@@ -1,7 +1,7 @@
 /**
  * The inventory as Ansible stores it after reading `--list`, with groups and hosts in Ansible's order. This order
  * determines the tree of `ansible-inventory --graph` and the order of hosts that match a pattern. Where Ansible orders
- * by memory address (three or more levels down), the written order is used.
+ * by memory address (three or more levels down), the written order is used, which is the one that a typed inventory fixes.
  */
 import type { Data } from '../../inventory/model/component-data.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
@@ -10,6 +10,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import { listLeftOut } from '../../inventory/model/disabled-hosts.js';
 import type { Host } from '../../inventory/model/inventory.js';
 import { buildGroups, groupOfAll } from '../../inventory/resolve/groups.js';
+import { listMembers, withFixedOrder } from './group-order.js';
 import { renameGroups } from './rename-groups.js';
 import type { OrdinaryGroup } from '../../inventory/resolve/ordinary-group.js';
 
@@ -28,6 +29,8 @@ export interface ReadInventory {
   readonly hosts: ReadonlySet<string>;
   /** The hosts that a typed inventory keeps from Ansible. */
   readonly disabled?: readonly Host[];
+  /** True for a typed inventory, whose order of members is never chance. Those that it lists for that alone count as inherited. */
+  readonly isOrderFixed?: boolean;
   /** The hosts of a group and its descendants; empty for an unknown group. */
   membersOf(group: string): readonly string[];
 }
@@ -65,9 +68,9 @@ export function readBack(
   for (const name of ['all', 'ungrouped']) add(name);
   for (const { name, children } of sources)
     for (const groupName of [name, ...children]) add(groupName);
-  const hosts = new Set(sources.flatMap((group) => group.hosts));
+  const hosts = new Set(withFixedOrder(sources).flatMap((group) => group.hosts));
   const disabled = listLeftOut(resolved.inventory);
-  return { groups, hosts, disabled, membersOf: memberFinder(groups) };
+  return { groups, hosts, disabled, isOrderFixed: true, membersOf: memberFinder(groups) };
 }
 
 /** Ansible was told neither the variables of a typed inventory's groups, nor its carrier groups. */
@@ -108,22 +111,7 @@ function selectGroups(
   return { groups, hosts, membersOf: memberFinder(groups) };
 }
 
-/**
- * Returns a function that lists the distinct hosts of a group and its descendants, breadth first.
- */
-function memberFinder(groups: ReadonlyMap<string, ReadGroup>): (name: string) => readonly string[] {
+function memberFinder(groups: ReadonlyMap<string, ReadGroup>): ReadInventory['membersOf'] {
   const membersByGroup = new Map<string, readonly string[]>();
-  return (name) =>
-    memo(membersByGroup, name, () => [
-      ...new Set(descendants(groups, name).flatMap((group) => groups.get(group)?.hosts ?? [])),
-    ]);
-}
-
-/** A group and its descendants. */
-function descendants(groups: ReadonlyMap<string, ReadGroup>, name: string): readonly string[] {
-  const groupNames = new Set([name]);
-  // Iterating over a set includes the elements that are added meanwhile.
-  for (const groupName of groupNames)
-    for (const child of groups.get(groupName)?.children ?? []) groupNames.add(child);
-  return [...groupNames];
+  return (name) => memo(membersByGroup, name, () => listMembers(groups, name));
 }

@@ -66,3 +66,17 @@ function listRests(name: string): readonly string[] {
 export function differInLetters(first: string, second: string): boolean {
   return first.replaceAll(/\d/g, '') !== second.replaceAll(/\d/g, '');
 }
+
+/**
+ * Whether a name is so surely a slip for the other that it may stop a play. Short names such as `gpus` and `cpus`,
+ * or `stage` and `state`, are twins by chance, so only two swapped letters count for them.
+ */
+export function isSureSlip(first: string, second: string): boolean {
+  const sorted = (name: string): string => name.split('').sort().join('');
+  const minLength = sorted(first) === sorted(second) ? 4 : 6;
+  return (
+    Math.max(first.length, second.length) >= minLength &&
+    areTwins(first, second) &&
+    differInLetters(first, second)
+  );
+}

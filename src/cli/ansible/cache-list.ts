@@ -30,7 +30,9 @@ export function cacheList(
       resolved.inventory.ansible.cache !== false &&
       mayCacheByDefault(system, {
         hosts: loaded.value.inventory.hosts.length,
-        observations,
+        observations: observations.filter(
+          ({ path }) => !loaded.value.openBeside()?.isOnlySearched(path),
+        ),
         hasSecrets: upstreams?.holdsSecrets() === true,
         isVolatile: live.length > 0 || upstreams?.isRemote === true,
       }),

@@ -1,5 +1,7 @@
 /** `get HOST PATH`: prints one value for scripts. The exit code is 1 if there is none to print. */
-import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { receivedValues } from '../../inventory/resolve/received-values.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { dropOutranked, lookUpValue, plainText } from '../../query/show/look-up-value.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../../base/source/source.js';
@@ -67,7 +69,10 @@ export const getCommand = defineCommand({
       if (!valid || withoutFiles === undefined)
         return failure(system, withHostHelp(diagnostics, inventory, name), colour);
       const [used = path] = path.split(/[.[]/);
-      const rivals = findRivals(inventory, resolved, { ...play, used });
+      const rivals = [
+        ...findOverridingSources(inventory, withoutFiles, used),
+        ...findRivals(inventory, resolved, { ...play, used }),
+      ];
       if (rivals.length > 0) return failure(system, rivals, colour);
       const request = { path, evaluates: options.evaluate, reveals: reveal };
       const { value, warnings, notes } = await findValue(resolution, withoutFiles, play, request);
@@ -92,6 +97,17 @@ export const getCommand = defineCommand({
     });
   },
 });
+
+/** A source that was not run may replace any value if it comes later, and otherwise one that the host only inherits from a group. */
+function findOverridingSources(
+  { notRun = [] }: OpenInventory,
+  host: ResolvedHost,
+  name: string,
+): readonly Diagnostic[] {
+  if (notRun.length === 0) return [];
+  const isOwn = receivedValues(host).has(name);
+  return notRun.flatMap(({ error, isLater }) => (isLater || !isOwn ? error : []));
+}
 
 /** Names the flags that are still missing. */
 function vaultHint(reveal: boolean, { openKeyring }: PlaybookOptions): string {

@@ -13,15 +13,15 @@ import type { System } from '../../base/platform/system.js';
 type Others = NonNullable<PageOptions['otherInventories']>;
 
 /** `changed` has absolute paths. */
-export async function listOtherEnvironments(
+export function listOtherEnvironments(
   { system, analysis }: Machine,
   compared: Environment,
   changed: readonly string[],
-): Promise<Others> {
+): Others {
   if (changed.length === 0) return [];
-  const others = (await analysis.listEnvironments(runFolder(system))).filter(
-    ({ sources }) => !sources.every((source) => isInSources(system, compared, source)),
-  );
+  const others = analysis
+    .listEnvironments(runFolder(system))
+    .filter(({ sources }) => !sources.every((source) => isInSources(system, compared, source)));
   if (others.length === 0) return [];
   const affected = affectedEnvironments(analysis.files, [compared, ...others], changed, {
     readsPlays: true,
@@ -35,11 +35,11 @@ export async function listOtherEnvironments(
 }
 
 /** The edited files that look like inventories, and that `--recursive` would not find, such as `prod/hosts` without `group_vars`. */
-export async function listUnfoundInventories(
+export function listUnfoundInventories(
   { system, analysis }: Machine,
   compared: readonly Environment[],
   changed: readonly string[],
-): Promise<readonly string[]> {
+): readonly string[] {
   const root = system.realPath(runFolder(system));
   const isInNone = (environments: readonly Environment[], path: string): boolean =>
     !environments.some((environment) => isInSources(system, environment, path));
@@ -48,7 +48,7 @@ export async function listUnfoundInventories(
     isInNone(compared, path),
   );
   if (edited.length === 0) return [];
-  const environments = await analysis.listEnvironments(runFolder(system));
+  const environments = analysis.listEnvironments(runFolder(system));
   return edited
     .filter((path) => isInNone(environments, path))
     .map((path) => displayName(system, path));

@@ -101,7 +101,7 @@ export async function chooseHosts(
   let names: readonly string[] = [...byName.keys()];
   if (hasPattern && isValid) {
     const limits = limit === undefined ? [] : limitPatterns(system, limit, diagnostics);
-    const matched = collect(matchPatterns(inventory, resolved, pattern, limits));
+    const matched = collect(matchPatterns(resolved, pattern, limits));
     names = matched.filter((name) => byName.has(name));
   }
   const hosts = names

@@ -1,5 +1,4 @@
 /** Selects the hosts of a pattern and of `--limit`, as `ansible --list-hosts` does. */
-import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { carrierNames } from '../../ansible/output/host-carriers.js';
 import { matchHosts } from '../../ansible/output/host-pattern.js';
 import { findPicksInPatterns, reportPick } from '../../ansible/output/picks-by-chance.js';
@@ -15,7 +14,6 @@ import { argumentSource } from './limit-patterns.js';
  * the inventory.
  */
 export function matchPatterns(
-  { format }: OpenInventory,
   resolved: ResolvedInventory,
   pattern: string | undefined,
   limits: readonly Spanned<string>[],
@@ -29,7 +27,7 @@ export function matchPatterns(
   const limited = limits.length === 0 ? undefined : matchHosts(read, limits);
   const allowed = limited && new Set(limited.value);
   const warnings = findPicksInPatterns(read, [...parts, ...limits]).map((pick) =>
-    reportPick(read, pick, format === 'typed'),
+    reportPick(read, pick),
   );
   return {
     value: selected.value.filter((name) => allowed?.has(name) !== false),

@@ -53,13 +53,12 @@ export function adviseOnUnasked(system: System, member: Member, report: LintRepo
 }
 
 /** `folders` are those that were searched. With `--affected`, a change that reaches no inventory reaches none of these either. */
-export async function findNestedProjects(
+export function findNestedProjects(
   { files, members, allMembers }: Inventories,
   folders: readonly string[],
-): Promise<readonly NestedProject[]> {
+): readonly NestedProject[] {
   if (members.length === 0 && allMembers.length > 0) return [];
-  const nested = folders.map((folder) => listNestedProjects(files, folder, allMembers));
-  return (await Promise.all(nested)).flat();
+  return folders.flatMap((folder) => listNestedProjects(files, folder, allMembers));
 }
 
 /** Each nested project gets a line after those of the inventories. */

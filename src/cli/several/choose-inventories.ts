@@ -29,7 +29,7 @@ export async function chooseInventories(
   targets: Targets,
   options: ChoiceOptions = {},
 ): Promise<Inventories> {
-  return await choose(openAnalysis(system), {
+  return choose(openAnalysis(system), {
     ...targets,
     ...options,
     changedPaths: await listChanges(system, targets),

@@ -11,7 +11,7 @@ import { ordinaryMember, type Member } from '../../analysis/discover/member.js';
 import { listNestedProjects } from '../../analysis/discover/nested-projects.js';
 import { displayName } from '../../base/source/display-name.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
-import { awaitBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { describeAmbiguity } from './side-environments.js';
 import type { Machine, Snapshot } from './snapshots.js';
 
@@ -32,36 +32,33 @@ interface Listing {
   readonly failure: GitFailure | undefined;
 }
 
-export async function listMembers(
-  { analysis }: Pick<Snapshot, 'analysis'>,
-  search: Search,
-): Promise<Listing> {
+export function listMembers({ analysis }: Pick<Snapshot, 'analysis'>, search: Search): Listing {
   const { files } = analysis;
   const { system } = files;
   let failure: GitFailure | undefined;
   const locate = locateQuietly(system, (notFound) => {
     if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
   });
-  const expanded = await expandOperands(analysis, { ...search, locate, takesOrdinary: true });
+  const expanded = expandOperands(analysis, { ...search, locate, takesOrdinary: true });
   const [folder = '', other] = search.operands;
   const isEmptyFolder =
     expanded.value.length === 0 && other === undefined && system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
   const listed = [...expanded.value, ...assumed.map((each) => ordinaryMember(system, each))];
-  const all = [...listed, ...(await listNested(files, search, listed))];
+  const all = [...listed, ...listNested(files, search, listed)];
   const members = [...groupedBy(all, ({ name }) => name).values()].map(([first]) => first);
   return { members, isComplete: expanded.diagnostics.length === 0 || assumed.length > 0, failure };
 }
 
 /** A nested project that can borrow no inventory gets a missing source, for which there are stand-ins. */
-async function listNested(
+function listNested(
   files: Files,
   { operands, isRecursive, addsNested }: Search,
   listed: readonly Member[],
-): Promise<readonly Member[]> {
+): readonly Member[] {
   if (addsNested !== true || !isRecursive || listed.length === 0) return [];
   const folders = operands.filter((path) => files.system.kindOf(path) === 'folder');
-  const nested = await Promise.all(folders.map((root) => listNestedProjects(files, root, listed)));
+  const nested = folders.map((root) => listNestedProjects(files, root, listed));
   return nested.flat().flatMap(({ config, members }): readonly Member[] => {
     if (members.length > 0) return members;
     const borrower = dirname(config);
@@ -73,12 +70,8 @@ async function listNested(
 }
 
 /** A value of `-i` that Git ignores is looked up on this machine, where it is one inventory and is not searched. */
-export async function listWithIgnored(
-  machine: Machine,
-  snapshot: Snapshot,
-  search: Search,
-): Promise<Listing> {
-  const listing = await listMembers(snapshot, search);
+export function listWithIgnored(machine: Machine, snapshot: Snapshot, search: Search): Listing {
+  const listing = listMembers(snapshot, search);
   if (listing.isComplete) return listing;
   const { operands, flagCount = 0 } = search;
   const ignored = operands.slice(0, flagCount).filter((operand) => {
@@ -87,12 +80,12 @@ export async function listWithIgnored(
   });
   if (ignored.length === 0) return listing;
   if (!search.isRecursive || operands.every((path) => machine.system.kindOf(path) === 'file'))
-    return await listMembers(machine, search);
+    return listMembers(machine, search);
   const others = operands.filter((path) => !ignored.includes(path));
-  const listings = await Promise.all([
+  const listings = [
     listMembers(snapshot, { ...search, operands: others, flagCount: flagCount - ignored.length }),
     listMembers(machine, { ...search, operands: ignored, isRecursive: false }),
-  ]);
+  ];
   return {
     members: listings.flatMap(({ members }) => members),
     isComplete: listings.every(({ isComplete }) => isComplete),
@@ -101,16 +94,16 @@ export async function listWithIgnored(
 }
 
 /** `words` are the operands as the user wrote them. */
-export async function findEmptyOperand(
+export function findEmptyOperand(
   machine: Machine,
   snapshots: Both<Snapshot>,
   search: Search,
   words: readonly string[],
-): Promise<SearchFailure | undefined> {
+): SearchFailure | undefined {
   for (const [index, operand] of search.operands.entries()) {
     const flagCount = index < (search.flagCount ?? 0) ? 1 : 0;
     const assume = search.operands.length === 1 ? search.assume : undefined;
-    const listed = await awaitBoth(snapshots, (snapshot) =>
+    const listed = mapBoth(snapshots, (snapshot) =>
       listWithIgnored(machine, snapshot, { ...search, operands: [operand], flagCount, assume }),
     );
     if (listed.old.isComplete || listed.new.isComplete) continue;

@@ -22,7 +22,7 @@ import {
   type AffectingFile,
 } from '../../analysis/discover/affected-environments.js';
 import { narrowEnvironment, type Member } from '../../analysis/discover/member.js';
-import { awaitBoth, mapBoth, type Both } from '../model/both.js';
+import { mapBoth, type Both } from '../model/both.js';
 import {
   findEmptyOperand,
   listMembers,
@@ -129,7 +129,7 @@ export async function pairInventories(
   const { system } = machine;
   const { files, recursive: isRecursive, hasPassword, assume } = options;
   const [oldFolder = '', newFolder = ''] = paths;
-  if (areSides) return await pairFolders(machine, { old: oldFolder, new: newFolder }, options);
+  if (areSides) return pairFolders(machine, { old: oldFolder, new: newFolder }, options);
   const words = files.length + paths.length === 0 ? [system.project ?? '.'] : [...files, ...paths];
   const comparison = comparisonOf(system, revisions, true);
   const chosen = await options.chooseRepository(
@@ -158,15 +158,13 @@ export async function pairInventories(
     assume,
     addsNested,
   };
-  const listed = await awaitBoth(snapshots.value, (snapshot) =>
-    listWithIgnored(machine, snapshot, search),
-  );
+  const listed = mapBoth(snapshots.value, (snapshot) => listWithIgnored(machine, snapshot, search));
   const failure =
     listed.old.failure ??
     listed.new.failure ??
     (listed.old.isComplete || listed.new.isComplete
       ? undefined
-      : await findEmptyOperand(machine, snapshots.value, search, words));
+      : findEmptyOperand(machine, snapshots.value, search, words));
   if (failure !== undefined) return fail(failure);
   const members = mapBoth(listed, (side) => side.members);
   const pairs = openPairs(snapshots.value, members, { old: system, new: system });
@@ -217,11 +215,11 @@ function addCauses(
   });
 }
 
-async function pairFolders(
+function pairFolders(
   machine: Machine,
   folders: Both<string>,
   { hasPassword, assume, areProjects = false }: PairOptions,
-): Promise<Result<readonly InventoryPair[], SearchFailure>> {
+): Result<readonly InventoryPair[], SearchFailure> {
   const { system } = machine;
   const roots = mapBoth(folders, (folder) => resolve(system.cwd, folder));
   for (const key of ['old', 'new'] as const)
@@ -230,7 +228,7 @@ async function pairFolders(
   const snapshots = mapBoth(folders, (folder, key) =>
     snapshotOfDisk(areProjects ? inProject(machine, roots[key]) : machine, 'path', folder),
   );
-  const members = await awaitBoth(snapshots, async (snapshot, key) => {
+  const members = mapBoth(snapshots, (snapshot, key) => {
     const search = {
       operands: [roots[key]],
       isRecursive: true,
@@ -238,7 +236,7 @@ async function pairFolders(
       assume,
       addsNested: true,
     };
-    return (await listMembers(snapshot, search)).members;
+    return listMembers(snapshot, search).members;
   });
   if (members.old.length + members.new.length === 0)
     return fail({

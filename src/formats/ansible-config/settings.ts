@@ -85,22 +85,3 @@ export const settings = {
     ini: ['defaults.yaml_valid_extensions'],
   },
 } as const satisfies Record<string, SettingDefinition>;
-
-/** This setting and the next two belong to the connection plugin `ssh`. */
-export const socketFolderSetting = {
-  type: 'string',
-  env: ['ANSIBLE_SSH_CONTROL_PATH_DIR'],
-  ini: ['ssh_connection.control_path_dir'],
-} as const;
-
-export const socketPathSetting = {
-  type: 'string',
-  env: ['ANSIBLE_SSH_CONTROL_PATH'],
-  ini: ['ssh_connection.control_path'],
-} as const;
-
-export const sshArgumentsSetting = {
-  type: 'string',
-  env: ['ANSIBLE_SSH_ARGS'],
-  ini: ['ssh_connection.ssh_args'],
-} as const;

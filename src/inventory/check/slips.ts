@@ -3,8 +3,11 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 import { findOddBlanks, warnOfOddBlank } from '../../formats/yaml/errors/odd-blanks.js';
+import { findEntry } from '../../formats/yaml/node.js';
 import type { Workspace } from '../load/load.js';
+import { variableLayers } from '../model/variable-layers.js';
 import { findAddressRanges } from './address-ranges.js';
+import { checkTransportVariable } from './misplaced-transports.js';
 
 export const oddBlanksOf = oncePerObject(findOddBlanks);
 
@@ -13,5 +16,8 @@ export function findSlips({ documents, files }: Workspace): Diagnostic[] {
   return [
     ...documents.flatMap(oddBlanksOf).map(warnOfOddBlank),
     ...(mayHaveRange ? findAddressRanges(files) : []),
+    ...variableLayers(files)
+      .flatMap((layer) => findEntry(layer, 'transport') ?? [])
+      .flatMap(checkTransportVariable),
   ].map((finding) => asLikelyMistake(finding));
 }

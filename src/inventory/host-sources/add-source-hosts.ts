@@ -108,10 +108,15 @@ export function addSourceHosts(
     hostSources: {
       sources: loadedSources,
       selectableTags: expansion.selectableTags,
+      renames: joinRenames([...sources.values()]),
       isComplete: broken.size === 0,
     },
   };
   return { value, diagnostics };
+}
+
+function joinRenames(sources: readonly LoadedRecords[]): HostSources['renames'] {
+  return new Map(sources.flatMap(({ snapshot }) => [...(snapshot?.renames ?? [])]));
 }
 
 /** Reports the doubts of a snapshot, and a Terraform state that has moved on. A live source is fetched again instead. */

@@ -7,7 +7,7 @@ import type { Answer, Columns, RawRecord } from './answer.js';
 import { followKeys, writeKeyPath, type KeyPath } from './key-path.js';
 import type { RecordReader } from './record-reader.js';
 import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
-import { areTwins, differInLetters } from '../../base/text/twins.js';
+import { isSureSlip } from '../../base/text/twins.js';
 
 interface Reading {
   readonly span: Span;
@@ -88,6 +88,6 @@ function checkPath(
   if (isRequired) return [diagnostic('source/missing-key', span, message, { help })];
   const finding = diagnostic('source/similar-key', span, message, { help });
   const [written, meant] = [String(path[depth]).toLowerCase(), near?.toLowerCase() ?? ''];
-  const isSlip = written === meant || (areTwins(written, meant) && differInLetters(written, meant));
+  const isSlip = written === meant || isSureSlip(written, meant);
   return [directFile !== undefined && isSlip ? asLikelyMistake(finding) : finding];
 }

@@ -40,7 +40,7 @@ export function takeDoubts(
       (each) => contains(each, finding.span) || contains(each.from?.span, finding.span),
     );
     const rows =
-      hostSource.maxAgeMilliseconds === undefined
+      hostSource.maxAgeMilliseconds === undefined || code === 'source/null-field'
         ? []
         : records.flatMap((record, row) => (causes(record, finding) ? row : []));
     doubts.push({ code, field: field?.name, message: finding.message, help: finding.help, rows });
@@ -61,7 +61,9 @@ export function reportDoubts(
   return doubts.map((doubt) => {
     const { code, message, help, rows } = doubt;
     const finding = diagnostic(code, locate(hostSource, doubt), message, { help });
-    if (hostSource.maxAgeMilliseconds === undefined) return asLikelyMistake(finding);
+    // A null field is a fault of the declaration, and of no single record.
+    if (hostSource.maxAgeMilliseconds === undefined || code === 'source/null-field')
+      return asLikelyMistake(finding);
     const doubtful = new Set(rows.map((row) => ids[row]));
     const hosts = definitions
       .filter(({ record }) => record.hostSource === hostSource && doubtful.has(record.id))
@@ -72,6 +74,7 @@ export function reportDoubts(
 
 function locate(hostSource: HostSource, doubt: Doubt): Span {
   const field = hostSource.fields.find(({ name }) => name === doubt.field);
-  if (doubt.code !== 'source/comparison') return field ?? hostSource;
+  if (doubt.code !== 'source/comparison' && doubt.code !== 'source/null-field')
+    return field ?? hostSource;
   return (field?.from ?? hostSource.where)?.span ?? hostSource;
 }

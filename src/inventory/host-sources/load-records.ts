@@ -45,7 +45,7 @@ export interface LoadedRecords {
   readonly snapshot?: Omit<Snapshot, 'records'>;
   /** The IDs of the snapshot's records, if it has doubts, which refer to them by position. */
   readonly ids?: readonly RawRecord['id'][] | undefined;
-  readonly nullFields?: readonly Diagnostic[];
+  readonly nullFields?: readonly Diagnostic[] | undefined;
 }
 
 /** `tally` has what else is in memory, and gains the records. */
@@ -80,7 +80,11 @@ function asLoaded(
   raws?: readonly RawRecord[],
 ): Outcome<LoadedRecords> {
   const records = value.length === 0 && hasErrors(diagnostics) ? undefined : value;
-  return { value: { records, nullFields: findNullFields(hostSource, value, raws) }, diagnostics };
+  const nullFields = findNullFields(hostSource, value, raws);
+  return {
+    value: { records, nullFields: nullFields.filter(({ mistake }) => mistake === undefined) },
+    diagnostics: [...diagnostics, ...nullFields.filter(({ mistake }) => mistake !== undefined)],
+  };
 }
 
 function loadSnapshot(
@@ -118,8 +122,12 @@ function loadSnapshot(
   const fields = hostSource.fields.map((field) => ({ ...field, from: undefined }));
   const picked = pickFields(hostSource, { records }, { fields, where: undefined });
   const { value, diagnostics } = asLoaded(hostSource, picked);
+  // The doubt of the fetch says more than the stored records can.
+  const nullFields = snapshot.doubts?.some(({ code }) => code === 'source/null-field')
+    ? []
+    : value.nullFields;
   const ids = snapshot.doubts?.length ? records.map(({ id }) => id) : undefined;
-  return { value: { ...value, snapshot, ids }, diagnostics };
+  return { value: { ...value, nullFields, snapshot, ids }, diagnostics };
 }
 
 /** The path of a source's snapshot. Fails if a live source has no private place for it. */

@@ -1,5 +1,6 @@
 /** Finds the optional fields whose `from` gives null for every record, which usually means that it is misspelled. */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { HostSource, HostRecord } from '../model/host-source.js';
 import type { RawRecord } from './answer.js';
@@ -20,7 +21,7 @@ export function findNullFields(
       diagnostic('source/null-field', from.span, message, { help });
     const corrected = addBrackets(from.value, raws ?? []);
     if (corrected !== from.value)
-      return report(`write \`${corrected}\`, because this key needs brackets`);
+      return asLikelyMistake(report(`write \`${corrected}\`, because this key needs brackets`));
     const hasAllKeys = compileReader(from).paths.every(([key, ...steps]) =>
       raws?.some((raw) => followKeys(raw.get(key), steps) !== undefined),
     );

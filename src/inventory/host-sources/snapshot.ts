@@ -5,7 +5,7 @@
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { HostRecord, HostSource, RecordId } from '../model/host-source.js';
 import { nodeToJson, type JsonStyle } from '../model/json.js';
-import { childMap, itemsOf, textAt } from '../model/read.js';
+import { childMap, itemsOf, textAt, textOf } from '../model/read.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
 import { startOf, type Source, type Span } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
@@ -21,6 +21,7 @@ export const doubtCodes = [
   'source/comparison',
   'source/split-at-spaces',
   'source/merge-conflict',
+  'source/null-field',
 ] as const;
 
 /** A likely mistake that the fetch has found (`doubts.ts`). */
@@ -36,6 +37,8 @@ export interface Doubt {
 
 export interface SnapshotHead {
   readonly doubts?: readonly Doubt[] | undefined;
+  /** Maps former names that the inventory mentions to the present ones. */
+  readonly renames?: ReadonlyMap<string, string> | undefined;
   /** The digest of the declaration, and of the plugin's file if there is one. */
   readonly digest: string;
   readonly pluginDigest: string | undefined;
@@ -63,7 +66,7 @@ export function writeFields(entries: readonly (readonly [string, Node | undefine
 
 export function writeSnapshot(
   { name, fields }: HostSource,
-  { digest, pluginDigest, time, state, environment, doubts = [] }: SnapshotHead,
+  { digest, pluginDigest, time, state, environment, renames, doubts = [] }: SnapshotHead,
   records: readonly HostRecord[],
 ): string {
   const head = {
@@ -75,6 +78,7 @@ export function writeSnapshot(
     time,
     ...state,
     doubts: doubts.length === 0 ? undefined : doubts,
+    renames: renames?.size ? Object.fromEntries(renames) : undefined,
     count: records.length,
   };
   const headLines = Object.entries(head).flatMap(([key, value]) =>
@@ -175,6 +179,9 @@ function readHead(root: MapNode): SnapshotHead | undefined {
         state,
         environment: textAt(root, 'environment')?.value,
         doubts: readDoubts(root),
+        renames: new Map(
+          childMap(root, 'renames')?.entries.map(({ key, value }) => [key, textOf(value) ?? '']),
+        ),
       };
 }
 

@@ -47,7 +47,7 @@ export function listStateRecords(
   const findOrigin = findSecrets(root, plain);
   const holdsSecret: HoldsSecret = (text) => findOrigin(text) !== undefined;
   const records = output
-    ? listOutput(root, output, holdsSecret)
+    ? listOutput(root, output, holdsSecret, hostSource.minRecords === 0)
     : listInstances(root, hostSource, holdsSecret);
   if (!records.ok)
     return { value: undefined, diagnostics: [reportUnreadable(hostSource, records.error)] };
@@ -127,6 +127,9 @@ export function readState(
     : ok({ root, version: { lineage, serial } });
 }
 
+const emptyHelp =
+  'if all its machines may be gone, as after `terraform destroy`, give the source `expect: {min: 0}`';
+
 type Records = Result<Answer, TextFault>;
 
 function place({ source, start }: Span): Span {
@@ -137,15 +140,18 @@ function listOutput(
   root: MapNode,
   { value: name, span }: Spanned<string>,
   holdsSecret: HoldsSecret,
+  mayBeEmpty: boolean,
 ): Records {
   const outputs = childMap(root, 'outputs');
   const output = outputs && childMap(outputs, name);
   if (output === undefined) {
     const names = entriesOf(root, 'outputs').map(({ key }) => key);
+    // `terraform destroy` removes all outputs.
+    if (names.length === 0 && mayBeEmpty) return ok({ records: [] });
     return fail({
       span,
       message: `the state has no output \`${name}\``,
-      help: suggestion(name, names),
+      help: names.length === 0 ? emptyHelp : suggestion(name, names),
     });
   }
   if (isSensitiveOutput(output))
@@ -168,7 +174,7 @@ function listInstances(root: MapNode, hostSource: HostSource, holdsSecret: Holds
     return fail({
       span: wanted.span,
       message: `the state has no resource of the type \`${wanted.value}\``,
-      help: suggestion(wanted.value, types),
+      help: [suggestion(wanted.value, types) ?? [], emptyHelp].flat().join('; '),
     });
   const records = readInstances(root, (type) => type === wanted?.value, holdsSecret).map(
     ({ record, isTainted }) =>

@@ -24,6 +24,8 @@ export function assembleInventory(
   workspace: Workspace,
   sourced: SourcedDefinitions | undefined,
 ): Outcome<Inventory> {
+  const { hostSources, completeSources = new Set<string>() } = sourced ?? {};
+
   // 1. Apply `host_defaults` to the hosts of each file.
   const withoutDefaults = (sourced ?? workspace).files;
   const defaulted = withoutDefaults.some((file) => file.hostDefaults !== undefined)
@@ -39,14 +41,15 @@ export function assembleInventory(
       ? undefined
       : amendHosts(combined.value.hosts, amendments, {
           hasAllWritten: workspace.complete,
-          completeSources: sourced?.completeSources ?? new Set(),
+          completeSources,
+          hostSources,
         });
 
   // 3. Give each host the tags that list or match it.
-  const hasAllHosts = workspace.complete && sourced?.hostSources.isComplete !== false;
+  const hasAllHosts = workspace.complete && hostSources?.isComplete !== false;
   const listed = applyLists(
     { ...setUngroupedApart(combined.value), hosts: amended?.value ?? combined.value.hosts },
-    { hasAllHosts, hasSources: sourced !== undefined },
+    { hasAllHosts, hasSources: sourced !== undefined, renames: hostSources?.renames },
   );
   const withTags = listed.value;
 

@@ -191,10 +191,9 @@ function findDroppedJump(stackings: readonly Stacking[]): HostWarning | undefine
   if (ownJump({ transport: stackings.at(-1)?.result }) === jump) return undefined;
   const dropper = findDropper(stackings, index, jump.value);
   const kind = dropper?.transport;
-  if (kind === undefined || hasFields(kind)) return undefined;
+  // No jump can apply to a local host.
+  if (kind?.type !== 'plugin') return undefined;
   const dropperIndex = stackings.findIndex(({ layer }) => layer === dropper);
-  // Nobody expects a local host to take the jump of all hosts, or that of a layer which it ignores.
-  if (kind.type === 'local' && (writer.owner !== 'tag' || dropperIndex < index)) return undefined;
   // A host that names a jump above its plugin wants one, whatever the plugin's layer confirms.
   const isContradiction = dropperIndex < index && /^(?:host|amendment)$/.test(writer.owner);
   if (!isContradiction && isConfirmed(stackings, index, dropperIndex)) return undefined;

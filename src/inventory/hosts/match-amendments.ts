@@ -1,7 +1,7 @@
 /**
  * Finds the hosts that each amendment names. `amends: true` takes a written host, and `amends: SOURCE`
  * a host of that source. A written host that is missing is an error. A source can lose a host at any
- * time, so that is only a warning, unless the host is still there under another name.
+ * time, so that is only a warning, unless the host is still there under another name, or may be and was disabled.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
@@ -10,7 +10,7 @@ import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 import { counted } from '../../base/text/counted.js';
 import { unknownNameHelp, writeText } from '../../formats/yaml/advice.js';
 import { expandAddresses, hasAddressRange } from '../model/build-hosts.js';
-import { describeRecord, type SourceEntry } from '../model/host-source.js';
+import { describeRecord, type HostSources, type SourceEntry } from '../model/host-source.js';
 import type { Host, HostDefinition } from '../model/inventory.js';
 import { hasFields } from '../model/transport.js';
 import { adviseOnLostHost, expandName } from './named-hosts.js';
@@ -20,13 +20,14 @@ import { renamedHostFinder } from './renamed-hosts.js';
 export interface KnownHosts {
   readonly hasAllWritten: boolean;
   readonly completeSources: ReadonlySet<string>;
+  readonly hostSources?: HostSources | undefined;
 }
 
 /** Maps each amended host to its amendments, in reading order. */
 export function matchAmendments(
   hosts: readonly Host[],
   amendments: readonly HostDefinition[],
-  { hasAllWritten, completeSources }: KnownHosts,
+  { hasAllWritten, completeSources, hostSources }: KnownHosts,
 ): Outcome<ReadonlyMap<Host, readonly HostDefinition[]>> {
   const byName = new Map<string, Host>();
   for (const host of hosts) byName.set(host.name, host);
@@ -50,7 +51,7 @@ export function matchAmendments(
     if (sourceName === undefined && hasAllWritten) diagnostics.push(reportUnwritten(absence));
     if (sourceName !== undefined && completeSources.has(sourceName)) losses.push(absence);
   }
-  const findRenamed = renamedHostFinder(hosts);
+  const findRenamed = renamedHostFinder(hosts, hostSources?.renames);
   for (const absence of losses) {
     const listDeprived = ({ name, amendment }: MissingHost): readonly Host[] => {
       const namesake = byName.get(name);
@@ -60,16 +61,42 @@ export function matchAmendments(
         isDeprived(host, amendment, byHost.get(host) ?? []),
       );
     };
-    diagnostics.push(reportLoss(absence, listDeprived));
+    const loss = reportLoss(absence, listDeprived);
+    diagnostics.push(
+      !loss.mistake && mayBeBack(absence, hostSources) ? asLikelyMistake(loss) : loss,
+    );
   }
   return { value: byHost, diagnostics };
 }
 
 /** Whether the host that `lost` was meant for lacks its effect. The records of a joined source often fit no host. */
 function isDeprived(host: Host, lost: HostDefinition, applied: readonly HostDefinition[]): boolean {
-  const disables = ({ disabled }: HostDefinition): boolean => (disabled?.value ?? false) !== false;
   if ([host.definition, ...applied].some(disables)) return false;
   return disables(lost) || (lost.record === undefined && applied.length === 0);
+}
+
+function disables({ disabled }: HostDefinition): boolean {
+  return (disabled?.value ?? false) !== false;
+}
+
+/**
+ * Whether a disabled host may be back under another name. A file has no earlier snapshot that could tell. A range,
+ * or the records of a joined source, often name more hosts than there are, and do not count.
+ */
+function mayBeBack(
+  { entry, first: { name, amendment }, hosts }: Absence,
+  hostSources: HostSources | undefined,
+): boolean {
+  const source = hostSources?.sources.find(
+    ({ hostSource }) => hostSource.name === entry.amends?.value,
+  );
+  const isNamed = amendment.record === undefined && amendment.name.name === name;
+  return (
+    source?.hostSource.directFile !== undefined &&
+    isNamed &&
+    disables(amendment) &&
+    !hosts.has(name)
+  );
 }
 
 /** Pairs each name of a range with the amendment for it, which has that host's own address. */

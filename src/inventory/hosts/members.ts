@@ -1,10 +1,12 @@
 /** The types for choosing the hosts of a tag, which both its `hosts` and its `match` use. */
+import type { HostSources } from '../model/host-source.js';
 import type { Host, Tag, TagPattern } from '../model/inventory.js';
 
 export interface ListOptions {
   /** False if a missing file or an unread source may have more hosts. Unknown names are then not reported. */
   readonly hasAllHosts: boolean;
   readonly hasSources: boolean;
+  readonly renames?: HostSources['renames'] | undefined;
 }
 
 /** A tag that chooses a host. `pattern` is the `match` that does so, and is absent if the tag lists the host. */

@@ -17,12 +17,12 @@ import { hasPatterns } from '../model/tag-patterns.js';
 import type { Choice, ListOptions, Member } from './members.js';
 import { adviseOnLostHost, expandName } from './named-hosts.js';
 import { matchTags, type Match } from './patterns/match-tags.js';
-import { renamedHostFinder } from './renamed-hosts.js';
+import { renamedHostFinder, type FindRenamed } from './renamed-hosts.js';
 
 interface Matching extends ListOptions {
   readonly members: ReadonlyMap<string, Member>;
   readonly tags: Inventory['tags'];
-  readonly findRenamed: (name: string) => readonly Host[];
+  readonly findRenamed: FindRenamed;
   readonly diagnostics: Diagnostic[];
 }
 
@@ -37,7 +37,7 @@ export function addListingTags(inventory: Inventory, options: ListOptions): Outc
     members.set(host.name, member);
     return member;
   });
-  const findRenamed = renamedHostFinder(inventory.hosts);
+  const findRenamed = renamedHostFinder(inventory.hosts, options.renames);
   const matching: Matching = { ...options, members, tags, findRenamed, diagnostics: [] };
   const listedHosts = new Map<string, readonly string[]>();
   for (const tag of tags.values())

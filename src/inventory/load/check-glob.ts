@@ -9,7 +9,7 @@ import { displayName } from '../../base/source/display-name.js';
 import type { Spanned } from '../../base/source/source.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { FileStore } from './file-store.js';
-import { topLevelFields } from '../schema/inventory-validator.generated.js';
+import { validateShape } from '../schema/validate.js';
 
 /** `isLoaded` says whether the inventory has read a real path in any other way. */
 export function checkGlob(
@@ -38,9 +38,10 @@ function findSkippedSiblings(
   const skipped = store.expand({ ...glob, value: other }).filter((path) => {
     if (isLoaded(store.realPath(path))) return false;
     const root = store.open(path).value?.root;
-    const entries = root?.kind === 'map' ? root.entries : [];
     return (
-      entries.length > 0 && entries.every(({ key }) => topLevelFields.included_file.includes(key))
+      root?.kind === 'map' &&
+      root.entries.length > 0 &&
+      validateShape(root, 'included_file').length === 0
     );
   });
   if (skipped.length === 0) return undefined;

@@ -210,6 +210,7 @@ function buildTag(entry: Entry): Tag {
     end,
     order: order ?? 0,
     orderKnown: orderNode === undefined || order !== undefined,
+    hasOrder: order !== undefined,
     priority: integerOf(priority),
     prioritySpan: priority,
     includes: map ? namesOf(map, 'includes') : [],

@@ -68,6 +68,8 @@ export interface HostSources {
   readonly sources: readonly LoadedSource[];
   /** The tags that data can select, whether or not a record does so now. */
   readonly selectableTags: readonly (Span & { readonly name: string })[];
+  /** Maps the former names of hosts to their present ones, as the snapshots remember them. */
+  readonly renames: ReadonlyMap<string, string>;
   /** False if some hosts are missing, because of an error or because there is no snapshot. */
   readonly isComplete: boolean;
 }

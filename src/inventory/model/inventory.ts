@@ -3,7 +3,7 @@
  * `build.ts` creates them without validation: a field of the wrong type is absent, since `inventory/schema/`
  * has reported it. Nothing here is resolved per host.
  */
-import type { UsedSocketFolder } from '../../formats/ansible-config/socket-folder.js';
+import type { UsedSocketFolder } from '../../formats/ansible-config/ssh-settings.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import type { Span, Spanned } from '../../base/source/source.js';
 import type { HostRecord, SourceEntry } from './host-source.js';
@@ -77,6 +77,8 @@ export interface Tag extends Name {
   readonly order: number;
   /** False if `order` is invalid. Checks that depend on it are then skipped. */
   readonly orderKnown: boolean;
+  /** True if `order` is written, and does not merely count as 0. */
+  readonly hasOrder?: boolean;
   /** Ranks the `defaults` and `group_vars` of its group, and never its `vars`. Undefined if it is not written, which counts as 1. */
   readonly priority?: number | undefined;
   readonly prioritySpan?: Span | undefined;

@@ -1,31 +1,18 @@
 /**
- * Completes the transports of all hosts before their variables are merged: aliases, the arguments
- * for jump hosts, and control sockets.
+ * Completes the transports of all hosts before their variables are merged: aliases, and the arguments
+ * for jump hosts.
  * Loads late: only inventories with jump hosts, or with connection variables beside transports, need it.
  */
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isConnectionVariable } from '../model/connection.js';
 import type { Host, Inventory } from '../model/inventory.js';
-import { memo } from '../../base/data/memo.js';
-import type { SocketFolder } from '../../formats/ansible-config/socket-folder.js';
-import {
-  connectionReader,
-  type ReadConnection,
-  type WrittenConnection,
-} from './connection-settings.js';
-import { controlPathVariable } from './control-path.js';
-import {
-  findWrittenEndpoint,
-  reportSharedSockets,
-  sharedAddressTester,
-  type Endpoint,
-} from './control-sockets.js';
+import { connectionReader, type ReadConnection } from './connection-settings.js';
 import { hostDescriber } from './host-list.js';
 import { warningCollector, type Warn } from './host-warnings.js';
 import { jumpHostReader, type ViewFiles } from './jump-files.js';
 import { addJumpArguments } from './jump-hosts.js';
+import { mergeQuietly } from './merge-hosts.js';
 import type { ResolvedHost } from './resolved-host.js';
-import { socketPlanner, socketSeparator, type FindSocketFolder } from './route-sockets.js';
 import { hostSelector, type Selection } from './select.js';
 import { tagSetsOf } from './tag-sets.js';
 import {
@@ -37,6 +24,7 @@ import {
   strongerAliases,
 } from './transport-overrides.js';
 import type { TransportVariable } from './transport.js';
+import type { ValuesBeside } from './values-beside.js';
 
 interface ConnectOptions {
   readonly selection: Selection;
@@ -44,14 +32,14 @@ interface ConnectOptions {
   readonly names: readonly string[];
   /** True if Ansible does not get the disabled hosts. */
   readonly omitsDisabled: boolean;
-  readonly findSocketFolder: FindSocketFolder;
+  readonly usesMarkers: boolean;
+  readonly openBeside?: () => ValuesBeside | undefined;
 }
 
 /** Returns the inventory with complete transports. Only the selected hosts get messages. */
 export function connectHosts(
   inventory: Inventory,
-  { selection, names, omitsDisabled, findSocketFolder }: ConnectOptions,
-  viewFiles: ViewFiles = () => new Map(),
+  { selection, names, omitsDisabled, usesMarkers, openBeside }: ConnectOptions,
 ): Outcome<Inventory> {
   const { read, warn, diagnostics } = prepare(inventory, selection);
   const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
@@ -67,6 +55,12 @@ export function connectHosts(
       ...passPortToHttpapi(host, connection),
     ]);
   });
+  // No expression has been evaluated yet, so the jump hosts are only in the groups of their tags.
+  const viewFiles: ViewFiles = (hosts) => {
+    const gates = mergeQuietly({ ...inventory, hosts }, usesMarkers);
+    const viewOf = hosts.length === 0 ? undefined : openBeside?.()?.view(gates);
+    return new Map(viewOf && gates.hosts.map((gate) => [gate.host.name, viewOf(gate)]));
+  };
   const { read: readGate, taken } = jumpHostReader(withAliases, read, viewFiles);
   const withJumps = addJumpArguments(
     withAliases,
@@ -74,51 +68,19 @@ export function connectHosts(
     { composed, omitsDisabled, readGate },
     warn,
   );
-  const readEndpoint = (host: Host): Endpoint | undefined =>
-    findWrittenEndpoint(host, read(host), composed);
-  const folders = new Map<string | undefined, SocketFolder>();
-  const plan = socketPlanner({ ...inventory, hosts: withJumps }, (variable) =>
-    memo(folders, variable, findSocketFolder),
-  );
-  const separateUnread = socketSeparator(readEndpoint, plan);
-  const sharing: Endpoint[] = [];
-  const unread: Host[] = [];
-  const hosts = withJumps.map((host) => {
-    if (!needsReading(host)) {
-      const socket = separateUnread(host);
-      if (socket === undefined) unread.push(host);
-      return withSocket(host, socket);
-    }
-    const endpoint = findWrittenEndpoint(host, readAndCheck(host, read, warn), composed);
-    const socket = endpoint && plan(endpoint)?.(host, endpoint.get('user'));
-    if (endpoint !== undefined && socket === undefined) sharing.push(endpoint);
-    return withSocket(host, socket);
-  });
-  const withoutSocket = unread.length === 0 ? [] : [...unread, ...sharing.map(({ host }) => host)];
-  const mayShareSocket = sharedAddressTester(withoutSocket);
-  const others = unread.filter(mayShareSocket).flatMap((host) => readEndpoint(host) ?? []);
-  if (!composed.has(controlPathVariable)) reportSharedSockets([...sharing, ...others], warn);
-  const socketFolders = [...folders].map(([variable, folder]) => ({ variable, ...folder }));
+  for (const host of withJumps) if (needsReading(host)) reportLosses(host, read, warn);
   return {
-    value: { ...inventory, hosts, socketFolders, jumpValues: taken },
+    value: { ...inventory, hosts: withJumps, jumpValues: taken },
     diagnostics: diagnostics(),
   };
 }
 
-/** Reads a connection whose transport has the arguments of its jump, and warns of what is lost. */
-function readAndCheck(host: Host, read: ReadConnection, warn: Warn): WrittenConnection {
+/** Warns of what is lost, once the transport has the arguments of its jump. */
+function reportLosses(host: Host, read: ReadConnection, warn: Warn): void {
   const connection = read(host);
   if (host.definition.transport !== undefined)
     reportLostValues(host, host.implied ? read({ ...host, implied: undefined }) : connection, warn);
   reportEarlierOptions(host, connection, warn);
-  return connection;
-}
-
-/** Names each field, because a copy with `...` makes large inventories noticeably slower. */
-function withSocket(host: Host, socket: readonly TransportVariable[] | undefined): Host {
-  if (socket === undefined) return host;
-  const { name, definition, address, jump, implied } = host;
-  return { name, definition, address, jump, implied: implied ? [...implied, ...socket] : socket };
 }
 
 /** Gives the value of the transport to aliases that `compose` has set. */

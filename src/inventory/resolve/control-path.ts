@@ -30,6 +30,8 @@ export type ArgumentSetting = (typeof argumentSettings)[number];
 
 const { ssh } = connectionPlugins;
 
+export const argumentVariables: readonly string[] = argumentSettings.flatMap((name) => ssh[name]);
+
 const hashLength = 12;
 
 const folderLength = 8;

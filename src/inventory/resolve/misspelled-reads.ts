@@ -3,7 +3,7 @@
  * so that neither a selection nor the records of a source change its answer.
  * Loads late: only an expression that fails needs it.
  */
-import { areTwins, differInLetters } from '../../base/text/twins.js';
+import { isSureSlip } from '../../base/text/twins.js';
 import { builtInVariables } from '../expr/built-in-variables.js';
 import type { FileDefinitions, Inventory } from '../model/inventory.js';
 import { safeName } from '../model/safe-name.js';
@@ -11,9 +11,6 @@ import { variableLayers } from '../model/variable-layers.js';
 
 /** The variables that transports set, and that expressions commonly read. */
 const transportVariables = ['ansible_host', 'ansible_port', 'ansible_user', 'ansible_connection'];
-
-/** `ip` and `id` are two words, and not a word and its slip. */
-const minLength = 4;
 
 /** Returns the name that was probably meant, if nothing sets or declares `name`. */
 export function findMeantVariable(
@@ -31,6 +28,6 @@ export function findMeantVariable(
     ...transportVariables,
     ...builtInVariables.keys(),
   ]);
-  if (written.has(name) || name.length < minLength) return undefined;
-  return [...written].find((other) => areTwins(name, other) && differInLetters(name, other));
+  if (written.has(name)) return undefined;
+  return [...written].find((other) => isSureSlip(name, other));
 }

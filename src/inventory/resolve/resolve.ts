@@ -1,7 +1,6 @@
 /**
  * Resolves the tags, merged variables and services of each selected host. Takes a checked inventory
  * and reads none of its files. All errors on the selected hosts are reported in one run, once per cause.
- * Hosts with the same tags share everything derived from those tags.
  */
 import { isConnectionVariable, isHttpapi } from '../model/connection.js';
 import { textOf } from '../model/read.js';
@@ -14,10 +13,11 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
-import type { FileDefinitions, Host, HostDefinition, Inventory } from '../model/inventory.js';
+import type { FileDefinitions, Inventory } from '../model/inventory.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, once } from '../../base/data/memo.js';
+import { mentionsRoute } from '../../base/text/ssh-options.js';
 import type { DeclaredVariable } from '../types/declared-variables.js';
 import type { ReferenceTypeOf } from '../upstream/as-references.js';
 import type { LacksLayer } from './broken-layers.js';
@@ -27,17 +27,17 @@ import { checkDeclaredVariables } from './declared-variables.js';
 import { leaveOutDisabled } from './leave-out-disabled.js';
 import { findTransportConflicts } from './transport-conflicts.js';
 import { hostDescriber } from './host-list.js';
-import { membershipsOf, type Membership } from './constructed-groups.js';
+import { membershipsOf } from './constructed-groups.js';
 import { connectHosts, overrideComposedAliases } from './connect-hosts.js';
 import type { Path } from './overlay.js';
 import { variablePath } from './path-text.js';
-import type { ComposedVariable, ResolvedHost, ResolvedInventory } from './resolved-host.js';
-import type { FindSocketFolder } from './route-sockets.js';
-import { checkSelection, hostSelector, type Selection, everything } from './select.js';
-import { assignServices, checkAssignments, type Members } from './services.js';
-import { tagSetsOf, type TagSet } from './tag-sets.js';
-import type { HostBeside, ValuesBeside } from './values-beside.js';
-import { createMerger, type Variable, type VariableMerger } from './variables.js';
+import type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
+import { resolveMembers, selectHosts } from './merge-hosts.js';
+import { separateRoutes, type SshConfiguration } from './route-sockets.js';
+import { checkSelection, type Selection, everything } from './select.js';
+import { checkAssignments } from './services.js';
+import type { ValuesBeside } from './values-beside.js';
+import { createMerger } from './variables.js';
 
 export type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
 import { hasDefaults } from '../model/has-defaults.js';
@@ -63,10 +63,10 @@ export interface ResolveOptions {
   readonly referenceTypeOf: ReferenceTypeOf | undefined;
   /** True if the states of upstreams were not read. */
   readonly isStatic: boolean;
-  readonly findSocketFolder: FindSocketFolder;
+  readonly ssh: SshConfiguration;
   /** Undefined if no value of `defaults` or of a variables file can matter. */
   readonly beside?: ValuesBeside | undefined;
-  /** Opens these values for the jump hosts, which need them even without `beside`. */
+  /** Opens these values for jump hosts and routes, which need them even without `beside`. */
   readonly openBeside?: () => ValuesBeside | undefined;
 }
 
@@ -121,9 +121,8 @@ function resolveSelected(
 
   // 1. Complete the transports, as with the arguments for jump hosts.
   const connecting = { ...options, names: allNames, omitsDisabled };
-  const inventory = needsConnecting(original, allNames)
-    ? collect(connectHosts(original, connecting, (gates) => viewBeside(original, gates, options)))
-    : original;
+  const isConnected = needsConnecting(original, allNames);
+  const inventory = isConnected ? collect(connectHosts(original, connecting)) : original;
 
   // 2. Give each selected host its tags, services and variables. The variables are merged on demand,
   // but only a merge shows what markers such as `!append` do, so with markers they are merged here.
@@ -159,40 +158,26 @@ function resolveSelected(
     ? collect(overrideComposedAliases(inventory, constructedHosts, selection))
     : constructedHosts;
 
-  // 5. Check the final values against the declared variables, and against `defaults` and the variables files.
-  const value = { inventory, hosts, names, groups: construction.groups, effective };
+  // 5. Give each route its socket. The `group_vars` of a constructed group may have the route.
+  const merged = { inventory, hosts, names, groups: construction.groups, effective };
+  const hasRoutes = isConnected || mayHaveOtherRoutes(options);
+  const value = hasRoutes ? collect(separateRoutes(merged, connecting)) : merged;
+
+  // 6. Check the final values against the declared variables, and against `defaults` and the variables files.
   if (options.sound && !hasErrors(diagnostics) && options.beside)
     for (const marker of collect(options.beside.check(value, describeHosts))) effective.add(marker);
   if (options.declared.length > 0)
-    pushAll(diagnostics, checkDeclaredVariables(hosts, { ...options, describeHosts }, value));
+    pushAll(diagnostics, checkDeclaredVariables(value.hosts, { ...options, describeHosts }, value));
   return { value, diagnostics };
 }
 
-/** What `hosts` get from the variables files. No expression has been evaluated yet, so they are only in the groups of their tags. */
-function viewBeside(
-  whole: Inventory,
-  hosts: readonly Host[],
-  { openBeside, usesMarkers }: ResolveOptions,
-): ReadonlyMap<string, HostBeside> {
-  const beside = openBeside?.();
-  if (beside === undefined) return new Map();
-  const inventory = { ...whole, hosts };
-  // The merge for all hosts reports what the markers do.
-  const ignore = (): void => undefined;
-  const merger = createMerger(inventory, usesMarkers, {
-    marked: ignore,
-    duplicate: ignore,
-    badAppend: ignore,
-  });
-  const resolved = resolveMembers(selectHosts(inventory, everything), everything, merger);
-  const viewOf = beside.view({
-    inventory,
-    hosts: resolved,
-    names: merger.names,
-    groups: new Map(),
-    effective: new Set(),
-  });
-  return new Map(resolved.map((host) => [host.host.name, viewOf(host)]));
+/** Whether Ansible's settings or the variables files may have a jump. */
+function mayHaveOtherRoutes({ ssh, openBeside }: ResolveOptions): boolean {
+  const { sshArgs, commonArgs, extraArgs } = ssh.readSettings();
+  return (
+    mentionsRoute([sshArgs, commonArgs, extraArgs].join(' ')) ||
+    openBeside?.()?.findSshFiles() !== undefined
+  );
 }
 
 /** Whether any host may have a jump host, `httpapi`, or a transport that meets one of the variables `names`. */
@@ -214,115 +199,6 @@ function needsConnecting({ hosts, ansible }: Inventory, names: readonly string[]
 
 function holdsArguments(variable: string): boolean {
   return variable.endsWith('_args');
-}
-
-/** The selected hosts that have one tag set. */
-interface SelectedHosts extends Members {
-  readonly names: string[];
-  readonly hosts: Host[];
-  /** The index of each host among all selected hosts. */
-  readonly positions: number[];
-}
-
-/** The selected hosts by tag set, in file order. */
-function selectHosts(
-  inventory: Inventory,
-  selection: Selection,
-): ReadonlyMap<TagSet, SelectedHosts> {
-  const setOf = tagSetsOf(inventory);
-  const isSelected = hostSelector(selection, inventory);
-  const members = new Map<TagSet, SelectedHosts>();
-  let count = 0;
-  for (const host of inventory.hosts) {
-    const set = setOf(host.definition);
-    if (!isSelected(host, set)) continue;
-    const selected = members.get(set);
-    if (selected === undefined) {
-      members.set(set, {
-        names: [host.name],
-        hosts: [host],
-        positions: [count++],
-        listed: host.definition.tags.names,
-        assigned: assignServices(set, inventory.services),
-      });
-    } else {
-      selected.names.push(host.name);
-      selected.hosts.push(host);
-      selected.positions.push(count++);
-    }
-  }
-  return members;
-}
-
-/** Resolves the hosts in file order. Shared data is computed once per tag set. */
-function resolveMembers(
-  members: ReadonlyMap<TagSet, SelectedHosts>,
-  selection: Selection,
-  merger: VariableMerger,
-): ResolvedHost[] {
-  const selectedServices = new Set(selection.services);
-  const resolved: ResolvedHost[] = [];
-  for (const [set, { hosts, positions, assigned }] of members) {
-    const services =
-      selectedServices.size === 0
-        ? assigned
-        : assigned.filter((assignment) => selectedServices.has(assignment.service.name));
-    const isAlone = hosts.length === 1;
-    const variablesOf = variablesOfSet(set, isAlone, merger);
-    for (const [index, host] of hosts.entries()) {
-      resolved[positions[index] ?? 0] = {
-        host,
-        tags: set.tags,
-        services,
-        isAlone,
-        variables: variablesOf(host),
-        composed: noVariables,
-        constructedGroups: noGroups,
-      };
-    }
-  }
-  return resolved;
-}
-
-/**
- * Creates the `variables` function for each host of a tag set. Results shared by the whole set or
- * by a range are cached. For a single host, the variables are merged again on every call.
- */
-function variablesOfSet(
-  set: TagSet,
-  isAlone: boolean,
-  merger: VariableMerger,
-): (host: Host) => () => readonly Variable[] {
-  const tagVariables = cacheIf(!isAlone, () => merger.ofTags(set.tags));
-  const shared = cacheIf(!isAlone, () => merger.settled(tagVariables()));
-  // Defined here and not for each host, so that a host retains only one closure.
-  const mergeWith = (definition: HostDefinition) => (): readonly Variable[] =>
-    merger.settled(merger.withOwn(tagVariables(), definition.vars));
-  const cachedMergeWith = (definition: HostDefinition): (() => readonly Variable[]) =>
-    cacheIf(true, mergeWith(definition));
-  let variablesByDefinition: Map<HostDefinition, () => readonly Variable[]> | undefined;
-  return ({ name, definition }) => {
-    if (definition.vars === undefined) return shared;
-    if (definition.name.name === name) return mergeWith(definition);
-    // The hosts of a range, such as `web[1:3]`, have one definition, so they share its result.
-    variablesByDefinition ??= new Map();
-    return memo(variablesByDefinition, definition, cachedMergeWith);
-  };
-}
-
-/**
- * Caches the result of `make` only if it is shared, so that nothing is retained for a single host.
- */
-function cacheIf<T>(isShared: boolean, make: () => T): () => T {
-  if (!isShared) return make;
-  let value: T | undefined;
-  return () => (value ??= make());
-}
-
-const noVariables: readonly ComposedVariable[] = [];
-
-function noGroups(): readonly Membership[] {
-  return [];
 }
 
 /** Adds to the `effective` markers each one that was dropped as a duplicate of one of them. */

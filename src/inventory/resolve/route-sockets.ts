@@ -1,153 +1,203 @@
 /**
- * Gives each host with a route a socket of its own, in the form that suits the route (`control-path.ts`).
- * A route is a `proxy_jump`, or a jump in the ssh arguments of the inventory.
+ * Gives each host with a route a socket of its own, and reports those that still share one. A route is a `proxy_jump`, or a
+ * jump in the ssh arguments of the inventory, of the variables files beside it, or of Ansible's configuration.
+ * Loads late: only inventories that may have a route need it.
  */
-import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
-import { memo } from '../../base/data/memo.js';
-import { shortHash } from '../../base/data/short-hash.js';
+import { memo, once } from '../../base/data/memo.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import type { Span } from '../../base/source/source.js';
 import { mentionsRoute } from '../../base/text/ssh-options.js';
-import type { SocketFolder } from '../../formats/ansible-config/socket-folder.js';
+import type { SocketFolder, SshSettings } from '../../formats/ansible-config/ssh-settings.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { connectionPlugins } from '../model/connection.js';
-import type { Host, Inventory } from '../model/inventory.js';
+import { isConnectionVariable } from '../model/connection.js';
+import type { Host } from '../model/inventory.js';
 import { ownJump } from '../model/jumps.js';
-import { textOf } from '../model/read.js';
 import { findField } from '../model/transport.js';
-import { fixedText, publicText } from './connection-settings.js';
+import { connectionReader } from './connection-settings.js';
+import { argumentSettings, argumentVariables, isSocketVariable } from './control-path.js';
 import {
-  argumentSettings,
-  controlPathFor,
-  controlPathVariable,
-  fixedFolderFor,
-  folderInPlayFor,
-  folderVariable,
-  roomForFolder,
-  unsharedPath,
-} from './control-path.js';
-import type { Endpoint } from './control-sockets.js';
-import { reachTester, secretTester } from './secret-arguments.js';
+  adviseOnSocket,
+  describeSharing,
+  findEndpoint,
+  listSharedSockets,
+  type Endpoint,
+  type FindVariable,
+} from './endpoints.js';
+import { hostDescriber } from './host-list.js';
+import { warningCollector } from './host-warnings.js';
+import { mergeQuietly } from './merge-hosts.js';
+import { socketPlanner, type FindSocketFolder, type SocketMaker } from './plan-sockets.js';
+import { valuesByAnsibleName } from './received-values.js';
+import type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
+import { tagSetsOf } from './tag-sets.js';
 import type { TransportVariable } from './transport.js';
+import type { SshFiles, ValuesBeside } from './values-beside.js';
 
-/** Finds the folder for sockets, given the value of a host's `ansible_control_path_dir`. */
-export type FindSocketFolder = (variable: string | undefined) => SocketFolder;
+/** What the Ansible of this machine is told about ssh. */
+export interface SshConfiguration {
+  readonly readSettings: () => SshSettings;
+  readonly findFolder: FindSocketFolder;
+}
 
-/** Gives the variables for the socket of a host with one particular route. */
-type SocketMaker = (host: Host, user: Node | undefined) => readonly TransportVariable[];
+interface RouteOptions {
+  readonly ssh: SshConfiguration;
+  /** The names of all variables in the inventory. */
+  readonly names: readonly string[];
+  readonly usesMarkers: boolean;
+  readonly openBeside?: () => ValuesBeside | undefined;
+}
 
-/** Undefined for an endpoint that has no route, or whose socket the inventory chooses. */
-export type PlanSocket = (endpoint: Endpoint) => SocketMaker | undefined;
-
-export function socketPlanner(inventory: Inventory, findFolder: FindSocketFolder): PlanSocket {
-  const isSecret = secretTester(inventory);
-  const findRoute = routeFinder(inventory);
-  const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
-  const composesArguments = findComposedArguments(inventory) !== undefined;
-  const findParent = (written: Node | undefined): SocketFolder | undefined => {
-    const text = publicText(written);
-    if (composed.has(folderVariable) || (written && text === undefined)) return undefined;
-    const folder = findFolder(text);
-    return mayBecomeTemplate(folder.path) ? undefined : folder;
+export function separateRoutes(
+  selected: ResolvedInventory,
+  { ssh, names, usesMarkers, openBeside }: RouteOptions,
+): Outcome<ResolvedInventory> {
+  const whole = withUnselected(selected, usesMarkers);
+  const { inventory } = whole;
+  const settings = ssh.readSettings();
+  const files = openBeside?.()?.findSshFiles();
+  const folders = new Map<string | undefined, SocketFolder>();
+  const plan = socketPlanner(inventory, files, (variable) =>
+    memo(folders, variable, ssh.findFolder),
+  );
+  const readEndpoint = endpointReader(whole, files, pickRoutes(settings));
+  // A `ControlPath` in the arguments wins over the socket that we give.
+  const hasConfiguredPath = /ControlPath/i.test(
+    argumentSettings.map((name) => settings[name]).join(),
+  );
+  const unseparated: Endpoint[] = [];
+  const planFor = (host: ResolvedHost): SocketMaker | undefined => {
+    const endpoint = readEndpoint(host);
+    const make = endpoint && plan(endpoint);
+    if (endpoint?.route.text && (make === undefined || hasConfiguredPath))
+      unseparated.push(endpoint);
+    return make;
   };
-  return (endpoint) => {
-    const origin = endpoint.socket === undefined ? findRoute(endpoint) : undefined;
-    if (origin === undefined || composed.has(controlPathVariable)) return undefined;
-    const isProxyJump = origin === ownJump(endpoint.host.definition)?.value;
-    const variable = ({ definition }: Host, name: string, value: string): TransportVariable => {
-      const { source, start, end } =
-        (isProxyJump ? ownJump(definition)?.value : undefined) ?? origin;
-      return { name, value: { kind: 'string', value, source, start, end } };
-    };
-    const secrets = argumentSettings.filter((setting) => {
-      const args = endpoint.get(setting);
-      return args !== undefined && isSecret(args);
-    });
-    const hash = secrets.length > 0 || composesArguments ? undefined : hashFixedRoute(endpoint);
-    // The room for this path depends on the user, whom `-u` may name. A folder always needs the same.
-    const takesPath = hash === undefined && isProxyJump;
-    const parent = takesPath ? undefined : findParent(endpoint.get('controlPathDir'));
-    if (parent === undefined)
-      return (host, user) => [
-        variable(host, controlPathVariable, controlPathFor(host.name, publicText(user), secrets)),
-      ];
-    if (parent.room < roomForFolder)
-      return (host) => [variable(host, controlPathVariable, unsharedPath)];
-    const folderFor = (name: string): string =>
-      hash === undefined
-        ? folderInPlayFor(parent.path, name, secrets)
-        : fixedFolderFor(parent.path, name, hash);
-    // The empty path replaces one of `ansible.cfg`, which need not lie in the folder.
-    return (host) => [
-      variable(host, controlPathVariable, ''),
-      variable(host, folderVariable, folderFor(host.name)),
-    ];
-  };
-}
-
-/** Returns a function that finds the place of a host's route. It may find too many. */
-function routeFinder(inventory: Inventory): (endpoint: Endpoint) => Span | undefined {
-  const mayHoldRoute = reachTester(inventory, holdsRoute);
-  const composed = findComposedArguments(inventory);
-  return ({ host, route, get }) => {
-    const jump = ownJump(host.definition)?.value;
-    if (jump !== undefined && route.text !== '') return jump;
-    const written = argumentSettings.map(get).find((args) => {
-      if (args === undefined) return false;
-      if (args.kind === 'vault') return true;
-      return fixedText(args) === undefined
-        ? mayHoldRoute(args)
-        : route.text !== '' && holdsRoute(args);
-    });
-    return written ?? composed;
-  };
-}
-
-function holdsRoute(value: Node): boolean {
-  if (value.kind === 'map') return value.entries.some((entry) => holdsRoute(entry.value));
-  if (value.kind === 'list') return value.items.some(holdsRoute);
-  return mentionsRoute(textOf(value) ?? '');
-}
-
-/** The expression of `compose` that gives ssh arguments. Its result is not known yet, so it counts as a route. */
-function findComposedArguments({ ansible }: Inventory): Span | undefined {
-  const names: readonly string[] = argumentSettings.flatMap((each) => connectionPlugins.ssh[each]);
-  return ansible.compose.find(({ name }) => names.includes(name));
-}
-
-/** Undefined if only a play can tell some of the arguments. */
-function hashFixedRoute({ host: { jump }, get }: Endpoint): number | undefined {
-  const texts = argumentSettings.map(get).map((args) => {
-    const text = args === undefined ? '' : fixedText(args);
-    return text !== undefined && args === jump ? (jump?.withoutKeys ?? text) : text;
+  const composed = inventory.ansible.compose.map(({ name }) => name);
+  const hasVariables = files !== undefined || [...names, ...composed].some(isConnectionVariable);
+  const planHost = hasVariables ? planFor : oncePerTransport(planFor);
+  const hosts = whole.hosts.map((resolved) => {
+    const socket = planHost(resolved)?.(resolved.host, () => readEndpoint(resolved)?.get('user'));
+    return socket === undefined
+      ? resolved
+      : { ...resolved, host: withSocket(resolved.host, socket) };
   });
-  return texts.includes(undefined) ? undefined : shortHash(texts.join('\n'));
+  const socketFolders = [...folders].map(([variable, folder]) => ({ variable, ...folder }));
+  const separated = {
+    ...whole,
+    hosts,
+    inventory: { ...inventory, hosts: hosts.map(({ host }) => host), socketFolders },
+  };
+  const selectedNames = once(() => new Set(selected.hosts.map(({ host }) => host.name)));
+  const isSelected = ({ name }: Host): boolean => whole === selected || selectedNames().has(name);
+  return {
+    value: { ...separated, hosts: hosts.filter(({ host }) => isSelected(host)) },
+    diagnostics:
+      unseparated.length === 0
+        ? []
+        : reportSharedSockets(separated, openBeside?.(), settings, isSelected),
+  };
 }
 
-/**
- * The socket of a host whose variables have no connection setting. It reads the connection only once
- * for all hosts with the same `proxy_jump` and `extra_args`.
- */
-export function socketSeparator(
-  read: (host: Host) => Endpoint | undefined,
-  plan: PlanSocket,
-): (host: Host) => readonly TransportVariable[] | undefined {
-  const byJump = new Map<unknown, Map<unknown, { readonly make: SocketMaker | undefined }>>();
+/** A selected host may share its socket with one that is not selected. */
+function withUnselected(selected: ResolvedInventory, usesMarkers: boolean): ResolvedInventory {
+  if (selected.hosts.length === selected.inventory.hosts.length) return selected;
+  const byName = new Map(selected.hosts.map((resolved) => [resolved.host.name, resolved]));
+  const { hosts } = mergeQuietly(selected.inventory, usesMarkers);
+  return { ...selected, hosts: hosts.map((other) => byName.get(other.host.name) ?? other) };
+}
+
+/** The configured arguments that have a jump. Any others would only change the names of the sockets. */
+function pickRoutes(settings: SshSettings): SshSettings {
+  const withRoute = argumentSettings.filter((setting) => mentionsRoute(settings[setting] ?? ''));
+  return Object.fromEntries(withRoute.map((setting) => [setting, settings[setting]]));
+}
+
+/** Reads the connection from the inventory, and the ssh arguments and the socket also from the files. */
+function endpointReader(
+  resolved: ResolvedInventory,
+  files: SshFiles | undefined,
+  configured: SshSettings,
+): (host: ResolvedHost) => Endpoint | undefined {
+  const setOf = tagSetsOf(resolved.inventory);
+  const read = connectionReader(resolved.inventory, (host) => setOf(host.definition).tags);
+  const viewOf = files?.view(resolved);
+  return (resolvedHost) => {
+    const { host } = resolvedHost;
+    const connection = read(host);
+    const inInventory: FindVariable = (name) =>
+      (connection.inTransport(name) ?? connection.inLayers(name))?.value;
+    const view = viewOf?.(resolvedHost);
+    if (view === undefined) return findEndpoint(host, inInventory, configured);
+    // The socket of the inventory's own route replaces a path or folder of `group_vars`.
+    const hasOwnRoute = Boolean(findEndpoint(host, inInventory, noSettings)?.route.text);
+    const withFiles: FindVariable = (name) => {
+      if (!argumentVariables.includes(name) && !isSocketVariable(name)) return inInventory(name);
+      const winner = hasOwnRoute ? view.findWinner(name) : view.findPossibleWinner(name);
+      const isReplaced =
+        hasOwnRoute && isSocketVariable(name) && winner?.file?.kind === 'group_vars';
+      return winner?.file && !isReplaced ? winner.value : inInventory(name);
+    };
+    return findEndpoint(host, withFiles, configured);
+  };
+}
+
+const noSettings: SshSettings = {};
+
+/** Names each field, because a copy with `...` makes large inventories noticeably slower. */
+function withSocket(host: Host, socket: readonly TransportVariable[]): Host {
+  const { name, definition, address, jump, implied } = host;
+  return { name, definition, address, jump, implied: implied ? [...implied, ...socket] : socket };
+}
+
+/** It goes by the final variables, and so may read every variables file. */
+function reportSharedSockets(
+  resolved: ResolvedInventory,
+  beside: ValuesBeside | undefined,
+  settings: SshSettings,
+  isSelected: (host: Host) => boolean,
+): readonly Diagnostic[] {
+  const { ansible, hosts } = resolved.inventory;
+  const viewOf = beside?.view(resolved);
+  const endpoints = resolved.hosts.flatMap((resolvedHost) => {
+    const view = viewOf?.(resolvedHost);
+    const received = valuesByAnsibleName(resolvedHost, ansible);
+    const findVariable: FindVariable = (name) =>
+      view?.findWinner(name)?.value ?? received.get(name);
+    return findEndpoint(resolvedHost.host, findVariable, settings) ?? [];
+  });
+  const { warn, diagnostics } = warningCollector(isSelected);
+  for (const { sharers, first, second } of listSharedSockets(endpoints))
+    for (const { host } of sharers)
+      warn(host, {
+        code: 'resolve/shared-socket',
+        span: second.host.definition.name,
+        message: describeSharing,
+        related: [
+          { span: first.host.definition.name, message: `\`${first.host.name}\` is defined here` },
+        ],
+        help: adviseOnSocket(
+          first,
+          'remove their `ansible_control_path`, so that each route gets its own socket',
+        ),
+        isLikelyMistake: true,
+      });
+  return diagnostics(hostDescriber(hosts));
+}
+
+/** For hosts whose variables have no connection setting: plans once for all with the same `proxy_jump` and `extra_args`. */
+function oncePerTransport(
+  plan: (host: ResolvedHost) => SocketMaker | undefined,
+): (host: ResolvedHost) => SocketMaker | undefined {
+  const byJump = new Map<unknown, Map<unknown, SocketMaker | undefined>>();
   const keyOf = (value: Node | undefined): unknown =>
     value?.kind === 'string' && !isSensitive(value) ? value.value : value;
-  return (host) => {
+  return (resolved) => {
+    const { host } = resolved;
     const { transport } = host.definition;
+    if (transport?.type === 'local' || transport?.type === 'plugin') return plan(resolved);
     const jump = host.jump ?? ownJump(host.definition)?.value;
     const extra = findField(transport, 'extra_args')?.value;
-    if (jump === undefined && extra === undefined) return undefined;
-    const { make } = memo(
-      memo(byJump, keyOf(jump), () => new Map()),
-      jump === undefined ? extra : keyOf(extra),
-      () => {
-        const endpoint = read(host);
-        return { make: endpoint && plan(endpoint) };
-      },
-    );
-    return make?.(host, findField(transport, 'user')?.value);
+    const byExtra = memo(byJump, keyOf(jump), () => new Map());
+    return memo(byExtra, jump === undefined ? extra : keyOf(extra), () => plan(resolved));
   };
 }

@@ -55,7 +55,7 @@ function findHolders(
 }
 
 /** The words of all templates in a value. They include the variables that the templates read. */
-function listWords(value: Node): readonly string[] {
+export function listWords(value: Node): readonly string[] {
   if (value.kind === 'map') return value.entries.flatMap((entry) => listWords(entry.value));
   if (value.kind === 'list') return value.items.flatMap(listWords);
   return value.kind === 'string' && holdsTemplate(value.value)

@@ -27,7 +27,19 @@ export interface HostBeside {
   findUnread(): VarsFile | undefined;
 }
 
+/** The few files whose text names ssh arguments or the path of a socket. No other file is parsed for them. */
+export interface SshFiles extends Pick<ValuesBeside, 'view'> {
+  /** Whether the text of any file has a jump, which a template in the arguments may read. */
+  readonly mentionsRoute: boolean;
+  /** Undefined for any other file. */
+  kindOf(source: Source): VarsFile['kind'] | undefined;
+}
+
 export interface ValuesBeside {
+  /** Undefined if no file names ssh arguments or a jump. */
+  findSshFiles(): SshFiles | undefined;
+  /** Whether the file at this path was read only for `findSshFiles`, and has nothing of interest. */
+  isOnlySearched(path: string): boolean;
   /** The hosts are in the groups that `resolved` has so far. */
   view(resolved: ResolvedInventory): (host: ResolvedHost) => HostBeside;
   /** Reports the likely mistakes between the inventory and these values. Returns the markers that concern such a value. */

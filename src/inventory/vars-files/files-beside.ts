@@ -17,13 +17,17 @@ import type { VarsKind } from '../resolve/layer.js';
 import { parseAsAnsible, textOfFile } from './file-text.js';
 import { readFolderSettings, type FolderSettings } from './folder-settings.js';
 import { readVarsFile, type VarsReader } from './read-vars-file.js';
-import { openVarsFolders } from './vars-folder.js';
+import { openVarsFolders, type VarsFolder } from './vars-folder.js';
 
 export interface FilesBeside {
   /** The files of a group or host, highest precedence first. */
   filesOf(kind: VarsKind, owner: string): readonly VarsFile[];
   /** The files of every name in the folders. */
   listAll(): readonly VarsFile[];
+  /** The same folders with only the files whose text passes a test. It reads every file, but parses none. */
+  narrow(isWanted: (text: string) => boolean): FilesBeside | undefined;
+  /** Whether `narrow` has rejected the file, and nothing else has asked for it. */
+  isOnlySearched(path: string): boolean;
   mergesMaps(): boolean;
   hasRead(source: Source): boolean;
 }
@@ -37,26 +41,41 @@ export function openFilesBeside(system: System, inventory: string): FilesBeside 
   });
   const sources = new Set<Source>();
   const reader = createReader(system, sources);
-  const files: Record<VarsKind, Map<string, readonly VarsFile[]>> = {
-    group_vars: new Map(),
-    host_vars: new Map(),
-  };
-  const filesOf: FilesBeside['filesOf'] = (kind, owner) =>
-    memo(files[kind], owner, () =>
-      folders()
-        .flatMap((folder) => (folder.kind === kind ? folder.findFiles(owner) : []))
-        .map((path) => readVarsFile(reader, { kind, owner, path }))
-        .reverse(),
+  const listOwners = (): readonly (readonly [VarsFolder, string])[] =>
+    folders().flatMap((folder) =>
+      folder.entries.map((entry) => [folder, folder.findOwner(entry)] as const),
     );
-  return {
-    filesOf,
-    listAll: () =>
-      folders().flatMap((folder) =>
-        folder.entries.flatMap((entry) => filesOf(folder.kind, folder.findOwner(entry))),
-      ),
-    mergesMaps: () => settings().mergesMaps,
-    hasRead: (source) => sources.has(source),
+  const rejected = new Set<string>();
+  const parsed = new Map<string, VarsFile>();
+  /** Without `wanted`, it has all files. */
+  const open = (wanted?: ReadonlySet<string>): FilesBeside => {
+    const byOwner = new Map<string, readonly VarsFile[]>();
+    const filesOf: FilesBeside['filesOf'] = (kind, owner) =>
+      memo(byOwner, `${kind} ${owner}`, () =>
+        folders()
+          .flatMap((folder) => (folder.kind === kind ? folder.findFiles(owner) : []))
+          .filter((path) => wanted?.has(path) !== false)
+          .map((path) => memo(parsed, path, () => readVarsFile(reader, { kind, owner, path })))
+          .reverse(),
+      );
+    return {
+      filesOf,
+      listAll: () => listOwners().flatMap(([{ kind }, owner]) => filesOf(kind, owner)),
+      narrow(isWanted) {
+        const passing = new Set<string>();
+        for (const path of listOwners().flatMap(([folder, owner]) => folder.findFiles(owner))) {
+          const text = textOfFile(system.readFile(path));
+          if (text.ok && isWanted(text.value)) passing.add(path);
+          else rejected.add(path);
+        }
+        return passing.size === 0 ? undefined : open(passing);
+      },
+      isOnlySearched: (path) => rejected.has(path) && !parsed.has(path),
+      mergesMaps: () => settings().mergesMaps,
+      hasRead: (source) => sources.has(source),
+    };
   };
+  return open();
 }
 
 /** The settings of the nearest `ansible.cfg` at or above `folder`, within its repository. */

@@ -1,19 +1,21 @@
 /**
  * Gives the phases what they ask about `defaults`, and about the variables files that Ansible loads beside the inventory
  * (`docs/ansible.md`, "The files beside the inventory"). Those beside a playbook are left to `lint`.
- * Loads late: an inventory that only lists hosts and `defaults` never meets these values.
+ * Loads late: an inventory without such values does not need it.
  */
 import { dirname } from 'node:path';
-import { memo } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { spanOf } from '../../base/source/source.js';
+import { mentionsRoute } from '../../base/text/ssh-options.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { DescribeHosts } from '../resolve/host-list.js';
 import { warningCollector } from '../resolve/host-warnings.js';
 import type { ResolvedHost } from '../resolve/resolved-host.js';
-import type { ValuesBeside } from '../resolve/values-beside.js';
-import { openFilesBeside, readProjectSettings } from './files-beside.js';
+import type { SshFiles, ValuesBeside } from '../resolve/values-beside.js';
+import { defaultsOrderChecker } from './defaults-order.js';
+import { openFilesBeside, readProjectSettings, type FilesBeside } from './files-beside.js';
 import { lossChecker } from './lost-values.js';
 import { vaultOrderChecker } from './vault-order.js';
 import { viewHosts, type HostView, type HostViews } from './view-hosts.js';
@@ -22,6 +24,8 @@ export function openBeside(system: System, inventory: string): ValuesBeside {
   const files = openFilesBeside(system, inventory);
   const names = new Map<string, boolean>();
   return {
+    findSshFiles: once(() => findSshFiles(files)),
+    isOnlySearched: (path) => files.isOnlySearched(path),
     view: (resolved) => viewHosts(files, resolved).viewOf,
     check: (resolved, describeHosts) =>
       checkHosts(resolved.hosts, viewHosts(files, resolved), describeHosts),
@@ -32,6 +36,19 @@ export function openBeside(system: System, inventory: string): ValuesBeside {
     isInAnyFile: (name) =>
       memo(names, name, () => files.listAll().some(({ vars }) => findEntry(vars, name))),
     isVarsFile: (source) => files.hasRead(source),
+  };
+}
+
+function findSshFiles(all: FilesBeside): SshFiles | undefined {
+  const files = all.narrow(
+    (text) => /ansible_(?:ssh_\w*args|control_path)/.test(text) || mentionsRoute(text),
+  );
+  if (files === undefined) return undefined;
+  const kinds = new Map(files.listAll().map(({ vars, kind }) => [vars.source, kind]));
+  return {
+    view: (resolved) => viewHosts(files, resolved).viewOf,
+    mentionsRoute: [...kinds.keys()].some(({ text }) => mentionsRoute(text)),
+    kindOf: (source) => kinds.get(source),
   };
 }
 
@@ -61,7 +78,11 @@ function checkHosts(
 ): Outcome<ReadonlySet<Node>> {
   const { warn, diagnostics } = warningCollector(() => true);
   const losses = { warn, markers: new Set<Node>(), hidden: new Set<Node>() };
-  const checks = [lossChecker(views, losses), vaultOrderChecker(views, warn)];
+  const checks = [
+    lossChecker(views, losses),
+    vaultOrderChecker(views, warn),
+    defaultsOrderChecker(views, warn),
+  ];
   for (const host of hosts) {
     const view = views.viewOf(host);
     for (const check of checks) check(host, view);

@@ -20,6 +20,8 @@ export function mayMeetFiles({ vars, tags, ansible }: Inventory): boolean {
   return (
     compose.length + groups.length + keyedGroups.length > 0 ||
     vars.some(isFilled) ||
-    [...tags.values()].some((tag) => isFilled(tag.vars) || (tag.order !== 0 && tag.transportLayer))
+    [...tags.values()].some(
+      (tag) => isFilled(tag.vars) || (tag.order !== 0 && (tag.transportLayer ?? tag.defaults)),
+    )
   );
 }

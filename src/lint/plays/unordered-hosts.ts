@@ -28,7 +28,7 @@ export function findPicksByChance(files: LintedFiles, hosts: LintedHosts): reado
     picks.map((pick) => [`${pick.span.start} ${pick.span.source.path}`, pick]),
   );
   return [...byPlace.values()].map((pick) => {
-    const finding = reportPick(inventory, pick, hosts.inventory.format === 'typed');
+    const finding = reportPick(inventory, pick);
     return {
       diagnostic: pick.group === 'all' ? asHint(finding) : finding,
       fold: { key: pick.group, name: pick.group, describe: () => finding.message },

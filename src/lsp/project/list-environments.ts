@@ -40,13 +40,13 @@ export type ListEnvironments = (
   open: Iterable<string>,
 ) => readonly NamedEnvironment[];
 
-export async function searchEnvironments(
+export function searchEnvironments(
   analysis: Analysis,
   { folders, environment, inventory }: EnvironmentSettings,
-): Promise<ListEnvironments> {
+): ListEnvironments {
   const { cwd } = analysis.files.system;
   const roots = folders.length > 0 ? folders : [cwd];
-  const searched = (await Promise.all(roots.map((root) => listAround(analysis, root)))).flat();
+  const searched = roots.flatMap((root) => listAround(analysis, root));
   const unignored = new Set(roots.flatMap((root) => listUnignored(analysis.files, root)));
   const configured = [
     ...(inventory === undefined ? [] : [inventory]),
@@ -82,11 +82,11 @@ export async function searchEnvironments(
 }
 
 /** An editor may have opened only a part of a project, such as one role. */
-async function listAround(analysis: Analysis, folder: string): Promise<readonly Environment[]> {
-  const own = await analysis.listEnvironments(folder);
+function listAround(analysis: Analysis, folder: string): readonly Environment[] {
+  const own = analysis.listEnvironments(folder);
   const config =
     own.length > 0 ? undefined : findNearestConfig(analysis.files.system, join(folder, 'any'));
-  return config === undefined ? own : await analysis.listEnvironments(dirname(config));
+  return config === undefined ? own : analysis.listEnvironments(dirname(config));
 }
 
 function mayBeOfInventory(files: Files, path: string): boolean {

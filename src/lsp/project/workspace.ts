@@ -64,7 +64,7 @@ export function openWorkspace(machine: System, settings: WorkspaceSettings): Wor
     new Set<string>(),
   ];
   let analysis = openAnalysis(disk.system);
-  let environments: Promise<ListEnvironments> | undefined;
+  let environments: ListEnvironments | undefined;
   let unpolled: string[] = [];
   const lookAt = (paths: readonly string[]): void => {
     for (const path of disk.changedAmong(paths)) saved.add(path);
@@ -96,14 +96,19 @@ export function openWorkspace(machine: System, settings: WorkspaceSettings): Wor
       // One change, as from a checkout, seldom comes alone.
       if (saved.size > 0) lookAt(disk.listPaths());
     },
-    async snapshot() {
+    snapshot() {
       catchUp();
       const own = analysis;
       const open = [...buffers.keys()];
-      const list = await (environments ??= searchEnvironments(own, settings));
-      const all = list(own.files, open);
+      environments ??= searchEnvironments(own, settings);
+      const all = environments(own.files, open);
       const named = all.filter((environment) => isNamed(environment, settings.environment));
-      return { analysis: own, settings, all, chosen: named.length > 0 ? named : all };
+      return Promise.resolve({
+        analysis: own,
+        settings,
+        all,
+        chosen: named.length > 0 ? named : all,
+      });
     },
   };
 }

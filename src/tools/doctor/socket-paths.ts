@@ -6,12 +6,8 @@ import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { maxLastingPath, maxSocketPath } from '../../base/platform/socket-limit.js';
-import {
-  sshArgumentsSetting,
-  settings,
-  socketFolderSetting,
-} from '../../formats/ansible-config/settings.js';
-import { findSocketFolder } from '../../formats/ansible-config/socket-folder.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { findSocketFolder, readSshSettings } from '../../formats/ansible-config/ssh-settings.js';
 import type { Host } from '../../inventory/model/inventory.js';
 import { textOf } from '../../inventory/model/read.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -82,7 +78,7 @@ export function inspectSocketPaths(
 function readDefaults(files: Files): Defaults {
   const config = files.config();
   return {
-    sshArgs: config.get(sshArgumentsSetting)?.value ?? '-o ControlPersist=60s',
+    sshArgs: readSshSettings(files.system, config).sshArgs ?? '-o ControlPersist=60s',
     port: String(config.get(settings.DEFAULT_REMOTE_PORT)?.value ?? 22),
     user: config.get(settings.DEFAULT_REMOTE_USER)?.value ?? files.system.machine().user,
   };
@@ -128,7 +124,7 @@ function findSocket(
 /** Names the strongest place that sets the folder, since a weaker one would change nothing. */
 function nameFolderSetting({ system }: Files, { folder }: Socket): string {
   if (folder !== undefined) return `the variable \`${folderVariable}\``;
-  const [variable] = socketFolderSetting.env;
+  const variable = 'ANSIBLE_SSH_CONTROL_PATH_DIR';
   return system.env[variable] === undefined
     ? '`control_path_dir` in the section `[ssh_connection]` of ansible.cfg'
     : variable;

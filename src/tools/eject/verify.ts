@@ -17,7 +17,7 @@ import { mapAllLeaves } from '../../ansible/ask/leaves.js';
 import { hasUnreadSource } from '../../ansible/ask/log-diagnostics.js';
 import { temporaryFileFault, type AnsibleSession } from '../../ansible/ask/session.js';
 import { carrierPrefix } from '../../ansible/output/carriers.js';
-import { emitList } from '../../ansible/output/list.js';
+import { emitForProof } from '../../ansible/output/list.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
@@ -66,7 +66,7 @@ export function prepareComparison(
 ): Diagnostic | undefined {
   const { script, ejected } = locateCopies(session, plan);
   return (
-    writeJsonScript(system, script, [...emitList(resolved, true)].join('')) ??
+    writeJsonScript(system, script, emitForProof(resolved)) ??
     writeCopy(system, dirname(ejected), plan)
   );
 }

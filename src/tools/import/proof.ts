@@ -3,7 +3,7 @@
  * Ansible runs it, without variables files.
  */
 import { delimiter, dirname, join } from 'node:path';
-import { emitList } from '../../ansible/output/list.js';
+import { emitForProof } from '../../ansible/output/list.js';
 import {
   diagnostic,
   type Diagnostic,
@@ -67,7 +67,7 @@ export async function proveEqual(
           `the result is not a valid inventory: ${message}`,
         ),
       );
-  const output = parseAnsibleDocument([...emitList(resolution.resolved, true)].join(''));
+  const output = parseAnsibleDocument(emitForProof(resolution.resolved));
   if (output === undefined) throw new Error('the output of --list is not valid JSON');
   // `defaults` are not among the printed values of hosts. Only Ansible combines them.
   const { inventory, keptFiles } = sources;

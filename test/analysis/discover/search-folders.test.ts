@@ -41,14 +41,12 @@ const otherFiles = {
 describe('the same inventories are found by', () => {
   const system = memorySystem({ ...inventories, ...otherFiles }, { cwd: '/w' });
   const searches: Record<string, () => readonly string[] | Promise<readonly string[]>> = {
-    '--recursive': async () => {
+    '--recursive': () => {
       const choice = { operands: ['.'], isRecursive: true, changedPaths: undefined };
-      return (
-        await chooseInventories(openAnalysis(system), {
-          ...choice,
-          locate: () => fail(expect.fail()),
-        })
-      ).paths;
+      return chooseInventories(openAnalysis(system), {
+        ...choice,
+        locate: () => fail(expect.fail()),
+      }).paths;
     },
     lint: () =>
       lintOptionsFor(system, resolvePath(system, '/net/inventory.yaml'), [

@@ -170,7 +170,7 @@ describe('the output cache, if nobody asks for it,', () => {
     }
   });
 
-  it('follows a switch of the Git branch, and an edit that is not committed', async () => {
+  it('follows a switch of the Git branch, and stores no edit before it is committed', async () => {
     const sandbox = project(withInclude);
     sandbox.git('switch', '--quiet', '--create', 'other');
     sandbox.commit({ 'a/b.yaml': 'vars: {a: 2}' });
@@ -184,6 +184,16 @@ describe('the output cache, if nobody asks for it,', () => {
     await expectValue(1);
     const path = sandbox.pathOf('a/b.yaml');
     writeFileSync(path, readFileSync(path, 'utf8').replace('1', '3'));
+    const uncommitted = [() => '', () => sandbox.git('add', '--all')];
+    for (const step of uncommitted) {
+      step();
+      for (const answer of [await run(sandbox, few), await run(sandbox, few)])
+        expect(answer)
+          .to.include({ from: 'computed' })
+          .and.have.property('text')
+          .includes('"a": 3');
+    }
+    sandbox.commit({});
     await expectValue(3);
   });
 });

@@ -188,7 +188,7 @@ describe('the parts of the program', () => {
       './fetch-environment.cjs',
       './limit-process.cjs',
       './machine.cjs',
-      './socket-folder.cjs',
+      './ssh-settings.cjs',
       './stop-ansible.cjs',
       'node:fs',
       'node:path',

@@ -29,6 +29,9 @@ const rows = [
   { route: 'arguments', reader: 'link', homeLength: 58, logins: 2 },
   { route: 'arguments', reader: 'script', homeLength: 67, logins: 3 },
   { route: 'proxy_jump', reader: 'plugin', homeLength: 80, logins: 2, hasFolder: true },
+  { route: 'group_vars/web.yml', reader: 'script', homeLength: 58, logins: 2 },
+  { route: 'host_vars/web1.yml', reader: 'plugin', homeLength: 58, logins: 2 },
+  { route: 'ansible.cfg', reader: 'script', homeLength: 58, logins: 2 },
 ] as const;
 
 const versions = await ansibleVersions();
@@ -45,25 +48,31 @@ describe('the connection of a fixed route', () => {
     network.stop();
   });
 
-  function describeSite(site: Site, route: 'proxy_jump' | 'arguments'): string {
+  /** The text of the inventory, and the ssh arguments with its jump. */
+  function describeSite(
+    site: Site,
+    route: (typeof rows)[number]['route'],
+  ): readonly [string, string] {
     const { servers, knownHosts } = network;
     const gate = `${site}gate` as const;
     const trust = (name: string) =>
       `-F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${knownHosts} -o HostKeyAlias=${name}`;
     const command = `ssh ${trust(gate)} -i ${servers[gate].key} -p ${servers[gate].port} -W %h:%p ${gate}@127.0.0.1`;
-    const jump =
-      route === 'proxy_jump'
-        ? 'transport: {proxy_jump: {host: gate}}'
-        : `vars: {ansible_ssh_common_args: '-o ProxyCommand="${command}"'}`;
+    const args = `-o ProxyCommand="${command}"`;
+    const jumps: Record<string, string> = {
+      proxy_jump: 'transport: {proxy_jump: {host: gate}}',
+      arguments: `vars: {ansible_ssh_common_args: '${args}'}`,
+    };
     const login = (name: Site | typeof gate) =>
       `port: ${servers[name].port}, identity_file: ${servers[name].key}, extra_args: ${trust(name)}`;
-    return `
+    const text = `
 tags:
-  web: {${jump}}
+  web: {${jumps[route] ?? ''}}
 hosts:
   - {name: gate, transport: {${login(gate)}, host: 127.0.0.1, user: ${gate}}}
   - {name: web1, tags: [web], transport: {${login(site)}, host: ${privateLogin.host}, user: ${privateLogin.user}}}
 `;
+    return [text, args];
   }
 
   for (const ansible of versions)
@@ -75,9 +84,16 @@ hosts:
         mkdirSync(home);
         for (const site of ['stage', 'live'] as const) {
           const cwd = temporaryFolder();
-          const inventory = writeInventory(cwd, describeSite(site, row.route));
+          const [text, args] = describeSite(site, row.route);
+          const inventory = writeInventory(cwd, text);
+          const jump = row.route === 'ansible.cfg' ? `ssh_common_args = ${args}\n` : '';
+          if (row.route.endsWith('.yml'))
+            writeFiles(cwd, { [row.route]: `ansible_ssh_common_args: '${args}'\n` });
           const folder = 'hasFolder' in row ? `control_path_dir = ${base}\n` : '';
-          writeFiles(cwd, { 'play.yml': play, 'ansible.cfg': `[ssh_connection]\n${folder}` });
+          writeFiles(cwd, {
+            'play.yml': play,
+            'ansible.cfg': `[ssh_connection]\n${folder}${jump}`,
+          });
           if (row.reader === 'link') symlinkSync(tool, join(cwd, 'link'));
           const before = network.servers[site].logins();
           const { code, stdout, stderr } = await ansible.run(

@@ -9,6 +9,12 @@ type Files = Readonly<Record<string, string>>;
 const run = (files: Files, line: string) =>
   runCommandLine(memorySystem(files, { cwd: '/p' }), line.split(' '));
 
+const sharingSettings =
+  '[ssh_connection]\nssh_args = -o ControlMaster=auto -o ControlPath=~/mux-%r@%h\n';
+
+const twoDefaults = (web: string, prod: string, rest = ''): string =>
+  `${rest}tags: {web: {${web}defaults: {db: test}}, prod: {${prod}defaults: {db: live}}}\nhosts: [{name: web1, tags: [web, prod]}]\n`;
+
 /** `#!` marks the line of the finding, where a comment accepts it. */
 const mistakes: [title: string, code: string, inventory: string, others?: Files][] = [
   [
@@ -35,6 +41,48 @@ const mistakes: [title: string, code: string, inventory: string, others?: Files]
     'one socket for two routes',
     'resolve/shared-socket',
     'vars: {ansible_control_path: "~/cp/%r@%h"}\nhosts:\n  - {name: a, transport: {host: 192.0.2.1, proxy_jump: eu}}\n  - {name: web1, transport: {host: 192.0.2.1, proxy_jump: us}} #!\n',
+  ],
+  [
+    'one socket for two routes in variables files',
+    'resolve/shared-socket',
+    'hosts:\n  - {name: a}\n  - {name: web1} #!\n',
+    {
+      '/p/group_vars/all.yml':
+        'ansible_host: 192.0.2.1\nansible_control_path: ~/cp/%%h\nansible_ssh_common_args: "-J {{ gate }}"\ngate: eu\n',
+      '/p/host_vars/web1.yml': 'gate: us\n',
+    },
+  ],
+  [
+    'a transport below `defaults`',
+    'check/misplaced-transport',
+    'defaults:\n  transport: {user: admin, proxy_jump: gate} #!\nhosts: [{name: web1}]\n',
+  ],
+  [
+    'a transport below the `vars` of a host',
+    'check/misplaced-transport',
+    'hosts:\n  - {name: web1, vars: {transport: {type: local}}} #!\n',
+  ],
+  [
+    '`defaults` that win by the alphabet, against `order`',
+    'resolve/defaults-order',
+    'tags:\n  web: {order: 0, defaults: {db: test}}\n  prod: {order: 2, defaults: {db: live}} #!\nhosts: [{name: web1, tags: [web, prod]}]\n',
+  ],
+  [
+    '`defaults` that win by depth, against `order` and `priority`',
+    'resolve/defaults-order',
+    'tags:\n  base: {}\n  app: {order: 1, includes: [base], defaults: {db: test}}\n  prod: {order: 2, priority: 5, defaults: {db: live}} #!\nhosts: [{name: web1, tags: [app, prod]}]\n',
+  ],
+  [
+    'a key in `from` that needs brackets',
+    'source/null-field',
+    'host_sources:\n  cmdb: {type: json, file: hosts.json, fields: {name: hostname, role: {type: string | null, from: tags.app-role}}} #!\nhosts: [{each: cmdb, name: "${cmdb.name}", vars: {role: "${cmdb.role}"}}]\n',
+    { '/p/hosts.json': '[{"name": "web1", "tags": {"app-role": "db"}}]' },
+  ],
+  [
+    'a disabled host that a table has lost',
+    'source/host-gone',
+    'host_sources: {cmdb: {type: csv, file: hosts.csv, fields: {name: hostname}}}\nhosts:\n  - {each: cmdb, name: "${cmdb.name}"}\n  - {name: db1, amends: cmdb, disabled: true} #!\n',
+    { '/p/hosts.csv': 'name\nweb1\npg-main\n' },
   ],
   [
     'a condition that gives text',
@@ -170,6 +218,52 @@ for (const [title, code, inventory, others = {}] of mistakes)
 
 const sound: [title: string, inventory: string, others?: Files][] = [
   [
+    'a wildcard that fits only a tag without hosts',
+    'tags: {db: {match: "db*"}, db_main: {order: 1, includes: [db]}}\nhosts: [{name: web1}]\n',
+  ],
+  [
+    'a local host in a tag with a jump',
+    'tags: {in: {transport: {proxy_jump: gate}}}\nhosts: [{name: web1, tags: [in], transport: {type: local}}]\n',
+  ],
+  ...[
+    ['gpus', 'cpus'],
+    ['rack', 'rank'],
+    ['stage', 'state'],
+  ].map(([read, set]): [string, string] => [
+    `\`${read}\` beside \`${set}\``,
+    `ansible: {compose: {a: ${read}}}\nhosts: [{name: web1, vars: {${set}: 1}}]\n`,
+  ]),
+  [
+    'a file of Docker Compose beside the parts',
+    'include: [parts/*.yaml]\n',
+    {
+      '/p/parts/web.yaml': 'hosts: [{name: web1}]\n',
+      '/p/parts/docker-compose.yml': 'services: {app: {image: nginx}}\n',
+    },
+  ],
+  [
+    'a variable `transport` of another kind',
+    'defaults: {transport: {type: tcp}}\nhosts: [{name: web1, vars: {transport: {host: smtp, port: 25}}}]\n',
+  ],
+  ['`defaults` against an `order` that is not written', twoDefaults('', 'order: 2, ')],
+  ['`defaults` that a `priority` ranks', twoDefaults('order: 1, priority: 2, ', 'order: 2, ')],
+  ['`defaults` that `vars` override', twoDefaults('order: 1, ', 'order: 2, ', 'vars: {db: x}\n')],
+  [
+    '`defaults` that a file overrides',
+    twoDefaults('order: 1, ', 'order: 2, '),
+    { '/p/group_vars/all.yml': 'db: x\n' },
+  ],
+  [
+    'a `ControlPath` for two names of one machine',
+    'host_defaults: {transport: {proxy_jump: "{{ gate }}"}}\nvars: {gate: eu, ansible_host: 192.0.2.1}\nhosts: [{name: a}, {name: web1}]\n',
+    { '/p/ansible.cfg': sharingSettings },
+  ],
+  [
+    'a `ControlPath` for two routes to different addresses in `host_vars`',
+    'vars: {ansible_host: 192.0.2.1}\nhosts: [{name: a, transport: {proxy_jump: eu}}, {name: web1}]\n',
+    { '/p/ansible.cfg': sharingSettings, '/p/host_vars/a.yml': 'ansible_host: 192.0.2.2\n' },
+  ],
+  [
     'a variable that every host lacks',
     'ansible: {compose: {a: tunnel}}\nhosts: [{name: web1, vars: {private_ip: x}}]\n',
   ],
@@ -217,6 +311,24 @@ describe('no likely mistake is', () => {
         expect(exitCode, stderr).to.equal(0);
       }
     });
+});
+
+describe('a `ControlPath` in ansible.cfg', () => {
+  it('is a likely mistake for two routes to one address', async () => {
+    const hosts = ['eu', 'us'].map(
+      (gate) => `{name: ${gate}1, transport: {host: 192.0.2.1, proxy_jump: ${gate}}}`,
+    );
+    const files = {
+      '/p/ansible.cfg': sharingSettings,
+      '/p/inventory.yaml': `hosts: [${hosts.join()}]\n`,
+    };
+    for (const line of ['--list', 'lint']) {
+      const { exitCode, stderr } = await run(files, line);
+      expect(exitCode).to.equal(1);
+      expect(stderr.match(/\[\w+\/shared-socket\]/g)).to.deep.equal(['[resolve/shared-socket]']);
+      expect(stderr).to.include('from `ssh_args` in `ansible.cfg`');
+    }
+  });
 });
 
 describe('a doubtful record of a live source', () => {

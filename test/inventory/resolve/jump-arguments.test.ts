@@ -21,7 +21,7 @@ describe('literal arguments for a jump host', () => {
           selection: everything,
           names: [],
           omitsDisabled: false,
-          findSocketFolder: () => ({ path: 'cp', room: 80 }),
+          usesMarkers: false,
         },
       ).value.hosts;
       expect(host?.jump).to.include({ kind }).and.have.property('value').that.includes(name);

@@ -1,5 +1,6 @@
 /** The variables that `--list` gives a host for the socket of its route. */
 import { expect } from 'chai';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import { temporaryFolder } from '../../support/ansible.js';
@@ -87,6 +88,84 @@ describe('the socket of a route', () => {
     it(`has the right form for ${title}`, async () => {
       expect(await socketIn(project(inventory))).to.match(expected);
     });
+
+  const jumpInFile = 'ansible_ssh_common_args: -J gate\n';
+  const plain = 'hosts: [{name: a, vars: {site: eu}}]';
+  for (const [title, inventory, files, expected] of [
+    ['`group_vars`', plain, { 'group_vars/all.yml': jumpInFile }, fixed],
+    ['`host_vars`', plain, { 'host_vars/a/ssh.yml': jumpInFile }, fixed],
+    ['the files of another host', plain, { 'host_vars/b.yml': jumpInFile }, nothing],
+    [
+      'the files of a keyed group',
+      `ansible: {keyed_groups: [{key: site, prefix: site}]}\n${plain}`,
+      { 'group_vars/site_eu.yml': jumpInFile },
+      fixed,
+    ],
+    [
+      'ansible.cfg',
+      plain,
+      { 'ansible.cfg': '[ssh_connection]\nssh_args = -o ProxyJump=gate\n' },
+      fixed,
+    ],
+    [
+      'another variable of the files',
+      withArguments('"{{ way }}"'),
+      { 'group_vars/all.yml': 'way: -J gate\n' },
+      folderInPlay,
+    ],
+    [
+      'a `!vault` value of a file',
+      plain,
+      { 'group_vars/all.yml': `ansible_ssh_common_args: ${secret}\n` },
+      folderInPlay,
+    ],
+    [
+      'an encrypted file',
+      plain,
+      { 'group_vars/all.yml': vaultText(jumpInFile, 'secret') },
+      nothing,
+    ],
+    [
+      'a file that chooses its own path',
+      plain,
+      { 'group_vars/all.yml': `${jumpInFile}ansible_control_path: /run/%%C\n` },
+      nothing,
+    ],
+    [
+      'a file with a folder',
+      plain,
+      { 'group_vars/all.yml': `${jumpInFile}ansible_control_path_dir: /run/cp\n` },
+      fixedIn('/run/cp'),
+    ],
+    [
+      'the inventory, above a path in `group_vars`',
+      jump,
+      { 'group_vars/all.yml': 'ansible_control_path: /run/%%C\n' },
+      fixed,
+    ],
+    [
+      'the inventory, below a folder in `host_vars`',
+      jump,
+      { 'host_vars/a.yml': 'ansible_control_path_dir: /run/cp\n' },
+      pathInPlay,
+    ],
+  ] as const)
+    it(`has the right form for a jump in ${title}`, async () => {
+      expect(await socketIn(project(inventory, files))).to.match(expected);
+    });
+
+  it('follows a jump that a file or a setting gains, also from the cache', async () => {
+    const cwd = project(plain, { 'group_vars/all.yml': 'a: 1\n' });
+    const cache = {
+      INVENTORY_SCRIPT_CACHE: '1',
+      INVENTORY_SCRIPT_CACHE_DIR: join(temporaryFolder(), 'cache'),
+    };
+    expect(await socketIn(cwd, cache)).to.match(nothing);
+    expect(await socketIn(cwd, { ...cache, ANSIBLE_SSH_ARGS: '-J gate' })).to.match(fixed);
+    expect(await socketIn(cwd, cache)).to.match(nothing);
+    writeFileSync(join(cwd, 'group_vars/all.yml'), jumpInFile);
+    expect(await socketIn(cwd, cache)).to.match(fixed);
+  });
 
   it('differs by route, but is equal in every clone', async () => {
     const through = (address: string): string =>

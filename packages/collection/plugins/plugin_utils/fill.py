@@ -13,6 +13,7 @@ from ansible.inventory.host import Host
 
 from .crossing import find_typed_sources
 from .listing import Listing, Variables
+from .namesakes import refuse_namesakes
 
 
 def read_source_variables(inventory: InventoryData) -> Variables:
@@ -50,6 +51,7 @@ def fill_inventory(inventory: InventoryData, listing: Listing) -> None:
             hosts[name].vars = variables
     remember_members(inventory)
     sources.take_off_crossing()
+    refuse_namesakes(inventory, listing.second_names)
 
 
 def combine_with_namesake(

@@ -42,6 +42,8 @@ class Listing(NamedTuple):
     # Each map is the host's own, and starts with `source_variables`.
     hosts: dict[str, Variables]
     source_variables: Variables
+    # The groups such as `web-eu`, which repeat those with an underscore.
+    second_names: list[str]
 
 
 def decode_listing(
@@ -81,7 +83,7 @@ def decode_listing(
             variables = hosts[name] = copier()
             for variable, value in own.items():
                 variables[variable] = build(value)
-    return Listing(groups, hosts, source_variables)
+    return Listing(groups, hosts, source_variables, head.get("second_names", []))
 
 
 class SharedEntries:

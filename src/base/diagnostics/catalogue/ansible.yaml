@@ -61,26 +61,25 @@ ansible/shared-socket:
   cause: >-
     Two hosts have one address behind different routes, but the same ssh control socket. A task for one then reuses an open
     connection to the other, and runs on the wrong machine. `lint` compares the routes in an ordinary inventory and in
-    variables files, and `validate` those of several typed ones.
+    the variables files of playbooks, and `validate` those of several typed inventories.
   example:
+    ansible.cfg: |
+      [ssh_connection]
+      ssh_args = -o ControlMaster=auto -o ControlPersist=60s -o ControlPath=~/.ssh/%C
     production/inventory.yaml: |
       plugin: inventory-script
-      hosts: [{name: live1, vars: {ansible_host: 10.0.0.11}}]
-    production/group_vars/all.yml: |
-      ansible_ssh_common_args: -J gate.example.org
-    staging/inventory.yaml: |
-      plugin: inventory-script
-      hosts: [{name: stage1, vars: {ansible_host: 10.0.0.11}}]
-    staging/group_vars/all.yml: |
-      ansible_ssh_common_args: -J gate.example.net
-  command: validate --recursive
-  fix: >-
-    Move the jump into the inventory, as the `proxy_jump` of a transport, which gives the host its own control socket. Or
-    give the hosts behind each jump their own `ansible_control_path`.
-  corrected:
+      hosts: [{name: live1, transport: {host: 10.0.0.11, proxy_jump: gate.example.org}}]
     staging/inventory.yaml: |
       plugin: inventory-script
       hosts: [{name: stage1, transport: {host: 10.0.0.11, proxy_jump: gate.example.net}}]
+  command: validate --recursive
+  fix: >-
+    Remove any `ControlPath` from the ssh arguments. A typed inventory then gives each route its own socket. In an ordinary
+    one, give the hosts behind each jump their own `ansible_control_path`.
+  corrected:
+    ansible.cfg: |
+      [ssh_connection]
+      ssh_args = -o ControlMaster=auto -o ControlPersist=60s
 
 ansible/no-match:
   severity: warning
@@ -118,31 +117,38 @@ ansible/unfixed-order:
     A subscript, as in `groups.choir[0]` or the pattern `choir[0]`, picks a host from a group whose order Ansible does not
     guarantee. The group gets these hosts from the children of its child groups, so another run may pick another host. For the
     group `all`, `lint` gives only a hint.
-  example: |
-    tags:
-      choir: {}
-      high: {order: 1, includes: [choir]}
-      low: {order: 1, includes: [choir]}
-      altos: {order: 2, includes: [high]}
-      basses: {order: 2, includes: [low]}
-    hosts:
-      - {name: alto1, tags: [altos]}
-      - {name: bass1, tags: [basses]}
-  command: hosts choir[0]
+  example:
+    hosts: |
+      [choir:children]
+      high
+      low
+      [high:children]
+      altos
+      [low:children]
+      basses
+      [altos]
+      alto1
+      [basses]
+      bass1
+  command: hosts -i hosts choir[0]
   fix: >-
-    The hosts that a group lists directly come first, in a fixed order. So list the first host in the group itself, or in a
-    typed inventory, give the tag all its members in `hosts` or `match`. In a template, `groups.choir | sort | first` works
-    too.
-  corrected: |
-    tags:
-      choir: {hosts: [alto1, bass1]}
-      high: {order: 1, includes: [choir]}
-      low: {order: 1, includes: [choir]}
-      altos: {order: 2, includes: [high]}
-      basses: {order: 2, includes: [low]}
-    hosts:
-      - {name: alto1, tags: [altos]}
-      - {name: bass1, tags: [basses]}
+    The hosts that a group lists directly come first, in a fixed order, so list the first host in the group itself. In a template,
+    `groups.choir | sort | first` works too. A typed inventory fixes the order by itself.
+  corrected:
+    hosts: |
+      [choir]
+      alto1
+      [choir:children]
+      high
+      low
+      [high:children]
+      altos
+      [low:children]
+      basses
+      [altos]
+      alto1
+      [basses]
+      bass1
 
 ansible/not-on-group:
   severity: warning

@@ -230,6 +230,21 @@ check/host-range:
     hosts:
       - name: web[1:3]
 
+check/misplaced-transport:
+  severity: warning
+  cause: >-
+    A transport stands below `vars` or `defaults`, where it is an ordinary variable. Ansible connects without its user, key and jump.
+  example: |
+    defaults:
+      transport: {user: admin, proxy_jump: gate.example.org}
+    hosts: [{name: web1}]
+  fix: >-
+    Write it below `host_defaults`, or as the `transport` of a tag or host.
+  corrected: |
+    host_defaults:
+      transport: {user: admin, proxy_jump: gate.example.org}
+    hosts: [{name: web1}]
+
 check/range-in-variable:
   severity: warning
   cause: >-

@@ -420,11 +420,29 @@ resolve/jump-setting:
       - {name: gw, transport: {identity_file: ~/.ssh/gw}}
       - {name: web1, transport: {proxy_jump: {host: gw}}}
 
+resolve/defaults-order:
+  severity: warning
+  cause: >-
+    Two tags of a host have different `defaults` for a variable, and the tag with the lower `order` wins. Ansible ranks
+    `defaults` by depth, `priority` and name, and never sees `order`.
+  example: |
+    tags:
+      web: {order: 10, defaults: {db_host: db.test.example.org}}
+      prod: {order: 20, defaults: {db_host: db.example.org}}
+    hosts: [{name: web1, tags: [web, prod]}]
+  fix: >-
+    Give the tag that should win the higher `priority`. If the tags have different depths, move the variable to their `vars`.
+  corrected: |
+    tags:
+      web: {order: 10, defaults: {db_host: db.test.example.org}}
+      prod: {order: 20, priority: 2, defaults: {db_host: db.example.org}}
+    hosts: [{name: web1, tags: [web, prod]}]
+
 resolve/shared-socket:
   severity: warning
   cause: >-
-    Two hosts have the same address behind different jump hosts, and the inventory gives them the same path for their ssh
-    control socket. Tasks for one can then run on the other.
+    Two hosts have the same address behind different jump hosts, and the inventory, a variables file or `ansible.cfg` gives them
+    the same path for their ssh control socket. Tasks for one can then run on the other.
   example: |
     vars: {ansible_control_path: "%(directory)s/%%h-%%r"}
     hosts:

@@ -541,7 +541,7 @@ source/host-gone:
   cause: >-
     An entry with `amends`, or the `hosts` or `match` of a tag, names a host that the host sources do not have. Naming a host
     in these places does not create it. Since a source can lose a host at any time, this is only a warning, unless an
-    amendment or a list misses a host that is still there under another spelling of its name.
+    amendment or a list misses a host that is still there under another name, or a table has lost a disabled host.
   example:
     inventory.yaml: |
       host_sources:

@@ -2,6 +2,8 @@
  * Checks the wildcards in `match`: one may be meant as a range, fit no host, or fit a tag, whose hosts Ansible would select too.
  * Loads late: only a tag with `match` needs it.
  */
+import { oncePerObject } from '../../../base/data/memo.js';
+import { reachableFrom } from '../../../base/data/reachable.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { withDisabled } from '../../model/disabled-hosts.js';
 import type { Inventory, Tag } from '../../model/inventory.js';
@@ -67,10 +69,22 @@ function fitsHost(inventory: Inventory, term: Term): boolean {
   return withDisabled(inventory).hosts.some(({ name }) => matches(name));
 }
 
+/** The tags that have a host, also through a tag that includes them. */
+const listFilledTags = oncePerObject((inventory: Inventory): ReadonlySet<string> =>
+  reachableFrom(
+    withDisabled(inventory).hosts.flatMap(({ definition }) => definition.tags.names),
+    (name) => inventory.tags.get(name)?.includes.map((included) => included.name),
+  ),
+);
+
+/** A tag without hosts does not count: the wildcard selects the same hosts, however it is read. */
 function findFittingTag(inventory: Inventory, tag: Tag, term: Term): Diagnostic | undefined {
   const matches = compileWildcard(term);
   const other = [...inventory.tags.keys()].find(
-    (name) => name !== tag.name && (matches(name) || matches(tagGroup(name, inventory.ansible))),
+    (name) =>
+      name !== tag.name &&
+      (matches(name) || matches(tagGroup(name, inventory.ansible))) &&
+      listFilledTags(inventory).has(name),
   );
   if (other === undefined) return undefined;
   return diagnostic(

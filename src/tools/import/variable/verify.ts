@@ -14,7 +14,7 @@ import {
   withAnsible,
   type AnsibleSession,
 } from '../../../ansible/ask/session.js';
-import { emitList } from '../../../ansible/output/list.js';
+import { emitForProof } from '../../../ansible/output/list.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -70,8 +70,8 @@ async function verifyWith(
   ].filter(Boolean);
   const fault =
     (failure && temporaryFileFault(failure)) ??
-    writeJsonScript(system, locate('before'), [...emitList(before, true)].join('')) ??
-    writeJsonScript(system, locate('after'), [...emitList(after, true)].join(''));
+    writeJsonScript(system, locate('before'), emitForProof(before)) ??
+    writeJsonScript(system, locate('after'), emitForProof(after));
   if (fault !== undefined) return [fault];
   const named = { sources: [target], playbookDir: playFolders[0] };
   const start = await session.readSources(
