@@ -22,6 +22,7 @@ import {
   type AnsibleInventory,
   type Variables,
 } from '../../ansible/ask/ansible-document.js';
+import { rankGroups } from '../../inventory/vars-files/group-ranks.js';
 import { directGroups } from './group-tree.js';
 import type { Owner } from '../../ansible/ask/outline/outline.js';
 
@@ -51,6 +52,10 @@ export function findDifferences(
   const isCommon = (name: string): boolean => expected.groups.has(name) && actual.groups.has(name);
   const hosts = new Set([...actual.groups.values()].flatMap((group) => group.hosts));
   const [before, after] = [directGroups(expected), directGroups(actual)];
+  const groupsOf = rankGroups([...expected.groups.values()]);
+  // To fix their order, `--list` also lists the members that a group inherits.
+  const isInherited = (host: string, group: string, side: ImportSide): boolean =>
+    side === 'inventory' && groupsOf(host).some(({ name }) => name === group);
   const missing = (
     kind: Owner['kind'],
     left: Iterable<string>,
@@ -81,7 +86,7 @@ export function findDifferences(
       .filter((name) => hosts.has(name))
       .flatMap((name) => [
         ...oneSided(before.get(name), after.get(name))
-          .filter(([group]) => isCommon(group))
+          .filter(([group, side]) => isCommon(group) && !isInherited(name, group, side))
           .map(([group, side]) => membership({ kind: 'host', name }, group, side)),
         ...variableDifferences(name, expected.final.get(name), actual.hostvars.get(name)),
       ]),

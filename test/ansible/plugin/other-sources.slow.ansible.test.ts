@@ -1,8 +1,11 @@
 /** A typed inventory beside other sources, and the order of a group with grandchildren, in real Ansible. */
 import { expect } from 'chai';
 import { ansibleVersions } from '../../support/ansible.js';
+import { importIn, importServers } from '../../support/import.js';
 import { enabledPlugins, withCollection, writeFolder } from '../../support/plugin.js';
 import { runTool } from '../../support/tool.js';
+
+const [server] = await importServers(1);
 
 const head = '#!/usr/bin/env inventory-script\nplugin: inventory-script\n';
 const plugin = { ...withCollection, ANSIBLE_INVENTORY_ENABLED: enabledPlugins.join() };
@@ -46,6 +49,26 @@ for (const ansible of await ansibleVersions())
         expect(stdout.match(/\b[a-f](?=1)/g)).to.deep.equal(letters);
       });
   });
+
+it('`import` accepts the members that a group lists only to fix their order', async () => {
+  const children = (parent: string, names: string): string => `[${parent}:children]\n${names}\n`;
+  const groups = children('db', 'eu\nus') + children('eu', 'fra') + children('us', 'nyc');
+  const cwd = writeFolder({
+    hosts: `${groups}[fra]\nfra1\n[nyc]\nnyc1\n`,
+    'group_vars/db.yml': 'a: 1\n',
+  });
+  const { exitCode, stderr } = await importIn(
+    server.systemIn(cwd),
+    '-i',
+    'hosts',
+    '-o',
+    'inventory.yaml',
+  );
+  expect(exitCode, stderr).to.equal(0);
+  expect(
+    JSON.parse((await runTool(['inventory.yaml', '--list'], cwd)).stdout),
+  ).to.have.deep.nested.property('db.hosts', ['fra1', 'nyc1']);
+});
 
 describe('`get` beside a script that is not run', () => {
   for (const [sources, variable, stdout] of [
