@@ -64,10 +64,11 @@ export function withFixedOrder<Group extends GroupLinks>(
   groups: readonly Group[],
 ): readonly Group[] {
   const byName = new Map(groups.map((group) => [group.name, group]));
-  const hasGrandchildren = ({ children }: Group): boolean =>
-    children.some((child) => byName.get(child)?.children.length);
+  // A group with one child has a fixed order if that child has.
+  const branches = ({ children }: Group): boolean =>
+    children.length > 1 && children.some((child) => byName.get(child)?.children.length);
   const unordered = groups.filter(
-    (group) => hasGrandchildren(group) && walkLevels(byName, group.name).size > 0,
+    (group) => branches(group) && walkLevels(byName, group.name).size > 0,
   );
   if (unordered.length === 0) return groups;
   const parents = findParents(groups);

@@ -45,8 +45,13 @@ export async function changedFiles(
 export async function removedFiles(system: System): Promise<readonly string[] | undefined> {
   if (workTreeOf(system, system.cwd) === undefined) return [];
   const lookup = await findRepository(system, system.cwd);
-  const paths = lookup.ok ? await changedFiles(system, lookup.value.repository, 'HEAD') : lookup;
-  return paths.ok ? paths.value.filter((path) => system.kindOf(path) === undefined) : undefined;
+  if (!lookup.ok) return undefined;
+  const { repository } = lookup.value;
+  const paths = await changedFiles(system, repository, 'HEAD');
+  if (paths.ok) return paths.value.filter((path) => system.kindOf(path) === undefined);
+  // Before the first commit, nothing can have been removed.
+  const head = await repository.run(['rev-parse', '--verify', '--quiet', 'HEAD']);
+  return !head.ok && head.error.exitCode === 1 ? [] : undefined;
 }
 
 const diffOptions = [

@@ -1,7 +1,4 @@
-/**
- * What `ansible.cfg` and the environment say about ssh: its arguments, and where the sockets of shared connections lie.
- * Loads late: `--help` and the like do not need it.
- */
+/** What `ansible.cfg` and the environment say about ssh: its arguments, and where the sockets of shared connections lie. */
 import { maxLastingPath } from '../../base/platform/socket-limit.js';
 import type { System } from '../../base/platform/system.js';
 import { expandPath } from './expand-path.js';

@@ -55,7 +55,13 @@ export function socketPlanner(
     return mayBecomeTemplate(folder.path) ? undefined : folder;
   };
   return (endpoint) => {
-    const origin = endpoint.socket === undefined ? findRoute(endpoint) : undefined;
+    // A path of `host_vars` wins over ours, but may still lie in the folder that we give the host.
+    const path = endpoint.get('controlPath');
+    const usesFolder =
+      endpoint.socket?.startsWith('%(directory)s/') === true &&
+      path !== undefined &&
+      files?.kindOf(path.source) === 'host_vars';
+    const origin = endpoint.socket === undefined || usesFolder ? findRoute(endpoint) : undefined;
     if (origin === undefined || composed.has(controlPathVariable)) return undefined;
     const isProxyJump = origin === ownJump(endpoint.host.definition)?.value;
     const variable = ({ definition }: Host, name: string, value: string): TransportVariable => {
@@ -70,8 +76,9 @@ export function socketPlanner(
     });
     const hash = secrets.length > 0 || composesArguments ? undefined : hashFixedRoute(endpoint);
     // The room for this path depends on the user, whom `-u` may name. A folder always needs the same.
-    const takesPath = hash === undefined && isProxyJump;
+    const takesPath = hash === undefined && isProxyJump && !usesFolder;
     const parent = takesPath ? undefined : findParent(endpoint.get('controlPathDir'));
+    if (usesFolder && (parent?.room ?? 0) < roomForFolder) return undefined;
     if (parent === undefined)
       return (host, findUser) => [
         variable(

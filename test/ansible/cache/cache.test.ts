@@ -228,7 +228,7 @@ describe('a second run', () => {
       { now: () => 5000, changedAt: 4000 },
     );
     const observer = observe(world1);
-    resolvePath(observer.system, '/inventory.yaml');
+    resolvePath(observer.system, '/inventory.yaml', undefined, { snapshots: { outside: world1 } });
     const observations = observer.observations() ?? [];
     expect(observations.filter((observation) => observation.sha256 !== undefined)).to.have.length(
       1,

@@ -42,7 +42,9 @@ describe('the recorded system calls of a list', () => {
     fc.assert(
       fc.property(anyWorld, anyWorld, (before, after) => {
         const observer = observe(systemFrom(before));
-        const first = resolvePath(observer.system, '/w/inventory.yaml');
+        const first = resolvePath(observer.system, '/w/inventory.yaml', undefined, {
+          snapshots: { outside: systemFrom(before) },
+        });
         const observations = observer.observations() ?? [];
         expect(revalidate(systemFrom(before), observations)).to.equal(observations);
         if (revalidate(systemFrom(after), observations) === undefined) return;

@@ -119,7 +119,7 @@ describe("Ansible's reply", () => {
 
   const additions: readonly (readonly [string, Files, number])[] = [
     ['a file that Git does not track', { 'host_vars/web2.yml': 'a: 1\n' }, 0],
-    ['an edit of a tracked file', { 'group_vars/web.yml': 'size: 3\n' }, 1],
+    ['an edit of a tracked file', { 'group_vars/web.yml': 'size: 3\n' }, 0],
     ['the swap file of an editor', { 'group_vars/.web.yml.swp': '' }, 1],
     [
       'a filter for other files',
@@ -135,12 +135,11 @@ describe("Ansible's reply", () => {
       expect(listEntries(project)).to.have.length(count);
     });
 
-  it('is removed once a file gets a filter, also if it has an earlier content', async () => {
+  it('is removed once a file gets a filter, also if it has another content by then', async () => {
     const project = create();
     await project.run(question);
     project.write({ 'group_vars/web.yml': 'size: 3\n' });
-    await project.run(question);
-    expect(listEntries(project)).to.have.length(2);
+    expect(listEntries(project)).to.have.length(1);
     project.write({ 'group_vars/.gitattributes': '* filter=git-crypt\n' });
     expect((await project.run(question)).starts).to.equal(1);
     expect(listEntries(project)).to.deep.equal([]);

@@ -94,9 +94,21 @@ describe('a state beside its snapshot', () => {
 });
 
 describe('a field that is null in every record', () => {
+  for (const [from, advice] of [
+    ['nic.all-ips[0]', 'write `nic["all-ips"][0]`'],
+    ['nic.k8s.io/ip | trim', 'write `nic["k8s.io/ip"] | trim`'],
+  ] as const)
+    it(`stops plays if ${from} lacks brackets`, async () => {
+      const { run } = sourceProject({
+        'inventory.yaml': inventory(from, 'type: json'),
+        'state.json': JSON.stringify([record(first)]),
+      });
+      const { exitCode, stderr } = await run('--list');
+      expect(stderr).to.include('error: the field `ip`').and.include(advice);
+      expect(exitCode).to.equal(1);
+    });
+
   for (const [from, expected] of [
-    ['nic.all-ips[0]', /warning: the field `ip`.*write `nic\["all-ips"\]\[0\]`/],
-    ['nic.k8s.io/ip | trim', /warning: .*write `nic\["k8s.io\/ip"\] \| trim`/],
     ['nic.no-such', /warning: .*are arithmetic/],
     ['address', /hint: .*check the keys/],
     ['spare', /^$/],
@@ -110,8 +122,7 @@ describe('a field that is null in every record', () => {
       });
       for (const command of ['lint', 'refresh']) {
         const { exitCode, stderr } = await run(command);
-        // As a subtraction, this path reads `ips`, which is a likely mistake for `ip`.
-        expect(exitCode).to.equal(command === 'lint' && from === 'nic.all-ips[0]' ? 1 : 0);
+        expect(exitCode).to.equal(0);
         expect(stderr).to.match(expected);
       }
     });

@@ -110,8 +110,6 @@ describe('a typed inventory beside other sources', function () {
   const inFolder = { 'all/a.yaml': typed, 'all/b': '[old]\nweb1 db=old\n', 'all/c.csv': 'a,b\n' };
   const plugin = { 'own.yml': 'plugin: inventory_script.core.inventory\n' };
   for (const [sources, files, value, warning] of [
-    [`${both},cloud.sh`, {}, 'old', /^cloud.sh:1:1: warning: .* is an inventory script/],
-    ['inventory.yaml,cloud.sh', {}, 'new', /^cloud.sh:1:1: warning: .* is an inventory script/],
     ['inventory.yaml,gone.ini', {}, 'new', /^gone.ini:1:1: warning: .* does not exist/],
     [
       both,
@@ -131,6 +129,16 @@ describe('a typed inventory beside other sources', function () {
         expect(stderr).to.match(warning);
         expect(exitCode).to.equal(0);
       }
+      expect(existsSync(join(own.cwd, 'ran'))).to.equal(false);
+    });
+
+  for (const sources of [`${both},cloud.sh`, 'inventory.yaml,cloud.sh'])
+    it(`with ${sources}, runs nothing, lists the hosts, and refuses a value`, async () => {
+      const own = create(sources, {});
+      const [got, listed] = [await run(own, 'get web1 db'), await run(own, 'hosts')];
+      expect([got.stdout, got.exitCode, listed.exitCode]).to.deep.equal(['', 1, 0]);
+      expect(got.stderr).to.include('cloud.sh');
+      expect(listed.stderr).to.match(/^cloud.sh:1:1: warning: .* is an inventory script/);
       expect(existsSync(join(own.cwd, 'ran'))).to.equal(false);
     });
 

@@ -40,7 +40,7 @@ async function runExample(
   if (
     needsAnsible ||
     ['import', 'eject'].includes(words[0] ?? '') ||
-    command.startsWith('lint hosts')
+    /^(?:lint|hosts -i) hosts/.test(command)
   )
     return await runCommandLine(await systemForImport(files), words, tool);
   const entries = Object.entries(files).map(([name, text]) => [`/fleet/${name}`, text] as const);

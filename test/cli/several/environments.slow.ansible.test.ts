@@ -79,6 +79,14 @@ describe('several environments', function () {
     );
   });
 
+  it('may leave the first host of a group to chance', async () => {
+    const hosts =
+      '[choir:children]\nhigh\nlow\n[high:children]\naltos\n[low:children]\nbasses\n[altos]\nalto1\n[basses]\nbass1\n';
+    const run = open({ hosts });
+    expect((await run('hosts -i hosts choir[0]')).stderr).to.include('[ansible/unfixed-order]');
+    expect((await run('hosts -i hosts high[0]')).stderr).to.equal('');
+  });
+
   it('are validated by the hook if a change affects them', async () => {
     const run = open({ ...environments, ...broken });
     expect(await run('validate --changed inventories/prod/hosts')).to.include({

@@ -260,7 +260,7 @@ describe('the files beside an inventory', () => {
     }
   });
 
-  it('are read only if a rule needs them', async () => {
+  it('are all read, since any of them may have a jump', async () => {
     const files = { 'group_vars/web.yml': 'a: 1\n', 'host_vars/web1.yml': 'b: 1\n' };
     const listReads = async (inventory: string): Promise<string[]> => {
       const paths: string[] = [];
@@ -268,11 +268,11 @@ describe('the files beside an inventory', () => {
         if (question === 'content' && path.includes('_vars')) paths.push(path);
       });
       expect((await runCommandLine(system, ['--list'])).exitCode).to.equal(0);
-      return paths;
+      return [...new Set(paths)];
     };
-    expect(await listReads(`defaults: {a: 0}\n${web('defaults: {m: {a: 1}}')}`)).to.eql([]);
-    expect(await listReads(web('vars: {a: 2}'))).to.eql([]);
-    expect(await listReads(`vars: {c: 2}\n${web()}`)).to.eql(['/p/group_vars/web.yml']);
+    const all = ['/p/group_vars/web.yml', '/p/host_vars/web1.yml'];
+    expect(await listReads(web('vars: {a: 2}'))).to.eql(all);
+    expect(await listReads(`vars: {c: 2}\n${web()}`)).to.eql(all);
   });
 
   it('keep `lint --fix` from removing a marker that was meant for them', async () => {

@@ -23,7 +23,7 @@ hosts:
     project.write('h.csv', table('zeus,192.0.2.1'));
     const { exitCode, stderr } = await project.run('refresh');
     expect(exitCode).to.equal(1);
-    expect(stderr).to.include('disabled `dc1`, and plays would reach its address as `zeus`');
+    expect(stderr).to.include('disabled `dc1`, and plays would reach it as `zeus`');
     expect(await project.hosts()).to.deep.equal(['web1']);
     project.write('inventory.yaml', disabling('zeus'));
     expect((await project.run('refresh')).exitCode).to.equal(0);

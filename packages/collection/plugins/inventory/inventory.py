@@ -156,7 +156,9 @@ def read_config_file(loader: DataLoader, path: str) -> dict[str, Any]:
         options = dict(loader.load(file.read(), file_name=path))
     # Every plugin's file may have Ansible's cache keys, but only the inventory decides what is stored.
     if options.get("cache"):
-        Display().warning(f"`cache` in {path} has no effect; set it below `ansible:` in the inventory")
+        Display().warning(
+            f"`cache` in {path} has no effect; set it below `ansible:` in the inventory"
+        )
     options = {key: value for key, value in options.items() if not str(key).startswith("cache")}
     for key in options:
         if key not in CONFIG_FILE_KEYS:

@@ -441,8 +441,8 @@ resolve/defaults-order:
 resolve/shared-socket:
   severity: warning
   cause: >-
-    Two hosts have the same address behind different jump hosts, and the inventory, a variables file or `ansible.cfg` gives them
-    the same path for their ssh control socket. Tasks for one can then run on the other.
+    Two hosts have the same address behind different jump hosts, and the same path for their ssh control socket. Tasks for one can
+    then run on the other. The path comes from the inventory, a variables file or `ansible.cfg`.
   example: |
     vars: {ansible_control_path: "%(directory)s/%%h-%%r"}
     hosts:
