@@ -55,12 +55,7 @@ export function socketPlanner(
     return mayBecomeTemplate(folder.path) ? undefined : folder;
   };
   return (endpoint) => {
-    // A path of `host_vars` wins over ours, but may still lie in the folder that we give the host.
-    const path = endpoint.get('controlPath');
-    const usesFolder =
-      endpoint.socket?.startsWith('%(directory)s/') === true &&
-      path !== undefined &&
-      files?.kindOf(path.source) === 'host_vars';
+    const usesFolder = liesInFolder(endpoint, files);
     const origin = endpoint.socket === undefined || usesFolder ? findRoute(endpoint) : undefined;
     if (origin === undefined || composed.has(controlPathVariable)) return undefined;
     const isProxyJump = origin === ownJump(endpoint.host.definition)?.value;
@@ -99,6 +94,12 @@ export function socketPlanner(
       variable(host, folderVariable, folderFor(host.name)),
     ];
   };
+}
+
+/** A path of `host_vars` wins over ours, but may still lie in the folder that we give the host. */
+function liesInFolder({ socket = '', get }: Endpoint, files: SshFiles | undefined): boolean {
+  const path = socket.startsWith('%(directory)s/') ? get('controlPath') : undefined;
+  return path !== undefined && files?.kindOf(path.source) === 'host_vars';
 }
 
 /** Returns a function that finds the place of a host's route. It may find too many. */
