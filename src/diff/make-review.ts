@@ -16,6 +16,7 @@ import { publish, type ChangesFor, publishSeveral } from './publish/publish.js';
 import type { Review, SeveralReviews } from './model/review.js';
 import { withGate, withGates } from './model/gate.js';
 import type { ComparedInventory, Findings } from './compare/compare-sides.js';
+import { openStandInFilter } from './compare/needless-stand-ins.js';
 import { openWording } from './publish/word-comparisons.js';
 import { doubtOtherHosts } from './account/assumptions.js';
 import { oncePerObject } from '../base/data/memo.js';
@@ -67,8 +68,10 @@ export function reviewSeveral<Reader extends Audience>(
 
 /** Returns a function that gives one of `all` its entries, and the doubts about the hosts that these do not name. */
 function openEntries(all: readonly Findings[]): (findings: Findings) => WordedComparison {
-  const word = openWording(all);
-  return oncePerObject((findings: Findings) => {
+  const select = oncePerObject(openStandInFilter(all));
+  const word = openWording(all.map(select));
+  return oncePerObject((given: Findings) => {
+    const findings = select(given);
     const { comparison, namedHosts } = word(findings);
     if (findings.calls === undefined) return comparison;
     const { sides, edits, compared } = findings.calls;

@@ -27,13 +27,6 @@ export interface DiffRequest {
   readonly options: DiffOptions;
   /** True if the `files` of the options come from a search, and not from the user. */
   readonly isGuessed?: boolean;
-  /** True once the default inventory has shown no difference, while the change can affect other environments. */
-  readonly isWidened?: boolean;
-}
-
-/** Whether the exit code must speak for all environments, unless the user names one. */
-export function coversProject({ options, isWidened }: Omit<DiffRequest, 'command'>): boolean {
-  return options.play.failOn !== undefined || isWidened === true;
 }
 
 export interface OneInventory {

@@ -31,7 +31,7 @@ import {
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../diff/stand-ins/no-inventory.js';
-import { coversProject, isMain, isPublished, type Choice, type DiffRequest } from './choice.js';
+import { isMain, isPublished, type Choice, type DiffRequest } from './choice.js';
 import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
 import { findLostInventory } from './lost-inventory.js';
 import { findProjectSides, nameSide, startInProject } from './project-sides.js';
@@ -50,10 +50,8 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
   if (areProjects) return await chooseProjects(machine, request, sorted);
   const inProject = startInProject(machine.system, request, sorted);
   if (inProject !== undefined) return inProject;
-  if (!sorted.areSeveral) {
-    const all = coversProject(request) ? await chooseAll(machine, request, sorted) : undefined;
-    return all ?? (await chooseOne(machine, request, options));
-  }
+  if (!sorted.areSeveral)
+    return (await chooseAll(machine, request, sorted)) ?? (await chooseOne(machine, request, options));
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;
   const named = { ...request.command, files, hasPassword, isRecursive };

@@ -27,6 +27,7 @@ import {
   type ComparedInventory,
 } from '../../diff/compare/compare-sides.js';
 import type { SideOutcome } from '../../diff/sides/load-sides.js';
+import { lacksOnlyRuns } from '../../diff/stand-ins/replaceable-sources.js';
 import { areHostsKnown } from '../../diff/model/verdict.js';
 import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
 import {
@@ -52,8 +53,6 @@ import type { SeveralComparisons } from '../../diff/make-review.js';
 export interface SeveralSettings
   extends DiffOptions, Pick<SeveralInventories, 'mainSources' | 'isImplied'> {
   readonly colour: boolean | undefined;
-  /** True for a gate, and if the default inventory has shown no difference. */
-  readonly coversProject: boolean;
 }
 
 export interface SeveralDiffs extends Omit<SeveralComparisons, 'doubts'> {
@@ -193,7 +192,8 @@ async function compareEntry(
   context: { readonly isMain: boolean; readonly others: OtherEnvironments },
 ): Promise<Result<ComparedEntry, GitFailure>> {
   const isCompared = context.isMain || mayBeAffected(machine, pair, settings);
-  const standIns = settings.standIns === 'accepted' ? 'accepted' : 'none';
+  const isGap = !pair.member.isOptional && lacksOnlyRuns(pair, settings.open.runsSources);
+  const standIns = settings.standIns === 'accepted' || isGap ? settings.standIns : 'none';
   const whole = standIns === 'none' ? pair : withMissingSources(pair);
   const isReached = !isCompared && reachesEnvironment(machine.system, whole, pair.changed);
   const entry = { file: pair.file, causes: pair.causes ?? [], isReached, isMain: context.isMain };

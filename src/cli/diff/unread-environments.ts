@@ -9,7 +9,7 @@ import { isAbsent } from '../../diff/sides/side-environments.js';
 import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
 
 type Settings = DiffOptions &
-  Pick<SeveralInventories, 'mainSources' | 'isImplied'> & { readonly coversProject: boolean };
+  Pick<SeveralInventories, 'mainSources' | 'isImplied'>;
 
 export interface Obstacle {
   /** Why the inventory cannot be read; undefined if a side has errors. */
@@ -53,7 +53,6 @@ function isOldFault(
   settings: Settings,
 ): boolean {
   return (
-    settings.coversProject &&
     pair.member.isRequired !== true &&
     !isMain(pair, settings) &&
     sides.length > 0 &&
@@ -75,17 +74,12 @@ export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
   return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
 }
 
-/**
- * Where the command could pass without the hosts of an environment, stand-ins take their place: always for a nested
- * project, whose playbooks nothing else reads, and for any environment if the command covers the project unasked.
- */
+/** Where the command could pass without the hosts of an environment, stand-ins take their place. */
 export function acceptStandIns<Given extends Settings>(
   pair: InventoryPair,
   settings: Given,
 ): Given {
-  const { environment, isOptional } = pair.member;
-  const isCovered = environment.borrower !== undefined || settings.coversProject;
-  return isCovered && !isOptional && !settings.open.runsSources && !mustBeRead(pair, settings)
+  return !pair.member.isOptional && !settings.open.runsSources && !mustBeRead(pair, settings)
     ? { ...settings, standIns: 'accepted' }
     : settings;
 }

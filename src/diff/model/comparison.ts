@@ -211,3 +211,8 @@ export function mapResult<From, To>(
   const result = outcome.result === undefined ? undefined : convert(outcome.result);
   return { ...entry, outcome: { ...outcome, result } };
 }
+
+/** A script or plugin that is not run is a gap in a sound project. Any other unread source may be a mistake. */
+export function areNotRun(sources: readonly Pick<UnreadSource, 'cause'>[]): boolean {
+  return sources.length > 0 && sources.every(({ cause }) => cause === 'not run');
+}

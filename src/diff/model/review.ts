@@ -28,6 +28,7 @@ export {
   type MissingName,
   type Setting,
 } from './task-changes.js';
+export { areNotRun } from './comparison.js';
 export { isFailingDoubt, isNewFailure } from './verdict.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';

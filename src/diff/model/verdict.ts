@@ -1,6 +1,6 @@
 /** Judges a comparison. The exit code, the field `equal` and the first line all come from here. */
 import { oncePerObject } from '../../base/data/memo.js';
-import type { Doubt, InventoryEntry, Remainder, WordedComparison } from './comparison.js';
+import { areNotRun, type Doubt, type InventoryEntry, type Remainder, type WordedComparison } from './comparison.js';
 import type { FileChange } from './file-changes.js';
 import { findUncertainty, type Outcome } from './task-changes.js';
 
@@ -19,7 +19,7 @@ export type GateLevel = 'failure' | 'warning';
 export interface Verdict {
   /** With `noteworthy`, nothing differs, but there is more to show than "no differences". */
   readonly outcome: 'different' | 'noteworthy' | 'equal';
-  /** It is 2 if the hosts are not known, and the user has not accepted that, or if the change is too large for the gate. */
+  /** It is 2 if a source of hosts is missing, and the user has not accepted that, or if the change is too large for the gate. */
   readonly exitCode: 0 | 1 | 2;
   /** Set with `failOn`: whether there is a new failure, or at that level a warning. It then decides between 0 and 1. */
   readonly gate?: 'passes' | 'fails' | undefined;
@@ -86,11 +86,12 @@ export function judge(comparison: Remainder & Findings): Verdict {
     comparison.mayReachCreatedHosts !== true;
   const quiet = isNoteworthy ? 'noteworthy' : 'equal';
   const unknownHosts = findUnknownHosts(doubts);
+  const lacksSource = unknownHosts?.isAccepted === false && !areNotRun(unknownHosts.sources);
   const ofDifferences = isDifferent ? 1 : 0;
   const givesUp = tasks.some((task) => findUncertainty(task, 'over limit')?.gate === 'gave up');
   return {
     outcome: isDifferent ? 'different' : quiet,
-    exitCode: givesUp || unknownHosts?.isAccepted === false ? 2 : ofDifferences,
+    exitCode: givesUp || lacksSource ? 2 : ofDifferences,
     areHostsKnown: areHostsKnown(comparison),
     restsOnAssumption: weights.has('assumption'),
     isExhaustive,

@@ -3,7 +3,7 @@ import { countEncryptedFiles } from '../../analysis/questions/missing-values.js'
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted, plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
-import { findUncertainty, type ShownDoubt, type ShownTask } from '../model/review.js';
+import { areNotRun, findUncertainty, type ShownDoubt, type ShownTask } from '../model/review.js';
 import { describeUnreadSources, wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
 import { at, nameSome, remark, row, showLine, toFindOut, type Entry } from './page.js';
@@ -197,7 +197,9 @@ function listUnknownHosts(pool: Pool): readonly Entry[] {
     [
       row('?', [`${describeUnreadSources(sources)}, so this compares any host of each group`]),
       ...toFindOut(advice ?? 'name an inventory with -i'),
-      remark('the exit code is 2 unless --without-hosts accepts this review'),
+      ...(open.every((doubt) => areNotRun(doubt.sources))
+        ? []
+        : [remark('the exit code is 2 unless --without-hosts accepts this review')]),
     ],
   ];
 }

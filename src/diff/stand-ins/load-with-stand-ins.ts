@@ -25,7 +25,7 @@ export interface StandInSettings {
   /**
    * When made-up hosts may stand in for those of a source.
    * - `accepted`: the user has asked for them with `--without-hosts`, and no source runs.
-   * - `offered`: they are used unasked where there would be no review otherwise, and the exit code stays 2.
+   * - `offered`: they are used unasked where there would be no review otherwise.
    * - `none`: never, so a source that cannot be read is an error.
    */
   readonly standIns: 'accepted' | 'offered' | 'none';
