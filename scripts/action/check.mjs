@@ -180,14 +180,17 @@ function runGate(failOn) {
 }
 
 function diffForGate(failOn, flags) {
-  const tasks = onHosts.includes('--tasks') ? [] : ['--tasks'];
-  return run(['diff', '--git', range, ...tasks, `--fail-on=${failOn}`, ...flags], 'pipe');
+  return run(['diff', '--git', range, `--fail-on=${failOn}`, ...flags], 'pipe');
 }
 
-/** Runs the gate, prints its review, and returns its exit code. */
+/**
+ * Runs the gate, prints its review, and returns its exit code. A log can have more readers than the repository, so it
+ * gets what a comment would. Markdown does not read a private inventory, whose review is not printed anyway.
+ */
 function printGate(failOn, flags) {
-  console.log(`inventory-script diff --tasks --fail-on ${failOn}`);
-  const { status, stdout, stderr } = diffForGate(failOn, flags);
+  console.log(`inventory-script diff --fail-on ${failOn}`);
+  const format = hasPrivate ? [] : ['--markdown'];
+  const { status, stdout, stderr } = diffForGate(failOn, [...flags, ...format]);
   printVerbatim(hasPrivate ? withheld : stdout + stderr);
   return status;
 }

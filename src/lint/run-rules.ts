@@ -15,6 +15,7 @@ import { applyLevels } from './apply-levels.js';
 import { plain, type Finding, type RuleFinding } from './finding.js';
 import { adviseOnInstalled, adviseOnInstalledWinner } from './installed-advice.js';
 import type { LintInputs, LintRule } from './rule.js';
+import { asHint } from './seriousness.js';
 import { levelUnreadSource, type LintSettings } from './settings.js';
 import { sharedRules } from './share-rules.js';
 import { createSilencer } from './silencer.js';
@@ -98,7 +99,10 @@ export function* collectFindings(
       .map((finding) => asInstalled(finding) ?? finding),
     ...settings.diagnostics.map(plain),
   ];
-  const unreadSources = inputs.hosts?.inventory.unreadSources ?? [];
+  // A script or plugin that is not run is a limit of this check, and no fault of the project.
+  const unreadSources = (inputs.hosts?.inventory.unreadSources ?? []).map((error) =>
+    error.code === 'import/needs-running' ? asHint(error) : error,
+  );
   const levelled = [
     ...unreadSources.flatMap((error) => levelUnreadSource(error, settings)).map(plain),
     ...applyLevels<RuleFinding>([...reported, ...ofSettings], settings, printed),

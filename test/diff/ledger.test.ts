@@ -115,7 +115,7 @@ describe('a review', () => {
       });
       if (!origins.ok) throw new Error('The sides were not found');
       const flags = readPlayFlags(system, { 'playbook-dir': undefined });
-      const play = { ...flags, asksForTasks: true, audience } as const;
+      const play = { ...flags, asksForTasks: true, isPublished: false, audience } as const;
       const changed = ['group_vars/all.yml', ...Object.keys(misspelled)];
       const result = await compare(
         machine,

@@ -35,7 +35,7 @@ export function requestReview(
     shownLines: 'all',
     standIns: 'none',
     openOrdinaryKeyring: play.openKeyring,
-    play: { ...play, asksForTasks: true, audience: 'people' },
+    play: { ...play, asksForTasks: true, isPublished: false, audience: 'people' },
     consumers: undefined,
   };
   const command = { file: undefined, scriptPath: '', colour: false, commandNames: [] };

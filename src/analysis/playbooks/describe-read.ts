@@ -28,7 +28,7 @@ export function describeRead(node: Node, path: Path, isTemplate: boolean): reado
     return memo(ownTexts, node, () => hasOwnText(text))
       ? [{ kind: 'string', name, text, writtenIn }]
       : [];
-  if (typeof node.value !== 'string') return [{ kind: 'scalar', name, text }];
+  if (typeof node.value !== 'string') return [{ kind: 'scalar', name, text, writtenIn }];
   // The result of a task may be made of other strings, and so does not pass for the value of a variable.
   return [
     {

@@ -12,7 +12,6 @@ import type { Files } from '../../ansible/files/files.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { runFolder } from '../../base/source/display-name.js';
-import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { lintWithoutHosts } from '../../lint/lint-project.js';
@@ -71,26 +70,11 @@ function explainAbsence(files: Files, errors: readonly Diagnostic[]): readonly D
   return errors.map((error) => withHelp(error, example ? `try ${example}` : offer));
 }
 
-/** For the report on an environment of which no host could be read. */
-export function offerWithoutHosts(system: System, report: CheckReport): CheckReport {
-  const first = report.diagnostics.find(
-    ({ code, severity }) => code === 'import/needs-running' && severity === 'error',
-  );
-  if (first === undefined || hasReadableInventory(system, first.span.source.path)) return report;
-  return {
-    ...report,
-    diagnostics: report.diagnostics.map((finding) =>
-      finding === first ? withHelp(finding, offer) : finding,
-    ),
-  };
-}
-
-function hasReadableInventory(system: System, unread = ''): boolean {
+function hasReadableInventory(system: System): boolean {
   return findProject(system).environments.some(
     (environment) =>
       exists(system, environment) &&
-      !environment.isOnlyDynamic &&
-      !environment.sources.some((source) => isWithin(source, unread)),
+      !environment.isOnlyDynamic,
   );
 }
 

@@ -17,11 +17,12 @@ import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../model/both.js';
-import { doubtUncompared, type Doubt } from '../model/comparison.js';
+import { doubtUncompared, type Comparison, type Doubt } from '../model/comparison.js';
 import { isSameInOrder } from '../inventory/key-order.js';
 import { actionOf, type OtherFile, type UncomparedFile } from '../model/model.js';
 import { differs, type ChangedFile } from '../plays/changed-files.js';
 import type { FileReason } from '../model/reasons.js';
+import { explainOwnerless } from './ownerless-files.js';
 
 export interface Surroundings {
   readonly files: Both<Files>;
@@ -29,13 +30,15 @@ export interface Surroundings {
   readonly openProjects: () => readonly Project[];
   /** The hosts that a file of variables may reach. */
   readonly hosts: readonly string[];
+  /** One for each inventory. Undefined if one was not compared. */
+  readonly comparisons: readonly Comparison[] | undefined;
   /** Says why a file may change a host after all. */
   readonly findDoubt: (file: ChangedFile) => FileReason | undefined;
 }
 
 export function accountForRest(
   unclaimed: readonly ChangedFile[],
-  { files, openProjects, hosts, findDoubt }: Surroundings,
+  { files, openProjects, hosts, findDoubt, comparisons }: Surroundings,
 ): readonly Doubt[] {
   const projects = once(openProjects);
   const [uncompared, others]: [UncomparedFile[], OtherFile[]] = [[], []];
@@ -49,7 +52,12 @@ export function accountForRest(
       action: actionOf(paths.old, paths.new),
     };
     const content = ofOtherTools.test(path) ? undefined : readContent(files, file);
-    if (content && projects().some((project) => mayHoldVariables(project, path, content)))
+    const [ownerless] =
+      content && comparisons
+        ? projects().flatMap((project) => explainOwnerless(project, comparisons, path) ?? [])
+        : [];
+    if (ownerless) others.push({ ...name, ownerless });
+    else if (content && projects().some((project) => mayHoldVariables(project, path, content)))
       uncompared.push({ ...name, kind: 'variables', role: undefined, hosts, isUncertain: true });
     else {
       const reason = findDoubt(file);

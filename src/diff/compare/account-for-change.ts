@@ -75,7 +75,9 @@ export function accountForChange(
   const names = new Set(uncompared.map(({ file }) => file));
   const rest = unclaimed.filter((file) => !names.has(displayName(files.new.system, file.new)));
   const findDoubt = openDoubts(files.new, claimants, listProjects);
-  const ofRest = accountForRest(rest, { files, hosts, findDoubt, openProjects: listProjects });
+  const compared = claimants.flatMap(({ comparison }) => comparison ?? []);
+  const comparisons = compared.length === claimants.length ? compared : undefined;
+  const ofRest = accountForRest(rest, { files, hosts, findDoubt, comparisons, openProjects: listProjects });
   const ofFiles = [...doubtUncompared(uncompared), ...ofRest];
   // What the projects lack may read a file that nothing else uses.
   const missing = hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];

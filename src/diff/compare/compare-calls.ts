@@ -35,7 +35,7 @@ import {
 import { type AddedRoles, findAddedRoles } from '../tasks/context/role-settings.js';
 import { type SkippedTask, findSkippedTasks } from '../tasks/context/skipped-tasks.js';
 
-export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 'secrets'> {
+export interface CallRequest extends EditRequest, WorkRequest {
   /** The changes of the inventory and of the plays' variables. */
   readonly diff: Diff;
   /** All changed files, also those of the inventory. */
@@ -45,8 +45,8 @@ export interface CallRequest extends EditRequest, WorkRequest, Pick<Comparison, 
   /** The changed files whose effect is not known so far. */
   readonly uncompared: readonly UncomparedFile[];
   readonly bumps: readonly Bump[];
-  /** Gives the certain and possible secrets among changes, which may have more derived values than those of `diff`. */
-  readonly findPossibleSecrets: (changes: Diff['changes']) => Comparison['secrets'];
+  /** True for text and Markdown. */
+  readonly isForPeople: boolean;
   /** True for `--fail-on warning`. */
   readonly findsWarnings: boolean;
 }
@@ -82,11 +82,8 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
   const { edits, compared, writes, skipped, refused } = calls;
   const { differences } = compared;
   const doubtful = skipped.flatMap((task) => (task.doubtful.length === 0 ? [] : task.steps));
-  // Past the limit on the work, the calls cannot show which of the possible secrets are none.
-  const isPartial = compared.leftOut.size > 0;
-  const secrets = isPartial ? request.findPossibleSecrets(request.diff.changes) : request.secrets;
   return {
-    calls: { ...calls, request: { ...request, secrets } },
+    calls,
     loadFailures: listLoadFailures(sides, edits, differences),
     warnings: request.findsWarnings
       ? [
@@ -106,7 +103,7 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
 }
 
 function findCalls(sides: Both<PlaySide>, request: CallRequest): ComparedCalls {
-  const { diff, secrets, findsWarnings } = request;
+  const { diff, isForPeople, findsWarnings } = request;
   const edits = findEdits(sides, request);
   const compared = addFailures(sides, compareCatalogs(sides, edits, request), findsWarnings);
   return {
@@ -114,10 +111,10 @@ function findCalls(sides: Both<PlaySide>, request: CallRequest): ComparedCalls {
     request,
     edits,
     compared,
-    writes: pairChangedWrites(sides, compared),
+    writes: pairChangedWrites(sides, compared, edits),
     editedValues: findEditedValues(sides, edits, compared, diff.changes),
     playVariables: findPlayVariables(compared, edits, diff.changes, selectMissingRoles(compared)),
-    addedRoles: secrets && findAddedRoles(compared, edits, diff.changes),
+    addedRoles: isForPeople ? findAddedRoles(compared, edits, diff.changes) : undefined,
     skipped: findSkippedTasks(sides, compared),
     refused: listRefusedChanges(sides, edits, compared),
   };

@@ -1,6 +1,5 @@
 /**
  * What `diff` learns about variables, plays and changed files from the playbooks, and whether it compares the tasks.
- * The playbooks are read only if the change can matter to them: a file beside the inventory's own, a group, or a lost variable.
  */
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays.js';
@@ -32,6 +31,7 @@ import type { Change, Diff } from '../model/model.js';
 import { findChangedOwners } from '../plays/changed-folders.js';
 import { findDirectUse, listLoadedPaths } from '../../analysis/questions/loaded-places.js';
 import { listEditedTags } from '../plays/inline-variables.js';
+import { fitsLimit } from '../plays/task-estimate.js';
 import { comparePlays, type PlayChanges } from '../plays/compare-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { GateLevel } from '../model/verdict.js';
@@ -41,6 +41,8 @@ export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--tasks`, `--files` and a gate. Otherwise, the change decides whether tasks are compared. */
   readonly asksForTasks: boolean;
   readonly audience: Audience;
+  /** True for Markdown, which tends to be posted. */
+  readonly isPublished: boolean;
   /** Set if the comparison is a gate. */
   readonly failOn?: GateLevel | undefined;
 }
@@ -50,13 +52,23 @@ export interface ComparedPlaybooks extends PlaybookFindings {
   readonly changed: ChangedFiles & { readonly sources: readonly ChangedFile[] };
   readonly claims: Claims;
   readonly comparesTasks: boolean;
+  /** True if the tasks that the changed variables reach are left out, because they are too many. */
+  readonly omitsTasks: boolean;
 }
 
-/** `listed` is the diff of the inventories, and `inGit` has the paths that Git shows as changed. */
+export interface InventoryChange {
+  /** The diff of the inventories. */
+  readonly listed: Diff;
+  /** The paths that Git shows as changed. */
+  readonly inGit: readonly string[];
+  /** False for two different inventories, such as staging and production. */
+  readonly isOneInventory: boolean;
+}
+
 export async function comparePlaybooks(
   system: System,
   sides: Both<PlaySide>,
-  { listed, inGit }: { readonly listed: Diff; readonly inGit: readonly string[] },
+  { listed, inGit, isOneInventory }: InventoryChange,
   options: DiffPlayOptions,
 ): Promise<Outcome<ComparedPlaybooks>> {
   const [all, owners] = [listChanged(sides, inGit), findChangedOwners(sides)];
@@ -80,12 +92,18 @@ export async function comparePlaybooks(
   ];
   const filled = listSourcesOfFilledGroups(sides);
   // An edit of the inventory counts too if only the tasks can show its effect, as with another order of keys.
-  const comparesTasks =
+  const needsTasks =
     options.asksForTasks ||
     open.length > 0 ||
     filled.isAny ||
     mayBeReadByPlays(sides, changed, claims);
   const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
+  const mayReachTasks =
+    !needsTasks &&
+    isOneInventory &&
+    touched.size > 0 &&
+    sides.new.plays().project.plays.some(({ service }) => service === undefined);
+  const comparesTasks = needsTasks || (mayReachTasks && fitsLimit(sides.new, [...touched]));
   const hosts = {
     ...diff.hosts,
     touched: sides.new.inventory.listHosts().filter((host) => touched.has(host)).length,
@@ -98,6 +116,7 @@ export async function comparePlaybooks(
       changed,
       claims,
       comparesTasks,
+      omitsTasks: mayReachTasks && !comparesTasks,
     },
     diagnostics: inPlays?.warnings ?? [],
   };

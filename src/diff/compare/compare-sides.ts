@@ -24,7 +24,9 @@ import type { Diff, SideName } from '../model/model.js';
 import { openLoadedSides } from '../plays/open-sides.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { addUntrackedFiles } from '../plays/untracked-files.js';
-import { findLabelledVariables, type Labelled } from '../secrets/find-labelled.js';
+import type { SecretTest } from '../model/secret-paths.js';
+import { createLabelTest } from '../secrets/find-labelled.js';
+import { createOriginTest, type OriginTest } from '../secrets/unreadable-origins.js';
 import { listTemplates } from '../secrets/list-templates.js';
 import { checkExtraFiles } from '../sides/extra-files.js';
 import {
@@ -111,7 +113,8 @@ export async function compare(
   if (completed) return await compare({ system, analysis }, completed, given, changed);
   const openLinter = chooseLinterOfWarnings(settings);
   const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
-  const change = { listed: diff, names, inGit: inGit.value, forWarnings, work };
+  const isUnreadable = createOriginTest(system, origins, projects, play.isPublished);
+  const change = { listed: diff, names, inGit: inGit.value, forWarnings, work, isUnreadable };
   const compareAlone = (): Findings =>
     compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.asksForTasks);
   const { value, diagnostics } = projects
@@ -204,24 +207,26 @@ interface ProjectChange {
   /** Set for `--fail-on warning`. */
   readonly forWarnings: WarningRequest | undefined;
   readonly work: ReviewWork;
+  readonly isUnreadable: OriginTest;
 }
 
-/** The steps after the inventories: the variables of plays, the secrets among them, and then the files and tasks of hosts. */
+/** The steps after the inventories: the variables of plays, and then the files and tasks of hosts. */
 async function compareProjects(
   system: System,
   sides: Both<PlaySide>,
-  { listed, names, inGit, forWarnings, work }: ProjectChange,
+  { listed, names, inGit, forWarnings, work, isUnreadable }: ProjectChange,
   options: DiffPlayOptions,
 ): Promise<Outcome<Findings>> {
-  const { value, diagnostics } = await comparePlaybooks(system, sides, { listed, inGit }, options);
+  const isOneInventory = names.old.kind !== 'path' && names.old.path === names.new.path;
+  const change = { listed, inGit, isOneInventory };
+  const { value, diagnostics } = await comparePlaybooks(system, sides, change, options);
   const { diff, notices, changed, claims } = value;
   const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
-  const findSecrets = (changes: Diff['changes']): Labelled | undefined =>
-    options.audience === 'people'
-      ? findLabelledVariables(changes, () => listTemplates(sides, changed.all))
-      : undefined;
-  const { secrets, possibleSecrets = [] } = findSecrets(diff.changes) ?? {};
-  const comparesTasks = value.comparesTasks || possibleSecrets.length > 0;
+  const { comparesTasks, omitsTasks } = value;
+  const isForPeople = options.audience === 'people';
+  const isLabelled = createLabelTest(() => listTemplates(sides, changed.all));
+  const isSecret: SecretTest = (path, scalar, file) =>
+    (file !== undefined && isUnreadable(file)) || (isForPeople && isLabelled(path, scalar, file));
   if (comparesTasks) await decryptVariables(sides, options.openKeyring);
   const { calls, evidence, doubts, unpicked, ...ofHosts }: CallFindings = comparesTasks
     ? compareCalls(sides, {
@@ -235,20 +240,17 @@ async function compareProjects(
         diff,
         uncompared,
         bumps,
-        secrets,
-        findPossibleSecrets: (changes) => {
-          const labelled = findSecrets(changes);
-          return labelled && [...labelled.secrets, ...labelled.possibleSecrets];
-        },
+        isForPeople,
       })
     : { ...noCalls, doubts: doubtUncompared(uncompared) };
   const lookups = diff.changes.length === 0 ? [] : listOwnLookups(sides.new.plays().project);
   const comparison: Comparison = {
     ...diff,
     loadFailures: ofHosts.loadFailures,
-    secrets,
+    isSecret,
     names,
     comparesTasks,
+    omitsTasks,
     notices,
     mayReachCreatedHosts: comparesTasks && mayReachCreatedHosts(sides.new, diff.changes),
     doubts: [

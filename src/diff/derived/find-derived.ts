@@ -85,7 +85,7 @@ export function withDerivedValues(
   const findCause = createCauseFinder({ index, old, new: current, roots, mayReach });
   const collector = createCollector({
     allowance: chargingOmitted(request.allowance ?? createAllowance(), interpreter),
-    evaluated: { ...sides, index },
+    evaluated: sides,
   });
   const touched = listOwnChanges(changes);
   const run: Run = {

@@ -1,7 +1,7 @@
 /**
- * Finds what a diff may have of the plain text of a secret. Nothing is decrypted, so a side that lacks
- * encrypted text of the other one may have it anywhere. A secret that only moved, or only got a new value,
- * is on both sides. A mere reference to a secret exposes only the value in whose place it stands.
+ * Finds what a diff may have of the plain text of a secret. A side that lacks encrypted text of the other one is
+ * *exposed*: a variable that only it has may be that text. A secret that only moved, or only got a new value, is on
+ * both sides. A mere reference to a secret exposes only the value in whose place it stands.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Config, Inventory } from '../../inventory/model/inventory.js';
@@ -12,8 +12,8 @@ import { hidesContent, serviceFiles } from '../../inventory/model/service-files.
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { mapBoth, otherOf } from '../model/both.js';
-import type { Diff, Side, SideKey } from '../model/model.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
+import type { Diff, Side } from '../model/model.js';
 import { findReplacedValues } from './replaced-values.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
@@ -54,7 +54,6 @@ export function findExposure(
   const candidates = mapBoth(sides, candidatesOf);
   const isSecret = secretTest([...candidates.old, ...candidates.new]);
   const secrets = mapBoth(candidates, (ofSide) => ofSide.filter(isSecret));
-  if (secrets.old.length + secrets.new.length === 0) return noExposure;
   // The template of a service or an export has no value that could be paired with the reference.
   const unpaired = mapBoth(secrets, (ofSide) =>
     ofSide.filter(
@@ -67,23 +66,27 @@ export function findExposure(
     collect(node, { variable: '', path: '' }, inNode);
     return inNode.filter(isSecret);
   });
-  const countEncrypted = (node: Node): number =>
-    secretsIn(node).filter(({ word }) => word === undefined).length;
-  const countReferences = (node: Node): number => secretsIn(node).length - countEncrypted(node);
-  const lacksEncrypted = (key: SideKey): boolean =>
-    differences.some(
-      ({ [key]: value, [otherOf(key)]: counterpart }) =>
-        value && counterpart && countEncrypted(value) < countEncrypted(counterpart),
-    );
-  return {
-    exposedSides: (['old', 'new'] as const).filter(
-      (key) => hasOwn(unpaired[otherOf(key)], unpaired[key]) || lacksEncrypted(key),
+  const countReferences = (node: Node): number => secretsIn(node).length;
+  const vaults = mapBoth(sides, ({ resolved }) =>
+    listAllFiles(resolved.hosts).flatMap(({ kind, owner, vars, isEncrypted, unread }) =>
+      isEncrypted && unread !== undefined
+        ? { path: `${kind} ${owner}`, identity: vars.source.text }
+        : [],
     ),
-    replacedTexts: findReplacedValues(
-      { layers: mapBoth(sides, listLayers), countReferences },
-      differences,
-    ),
-  };
+  );
+  const encrypted = mapBoth(unpaired, (ofSide, key) => [...ofSide, ...vaults[key]]);
+  const exposedSides = (['old', 'new'] as const).filter(
+    (key) =>
+      hasOwn(encrypted[otherOf(key)], encrypted[key]) || (key === 'old' && editsVault(vaults)),
+  );
+  const written = { layers: mapBoth(sides, listLayers), countReferences };
+  const hasSecrets = secrets.old.length + secrets.new.length > 0;
+  return { exposedSides, replacedTexts: hasSecrets ? findReplacedValues(written, differences) : [] };
+}
+
+/** Any edit of a file that stays encrypted may have added a secret. */
+export function editsVault(vaults: Both<readonly PlacedSecret[]>): boolean {
+  return without(vaults.new, vaults.old, 'identity').length > 0;
 }
 
 /** Whether a secret remains after pairing those at the same path, and then the identical ones. */
@@ -120,7 +123,7 @@ function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) =>
 
 function candidatesOf(side: Side): readonly Candidate[] {
   const {
-    resolved: { inventory, hosts },
+    resolved: { inventory },
     exports,
     templates,
   } = side;
@@ -131,9 +134,6 @@ function candidatesOf(side: Side): readonly Candidate[] {
   for (const [layer, entries] of listLayers(side))
     for (const { key, value } of entries)
       collect(value, { variable: key, path: `${layer}\n${key}` }, candidates);
-  // Any edit of a file that stays encrypted may have added or removed a secret.
-  for (const { kind, owner, vars, isEncrypted, unread } of listAllFiles(hosts))
-    if (isEncrypted && unread !== undefined) addSecret(`${kind} ${owner}\n${vars.source.text}`);
   for (const { name, expression } of inventory.ansible.compose)
     collectWords(expression.value, { variable: name, path: `compose\n${name}` }, candidates);
   for (const { name, value, sensitive } of exports) {

@@ -11,7 +11,7 @@ import type { Difference } from '../../inventory/resolve/node-differences.js';
 export interface WrittenVariables {
   /** The variables of each layer, in written order. */
   readonly layers: Both<readonly (readonly [name: string, entries: readonly Entry[]])[]>;
-  /** How many references to secrets a value has. */
+  /** How many secrets a value has or reads. */
   readonly countReferences: (value: Node) => number;
 }
 

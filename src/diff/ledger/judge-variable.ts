@@ -44,8 +44,10 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
     // The review lists each value of the inventory that changes on any host.
     if (!isEditedInPlace || (finding !== undefined && finding.stage !== 'equal'))
       return idle('kept-value');
-  } else if (!evidence.isLoaded(unit.path))
-    return evidence.mayBeIncluded(unit.path) ? hangsOnUndefined : skippedByAll;
+  } else if (!evidence.isLoaded(unit.path)) {
+    if (evidence.mayBeIncluded(unit.path)) return hangsOnUndefined;
+    return evidence.isChoice(unit.path) ? unexplained('other-choice') : skippedByAll;
+  }
   if (isReadByAnsible(unit)) return unread;
   if (finding === undefined || finding.stage === 'unread')
     return judgeUnread(change, unit, finding !== undefined);

@@ -16,6 +16,7 @@ export interface JoinedEvidence {
   readonly isSource: (path: string) => boolean;
   readonly kindOf: (path: string) => ReturnType<Evidence['kinds']['get']>;
   readonly isLoaded: (path: string) => boolean;
+  readonly isChoice: (path: string) => boolean;
   readonly isNested: (path: string) => boolean;
   /** For a variable, it is about the task that has it. */
   readonly ofStep: (unit: PlacedUnit) => Finding | undefined;
@@ -53,6 +54,7 @@ export function openEvidence(
     isSource: (path) => all.some(({ sources }) => sources.has(path)),
     kindOf: (path) => all.flatMap(({ kinds }) => kinds.get(path) ?? [])[0],
     isLoaded: (path) => all.some(({ loaded }) => loaded.has(path)),
+    isChoice: (path) => all.some(({ listChoices }) => listChoices().has(path)),
     isNested: (path) => all.some(({ nested }) => nested.has(path)),
     ofStep: (unit) => join(({ steps }) => steps[unit.side].get(placeOf(unit))),
     isInLoneStep: ({ side, path, span, task, play }) =>

@@ -4,7 +4,7 @@ import type { Both } from './both.js';
 import type { FileChange } from './file-changes.js';
 import type { DescribedWarning } from './gate-warning.js';
 import type { Change, Diff, OtherFile, SideName, UncomparedFile } from './model.js';
-import type { SecretPath } from './secret-paths.js';
+import type { SecretTest } from './secret-paths.js';
 import type { CallChange, TaskNotice } from './task-changes.js';
 import type { VersionChange } from './version-changes.js';
 import type { EditReason, FailureReason, Needs, SourceReason } from './reasons.js';
@@ -32,8 +32,10 @@ export interface Comparison extends Diff, Remainder {
   readonly loadFailures: readonly LoadFailure[];
   /** Only `--fail-on warning` looks for them. Those about the plays are added when they are worded. */
   readonly warnings?: readonly DescribedWarning[] | undefined;
-  /** The variables that templates use as secrets. Undefined if they were not looked for, which only programs may see. */
-  readonly secrets: readonly SecretPath[] | undefined;
+  /** True if the tasks that the changed variables reach are left out, because they are too many. */
+  readonly omitsTasks?: boolean;
+  /** Whether a value is hidden because of its use or its origin, beside those that are secrets by themselves. */
+  readonly isSecret: SecretTest;
 }
 
 /** A file that can no longer be parsed, or a file or role that a play needs and no longer finds. */
@@ -174,7 +176,7 @@ export function doubtUncompared(files: readonly UncomparedFile[]): readonly Doub
 /** The comparison of two inventories of which nothing else is known. */
 export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
   const nothing = { notices: [], loadFailures: [], doubts: [], idleEdits: [] };
-  return { ...diff, ...nothing, names, comparesTasks: false, secrets: [] };
+  return { ...diff, ...nothing, names, comparesTasks: false, isSecret: () => false };
 }
 
 /** One of several inventories. `Result` is its comparison, or its review. */

@@ -38,6 +38,8 @@ export interface Evidence {
   readonly kinds: ReadonlyMap<string, FileUse['kind'] | 'inventory'>;
   /** Those of them that a followed play has loaded, on either side. */
   readonly loaded: ReadonlySet<string>;
+  /** The files that fit a computed name of `include_vars`, so that `-e` may choose them. */
+  readonly listChoices: () => ReadonlySet<string>;
   /** The files whose variables become the keys of another one, as with `name` in `include_vars`. */
   readonly nested: ReadonlySet<string>;
   /** The old and the new path of each renamed playbook. */

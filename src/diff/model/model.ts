@@ -266,9 +266,7 @@ export interface ResultOrigin extends WrittenValue {
 }
 
 /** What the templates of both sides were evaluated with. */
-export interface EvaluatedSides extends Readonly<Record<SideKey, EvaluatedSide>> {
-  readonly index: ChangeIndex;
-}
+export type EvaluatedSides = Readonly<Record<SideKey, EvaluatedSide>>;
 
 export interface EvaluatedSide {
   readonly evaluator: Evaluator;
@@ -329,7 +327,12 @@ export interface UncomparedFile<Why = FileReason> {
 }
 
 /** A changed file that is neither compared, nor likely to matter to Ansible. */
-export type OtherFile = Pick<UncomparedFile, 'file' | 'action'>;
+export interface OtherFile extends Pick<UncomparedFile, 'file' | 'action'> {
+  /** Set for a file in `group_vars` or `host_vars` whose name no group or host has. */
+  readonly ownerless?:
+    | { readonly owner: 'group' | 'host'; readonly similar: string | undefined }
+    | undefined;
+}
 
 /** The differences between two inventories, and between the variables of their plays. */
 export interface Diff {

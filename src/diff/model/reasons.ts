@@ -86,6 +86,7 @@ export type EditReason =
   | 'kept-value'
   | 'overridden'
   | 'hangs-on-undefined'
+  | 'other-choice'
   | 'unknown-effect'
   | 'untaken-branch'
   | 'moved-variable'

@@ -92,6 +92,8 @@ export interface Review<Changes = ChangesForPeople>
   readonly taskNotices: readonly ShownNotice[];
   /** True if arguments of tasks or lines of files are left out, which `--tasks` would show. */
   readonly omitsLines: boolean;
+  /** True if the tasks are too many to be compared unasked. */
+  readonly omitsTasks: boolean;
   /** The hosts of `files` and `tasks` that neither inventory has, such as the target of a `delegate_to`. */
   readonly outsideHosts: readonly string[];
   /** The sides on which values are hidden because the other side has a secret of its own. */

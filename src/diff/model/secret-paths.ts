@@ -17,8 +17,12 @@ export interface SecretPath {
 /** The label of a place that has no name, such as the password in a URL. */
 export const unnamedLabel = 'password';
 
-/** Whether the scalar at a path of a variable is a secret. */
-export type SecretTest = (path: Path, scalar: InspectedValue) => boolean;
+/** Whether the scalar at a path of a variable must be hidden. `file` is where it is written. */
+export type SecretTest = (path: Path, scalar: InspectedValue, file: string | undefined) => boolean;
+
+export function anyOf(tests: readonly SecretTest[]): SecretTest {
+  return (path, scalar, file) => tests.some((test) => test(path, scalar, file));
+}
 
 /** Judges a value as if the label were its key, so the path after `private_key =` is no secret. */
 export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {

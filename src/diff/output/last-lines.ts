@@ -30,7 +30,9 @@ export function listLastLines(
       pool.reviews.some(({ omitsLines }) => omitsLines)
         ? `${quote('--tasks')} shows the arguments and lines that are left out`
         : '',
-      warnOfRemovals(pool, quote),
+      pool.reviews.some(({ omitsTasks }) => omitsTasks)
+        ? `The tasks of so many hosts are compared only with ${quote('--tasks')}`
+        : '',
       folded.length === 0 ? '' : `${quote('-v')} adds ${joinWithAnd(folded)}`,
     ],
   ];
@@ -84,7 +86,12 @@ function describeStandIns(pool: Pool, quote: Quote): string {
 }
 
 function describeOtherFiles(pool: Pool, quote: Quote): string {
-  const files = selectDoubts(pool, 'other-file').map(({ file }) => quote(file));
+  const files = selectDoubts(pool, 'other-file').map(({ file, ownerless }) => {
+    if (ownerless === undefined) return quote(file);
+    const { owner, similar } = ownerless;
+    const advice = similar === undefined ? '' : `; did you mean ${quote(similar)}?`;
+    return `${quote(file)} (no ${owner} has this name${advice})`;
+  });
   return files.length === 0 ? '' : `Also changed: ${nameSome(files, pool.isUnfolded ? 100 : 3)}`;
 }
 
@@ -95,16 +102,6 @@ function warnOfLeftovers({ tasks, files }: Pool): string {
   return hasStops ? 'Ansible does not undo what no longer runs' : '';
 }
 
-/** A removed variable is what most often breaks a play, and a review of the inventory alone cannot show that. */
-function warnOfRemovals({ reviews }: Pool, quote: Quote): string {
-  const removesUnchecked = ({ comparesTasks, changes }: Review): boolean =>
-    !comparesTasks &&
-    changes.variables.some((group) => group.changes.some(({ action }) => action === 'removed'));
-  return reviews.some(removesUnchecked)
-    ? `${quote('--tasks')} shows whether a task still needs a removed variable`
-    : '';
-}
-
 function explainTemplates(
   { tasks, files }: Pool,
   shown: ReadonlySet<string>,
@@ -113,7 +110,7 @@ function explainTemplates(
   const hasTemplates = [...tasks, ...files].some(({ lines }) =>
     lines.some(({ text }) => text.includes('{{') && shown.has(text)),
   );
-  return hasTemplates ? `${quote('{{ … }}')} hides unchanged text, which may be a secret` : '';
+  return hasTemplates ? `${quote('{{ … }}')} stands for a value that is hidden` : '';
 }
 
 function explainHidden({ reviews }: Pool): string {

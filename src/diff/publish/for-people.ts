@@ -5,23 +5,21 @@ import { redacted } from '../../base/secrecy/secrecy.js';
 import { exportOriginText } from '../../query/explain/explain-text.js';
 import { maxShortChange } from '../model/change-line.js';
 import type { ChangesForPeople, ShownChange } from '../model/review.js';
-import { createSecretTest, type SecretPath, type SecretTest } from '../model/secret-paths.js';
+import type { SecretTest } from '../model/secret-paths.js';
 import type { DisplayedChange, DisplayValue } from './display.js';
-import { hideVariables } from './hide-variables.js';
+import { hideVariable } from './hide-variables.js';
 import { groupByHosts, withoutEchoes } from './host-groups.js';
 import { compareItems, listItems } from './item-differences.js';
 import { partDifference } from './part-differences.js';
 import { headOf } from './places.js';
 import { showDerived } from './show-derived.js';
 
-/** `secrets` are the variables that any part of the output takes for secrets. */
+/** `isSecret` knows the values that any part of the output hides. */
 export function showChanges(
-  displayed: readonly DisplayedChange[],
+  changes: readonly DisplayedChange[],
   notices: readonly DisplayedChange[],
-  secrets: readonly SecretPath[],
+  isSecret: SecretTest,
 ): ChangesForPeople {
-  const isSecret = createSecretTest(secrets);
-  const changes = secrets.length === 0 ? displayed : hideVariables(displayed, isSecret);
   const bySubject = groupedBy(changes, ({ subject }) =>
     subject === 'host' || subject === 'variable' ? subject : 'other',
   );
@@ -30,7 +28,7 @@ export function showChanges(
     ({ action, name, switched, tags = [] }) =>
       action === 'renamed' ? `renamed ${name}` : JSON.stringify([action, switched, tags]),
   );
-  const show = (change: DisplayedChange): ShownChange => showChange(change, isSecret);
+  const show = (change: DisplayedChange): ShownChange => showChange(hideVariable(change, isSecret), isSecret);
   return {
     hosts: [...similarHosts.values()].map(([first, ...others]) => ({
       changes: [headOf(first, 'words'), ...others.map((change) => headOf(change, 'words'))],

@@ -1,8 +1,6 @@
 /**
- * Hides everything on one side of a diff that could be the plain text of a secret, or be computed from it: strings and
- * numbers of values, inline templates, conditions, and names of keyed groups. An ordinary edit, which replaces one
- * literal value of a variable with another, stays visible. An example is `port: 80` becoming `port: 81`.
- * On both sides, it also hides each value with a copy of a text that a reference to a secret replaces.
+ * Hides the plain side of what a change encrypts or decrypts: each value with a copy of a text that a secret replaces,
+ * and on a side that lacks encrypted text of the other one, each variable that only it has.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../../inventory/model/safe-name.js';
@@ -27,7 +25,7 @@ export function hidePlainText({ changes, sides, exposedSides: exposed, replacedT
   const hiddenSides: SideKey[] = [];
   let shown: readonly DisplayedChange[] = changes.map(displayChange);
   for (const key of exposed) {
-    const hidden = hideSide(shown, sides[key], key, exposed);
+    const hidden = hideSide(shown, sides[key], key);
     if (shown.some((change, index) => change !== hidden[index])) hiddenSides.push(key);
     shown = hidden;
   }
@@ -61,7 +59,7 @@ function hideCopiesIn(change: DisplayedChange, key: SideKey, hide: HideCopies): 
     : shown;
 }
 
-/** The strings that the wider rule hides in the changes of one inventory, to be hidden in the others too. */
+/** The strings of the variables that are hidden on an exposed side, to be hidden wherever they are read. */
 export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {
   if (diff.exposedSides.length === 0) return [];
   const hidden = hidePlainText(diff).changes;
@@ -81,26 +79,20 @@ function hideSide(
   changes: readonly DisplayedChange[],
   side: Side,
   key: SideKey,
-  exposed: readonly SideKey[],
 ): readonly DisplayedChange[] {
   const computed = computedNames(side);
-  const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));
-  return changes.map((original) => {
-    const change = hideResults(original, key);
-    const { subject, name, keys, cause, [key]: aspect } = change;
+  return changes.map((change) => {
+    const { subject, name, [key]: aspect, [otherOf(key)]: counterpart } = change;
     if (aspect === undefined) return change;
-    // If both sides are exposed, showing one value would give away a part of the other.
-    const isPlainOn = (key: SideKey): boolean =>
-      isPlainEdit(change[key]?.value, change[otherOf(key)]?.value);
-    const isEditedInPlace = change.isSameLayer === true && !composed.has(keys[0] ?? '');
-    if (isEditedInPlace && exposed.every(isPlainOn)) return change;
-    let shown = change;
-    if (aspect.value?.holdsPlainText === true && !isHarmlessLoss(change, key))
-      shown = { ...shown, [key]: { ...aspect, value: redactedDisplay } };
-    if (subject === 'group' && computed.has(name)) shown = { ...shown, name: redacted };
-    // A condition may compare a variable with the plain text.
-    if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
-    return shown;
+    if (subject === 'group' && computed.has(name)) return { ...change, name: redacted };
+    // The text of a service or an export has no value that could be paired with a secret.
+    const stays =
+      subject === 'variable'
+        ? counterpart?.value !== undefined
+        : isPlainEdit(aspect.value, counterpart?.value);
+    return stays || aspect.value?.holdsPlainText !== true || isHarmlessLoss(change, key)
+      ? change
+      : hideResults({ ...change, [key]: { ...aspect, value: redactedDisplay } }, key);
   });
 }
 
@@ -118,7 +110,6 @@ function isHarmlessLoss(change: DisplayedChange, key: SideKey): boolean {
   return json === words && /\d/.test(json) && losesNoSecret(json, successorOf(''));
 }
 
-/** A template may read the plain text, whichever change it is listed under. */
 function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
   const isShown = ({ results }: DerivedValue): boolean =>
     results.some((result) => result[key].kind !== 'secret');

@@ -1,4 +1,4 @@
-/** Hides the variables that any part of an output takes for secrets in all changes. */
+/** Hides the parts of a variable that are secrets because of their use or their origin. */
 import type { Path } from '../../analysis/templates/convert-value.js';
 import { asSensitive, isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -7,15 +7,12 @@ import type { Aspect } from '../model/model.js';
 import { variablePathOf, type SecretTest } from '../model/secret-paths.js';
 import { displayNode, type DisplayedChange, type DisplayValue } from './display.js';
 
-export function hideVariables(
-  changes: readonly DisplayedChange[],
-  isSecret: SecretTest,
-): readonly DisplayedChange[] {
-  return changes.map((change) => ({
+export function hideVariable(change: DisplayedChange, isSecret: SecretTest): DisplayedChange {
+  return {
     ...change,
     old: change.old && hideAspect(change, change.old, isSecret),
     new: change.new && hideAspect(change, change.new, isSecret),
-  }));
+  };
 }
 
 function hideAspect(
@@ -33,7 +30,7 @@ function hideAspect(
 export function hideNode(node: Node, path: Path, isSecret: SecretTest): Node {
   if (isRedacted(node)) return node;
   const parts = listParts(node);
-  if (parts.length === 0) return isSecret(path, node) ? asSensitive(node) : node;
+  if (parts.length === 0) return isSecret(path, node, node.source.path) ? asSensitive(node) : node;
   const keys = node.kind === 'map' ? node.entries.map(({ key }) => key) : [];
   const hidden = mapParts(node, (part, index) =>
     hideNode(part, [...path, keys[index] ?? index], isSecret),

@@ -14,7 +14,7 @@ import { oncePerObject } from '../../base/data/memo.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { splitLines } from './file-lines.js';
-import type { Publicity } from './publish-lines.js';
+import type { Publicity } from './publicity.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
 
 type Contents = Both<readonly Segment[]>;

@@ -2,16 +2,15 @@
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import type { Argument } from '../../analysis/questions/host-files/model.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
-import { findLoop, listLoopVariables } from '../../analysis/playbooks/tasks.js';
-import { pushAll } from '../../base/data/arrays.js';
+import { findLoop } from '../../analysis/playbooks/tasks.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import { shorten } from '../../base/text/shorten.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
-import { listInputs, type Segment } from '../../formats/jinja/template-files.js';
+import type { Segment } from '../../formats/jinja/template-files.js';
 import { listLeaves } from '../../analysis/questions/host-files/arguments.js';
 import { callOf } from '../../analysis/questions/catalog/keywords.js';
-import { readsSecret, showCode } from '../../query/render/show-content.js';
+import { showCode } from '../../query/render/show-content.js';
 import { findSecretLeaves, isCommandKey, typedValue } from '../../query/tasks/show-arguments.js';
 import { mapBoth, type Both } from '../model/both.js';
 import {
@@ -24,14 +23,13 @@ import {
   type ChangeLine,
 } from '../model/change-line.js';
 import { nameOf } from '../../analysis/questions/host-files/contents.js';
-import { type Published, isUndefinedName, publishLines, type Publicity } from './publish-lines.js';
+import type { Publicity } from './publicity.js';
+import { isUndefinedName, publishLines } from './publish-lines.js';
 import { splitLines } from './file-lines.js';
 import { actionOf, type SideKey } from '../model/model.js';
 import { listChain } from '../../analysis/questions/plays/steps.js';
 import { openTemplates } from './looked-up-templates.js';
 import { publishChecks, publishCondition } from './publish-conditions.js';
-import { publishInputs } from './publish-inputs.js';
-import { findEditedTemplate, withEditedTemplates } from './written-items.js';
 import {
   listLabelledSecrets,
   listRenderedSecrets,
@@ -146,7 +144,7 @@ function publishOpened(
   shown: Both<readonly Segment[]>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  const { lines, hiddenChanges, hasMoved } = publishWithTemplates(shown, publicity);
+  const { lines, hiddenChanges, hasMoved } = publishLines(shown, publicity, maxValueLength);
   const types = mapBoth(leaves, typeOfLeaf);
   const hidden =
     hiddenChanges.length === 0 ? '' : `${listSome(hiddenChanges, 4)} changed (not shown)`;
@@ -179,16 +177,6 @@ function publishOpened(
   ];
 }
 
-/** If a changed value stays hidden, as `{{ item.path }}` may, the edited template that gave it is shown in its place. */
-function publishWithTemplates(leaves: Both<readonly Segment[]>, publicity: Publicity): Published {
-  const published = publishLines(leaves, publicity, maxValueLength);
-  if (published.hiddenChanges.length === 0) return published;
-  const written = mapBoth(leaves, (segments, key) =>
-    listLeaves(withEditedTemplates({ kind: 'leaf', segments }, key, publicity)).flat(),
-  );
-  return publishLines(written, publicity, maxValueLength);
-}
-
 /** Jinja would write `True` and nothing. */
 function asYaml(segments: readonly Segment[]): readonly Segment[] {
   const value = typedValue(segments);
@@ -205,14 +193,7 @@ function publishWhole(call: Call, argument: Argument, key: SideKey, publicity: P
     return `{${Array.from(argument.entries, ([name, part]) => `${name}: ${inner(part)}`).join(', ')}}`;
   const isUndefined = argument.segments.length === 1 && argument.segments.every(isUndefinedName);
   if (secretsOf(call).has(argument) && !isUndefined) return redacted;
-  const text = publishLeaf(argument, key, publicity);
-  return text.includes('{{')
-    ? publishLeaf(withEditedTemplates(argument, key, publicity), key, publicity)
-    : text;
-}
-
-function publishLeaf(leaf: Argument, key: SideKey, publicity: Publicity): string {
-  const segments = asYaml(listLeaves(leaf).flat());
+  const segments = asYaml(argument.segments);
   const { lines } = publishLines({ old: [], new: [], [key]: segments }, publicity);
   return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
 }
@@ -230,11 +211,11 @@ export function hasSecretArgument(call: Call): boolean {
   return secretsOf(call).size > 0 || readsItemAsSecret(call);
 }
 
-/** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those with a value of the change. */
+/** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those that tell the items of its loop apart. */
 export function publishCall(
   call: Call,
   key: SideKey,
-  isEdited: boolean,
+  { isEdited, fellow }: { readonly isEdited: boolean; readonly fellow: Call | undefined },
   publicity: Publicity,
 ): readonly ChangeLine[] {
   const { task } = call.step;
@@ -243,17 +224,20 @@ export function publishCall(
       (entry) => [entry.key, entry.value],
     ),
   );
-  const isTouched = (segment: Segment): boolean =>
-    segment.kind === 'value' &&
-    /\w/.test(segment.text) &&
-    (publicity.isEdited(segment.text, key) ||
-      findEditedTemplate(segment, key, publicity) !== undefined);
+  const isOfItem = (name: string, value: Argument): boolean => {
+    const other = fellow && partsOfCall(fellow).args.get(name);
+    const segments = listLeaves(value).flat();
+    return (
+      segments.some(({ kind }) => kind === 'value') &&
+      (other === undefined || nameOf(segments) !== nameOf(listLeaves(other).flat()))
+    );
+  };
   const isInLoop = listChain(call.step).some((step) => step.task && findLoop(step.task));
   const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
     const isFreeForm = name === 'cmd' || name === '_raw_params';
     const isShown = isEdited
       ? task === undefined || isFreeForm || written.has(name)
-      : isInLoop && listLeaves(value).flat().some(isTouched);
+      : isInLoop && isOfItem(name, value);
     if (!isShown) return [];
     const checks = call.checks
       ?.get(name)
@@ -269,49 +253,5 @@ export function publishCall(
         : text;
     return shorten(isFreeForm ? shown : `${name}=${shown}`, 160);
   });
-  // An argument that stays as it is written does not tell the items apart.
-  const [itemName] = task ? listLoopVariables(task) : [];
-  const hidesItem = texts.some((text) =>
-    text
-      .split('{{')
-      .slice(1)
-      .some((code) => code.split(/\W+/).includes(itemName ?? ' ')),
-  );
-  if (
-    (texts.length === 0 || (hidesItem && !readsItemAsSecret(call))) &&
-    call.item &&
-    secretsOf(call).size === 0 &&
-    listLeaves(call.item).flat().some(isTouched)
-  )
-    texts.push(`(item=${shorten(publishWhole(call, call.item, key, publicity), 160)})`);
-  if (texts.length === 0 && isInLoop && !isEdited) pushAll(texts, nameItems(call, key, publicity));
   return texts.length === 0 ? [] : [line(' ', [shorten(texts.join(' '), 400)])];
-}
-
-/**
- * The edited items of lists that the arguments have verbatim. They tell the calls of a loop apart if its item reaches the
- * task through other variables, as through `vars: {folder: "{{ base }}/{{ item }}"}` of an include.
- */
-function nameItems(call: Call, key: SideKey, publicity: Publicity): readonly string[] {
-  if (hasSecretArgument(call)) return [];
-  const loopVariables = listChain(call.step).flatMap(({ task }) =>
-    task && findLoop(task) ? listLoopVariables(task) : [],
-  );
-  const isItem = (name: string): boolean =>
-    /\[\d+\]/.test(name) || loopVariables.includes(name.replace(/\..*/, ''));
-  const items = [...call.args.values()]
-    .flatMap(listLeaves)
-    .flat()
-    .flatMap((segment) =>
-      segment.kind === 'value' && !readsSecret(segment)
-        ? listInputs(segment.inputs).filter(
-            ({ kind, name, text }) =>
-              (kind === 'string' || kind === 'scalar') &&
-              isItem(name) &&
-              segment.text.includes(text) &&
-              publicity.isEdited(text, key),
-          )
-        : [],
-    );
-  return publishInputs(items, key, publicity).map(({ text }) => `(${text})`);
 }

@@ -5,7 +5,7 @@ import { showCode, showCondition } from '../../query/render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import { contrast, line, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';
-import type { Publicity } from './publish-lines.js';
+import type { Publicity } from './publicity.js';
 import type { OpenCondition } from '../../analysis/questions/host-files/model.js';
 
 const maxLength = 160;

@@ -1,11 +1,8 @@
-/**
- * Decides what is shown of the changed lines of a file, because a diff tends to be published. Each
- * `{{ … }}` that reads a string which the change did not touch stays as it is written.
- */
+/** The changed lines of a file or argument, as the host gets them. A value that is hidden stays `{{ … }}`. */
 import type { Input, Segment } from '../../analysis/questions/host-files/model.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 import { redactRanges, restNote } from '../../base/secrecy/redact-text.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import { shorten } from '../../base/text/shorten.js';
@@ -23,39 +20,12 @@ import {
   type Piece,
 } from './file-lines.js';
 import { createBranchFinder } from './find-branch.js';
-import { isWritten, openHiddenChanges } from './hidden-changes.js';
-import { isCutFrom, losesNoSecret, splitWords, type Successor } from './lost-words.js';
+import { losesNoSecret, splitWords, type Successor } from './lost-words.js';
 import { withoutMovedLines } from './moved-lines.js';
 import { isBarePath } from './written-code.js';
 import { obstacleOf } from '../../analysis/templates/obstacles.js';
-import type { HideCopies } from './replaced-text.js';
-
-export interface Publicity {
-  /** The sides that may have the plain text of a secret of the other one. */
-  readonly hiddenSides: ReadonlySet<SideKey>;
-  /** True if the change adds, removes or edits encrypted text, whose plain text may be anywhere on a side. */
-  readonly editsEncrypted: boolean;
-  /** Hides the copies of what a reference to a secret replaces. */
-  readonly hideCopies: Both<HideCopies>;
-  /** Records that a line of this side was hidden because it may be a secret, so that the review can say so. */
-  readonly noteHidden: (key: SideKey) => void;
-  /** Whether the changed files have a text more often on this side than on the other. */
-  readonly isEdited: (text: string, key: SideKey) => boolean;
-  /** Whether the review prints it as the value of a new variable. */
-  readonly isNewValue: (input: Input) => boolean;
-  /** True for text and Markdown, in which an edited `when` is shown whole, also if it is decided. */
-  readonly isForPeople: boolean;
-  /** The names of hosts and groups are no secrets. */
-  readonly isName: (text: string) => boolean;
-  /** Whether any template uses it as a secret, or the review hides it as the value of a variable. */
-  readonly isSecret: (input: Input) => boolean;
-  /** Whether a string is written in an installed role or collection, which the readers of the review may not have. */
-  readonly isInstalled: (input: Input, key: SideKey) => boolean;
-  /** True if the text is shell code. */
-  readonly isCommand?: boolean;
-  /** True if the undecided condition around changed lines is printed above them. */
-  readonly namesBranches?: boolean;
-}
+import type { Publicity } from './publicity.js';
+import { listExposedSides } from './replaced-lines.js';
 
 export interface Published {
   readonly lines: readonly ChangeLine[];
@@ -76,11 +46,8 @@ type Context = Readonly<Record<'heading' | 'branch', string>>;
 
 interface FileSide {
   readonly lines: readonly FileLine[];
-  /** The texts of all that it has read, and the text of each name. */
-  readonly read: () => {
-    readonly texts: ReadonlySet<string>;
-    readonly names: ReadonlyMap<string, string>;
-  };
+  /** The texts of all that it has read. */
+  readonly read: () => ReadonlySet<string>;
   readonly outlines: () => ReadonlySet<string>;
   readonly templates: () => ReadonlySet<string>;
 }
@@ -88,9 +55,11 @@ interface FileSide {
 /** A changed line that is longer than `maxWhole` is cut around its differences. */
 export function publishLines(
   contents: Both<readonly Segment[]>,
-  publicity: Publicity,
+  given: Publicity,
   maxWhole = maxWidth,
 ): Published {
+  const exposed = listExposedSides(mapBoth(contents, inputsOf));
+  const publicity = { ...given, hiddenSides: new Set([...given.hiddenSides, ...exposed]) };
   const sides = mapBoth(contents, (segments) => openSide(segments, publicity.isCommand));
   const both = mapBoth(sides, ({ lines }) => lines);
   const aligned = compareLines(both.old, both.new);
@@ -98,7 +67,6 @@ export function publishLines(
   const { all, hasMoved } = withoutMovedLines(aligned, both, publicity.hiddenSides.size > 0);
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
   const [hiddenChanges, joined] = [new Set<string>(), new Set<string>()];
-  const listChangedInputs = openHiddenChanges(contents);
   const values = new Set<Segment>();
   // One line stands for all that a hidden value fills.
   const changed = all.filter(({ key, index }) => {
@@ -123,7 +91,9 @@ export function publishLines(
     );
     [before, shownCount] = [context, shownCount + first.length];
     const shown = joinAlike(first.map(show), joined, maxWhole, ({ key, hidden }) => {
-      for (const name of listChangedInputs(hidden, key)) hiddenChanges.add(name);
+      for (const input of listInputs(hidden.map(({ inputs }) => inputs)).filter(isWritten))
+        if (input.name !== '' && !sides[otherOf(key)].read().has(input.text))
+          hiddenChanges.add(input.name.replace(/\[\d+\]$/, ''));
     });
     for (const sign of '-+~')
       pushAll(
@@ -178,16 +148,9 @@ function hideValues({ pieces }: FileLine, shows: ValueTest): Omit<ShownLine, 'ke
 
 function openSide(segments: readonly Segment[], isCommand: boolean | undefined): FileSide {
   const lines = splitLines(segments, isCommand);
-  const read = once(() => {
-    const inputs = listInputs(inputsOf(segments)).filter(isWritten);
-    return {
-      names: new Map(inputs.map(({ name, text }) => [name, text])),
-      texts: new Set(inputs.map(({ text }) => text)),
-    };
-  });
   return {
     lines,
-    read,
+    read: once(() => new Set(listInputs(inputsOf(segments)).filter(isWritten).map(({ text }) => text))),
     outlines: once(() => new Set(lines.map(outlineOf))),
     templates: once(() => new Set(lines.map(templateOf))),
   };
@@ -264,72 +227,22 @@ function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]
   );
 }
 
+/** A side that may have the plain text of a secret shows only the values that the other side reads too. */
 function createValueTest(other: FileSide, key: SideKey, publicity: Publicity): ValueTest {
-  const isHidden = publicity.hiddenSides.has(key);
-  // The items of a list move, so their places do not tell whether they were edited.
-  const isReplaced = ({ name, text }: Input): boolean => {
-    const successor =
-      name === '' || /\[\d+\]/.test(name) ? undefined : other.read().names.get(name);
-    if (successor === undefined || other.read().texts.has(text)) return false;
-    return !isHidden || !isCutFrom(successor, text);
-  };
-  const isSecret = (input: Input): boolean =>
+  const isHidden = (input: Input): boolean =>
     publicity.isSecret(input) ||
-    (publicity.isInstalled(input, key) && isTouched(input)) ||
-    (isWritten(input) && publicity.hideCopies[key](input.text) !== input.text);
-  const isTouched = (input: Input): boolean =>
-    isReplaced(input) ||
-    (!isHidden && publicity.isEdited(input.text, key)) ||
-    (!isHidden && key === 'new' && publicity.isNewValue(input));
-  const mayBeShown = (input: Input): boolean => {
-    if (input.kind === 'scalar') return !isHidden || other.read().names.has(input.name);
-    return (
-      input.kind !== 'string' ||
-      !/[\p{L}\d]/u.test(input.text) ||
-      publicity.isName(input.text) ||
-      isTouched(input)
-    );
-  };
-  const test = (segment: Value): boolean => {
-    const { value, text } = segment;
-    const inputs = listInputs(segment.inputs);
-    if (readsSecret(segment) || inputs.some(({ kind }) => kind === 'file')) return false;
-    if (inputs.some(isSecret)) return false;
-    if (
-      typeof value === 'boolean' ||
-      publicity.isName(text) ||
-      (!isHidden && publicity.isEdited(text, key))
-    )
-      return true;
-    return (
-      inputs.some((input) => isWritten(input) && input.text === text && mayBeShown(input)) ||
-      inputs.every(mayBeShown)
-    );
-  };
-  const answers = new Map<Value, boolean>();
-  const leavesOf = oncePerObject((value: Value) =>
-    isDump(value)
-      ? groupedBy(listInputs(value.inputs).filter(isWritten), ({ text }) => text.toLowerCase())
-      : undefined,
+    (isWritten(input) &&
+      (publicity.hideCopies[key](input.text) !== input.text ||
+        (publicity.hiddenSides.has(key) && !other.read().has(input.text))));
+  const isShown = oncePerObject(
+    (value: Value) => !readsSecret(value) && !listInputs(value.inputs).some(isHidden),
   );
-  // Each line of YAML or JSON has at most one value, and can be judged alone.
-  const showsLine = (value: Value, text: string): boolean => {
-    const [, scalar] =
-      /^[\s-]*(?:["']?[\w./-]+["']?: )?["']?(.*?)["']?,? ?$/.exec(text.slice(0, 2 * maxWidth)) ??
-      [];
-    return (
-      leavesOf(value)
-        ?.get(scalar?.toLowerCase() ?? '')
-        ?.every((input) => input.kind !== 'file' && mayBeShown(input) && !isSecret(input)) === true
-    );
-  };
-  return (value, { secrets, text }) =>
-    secrets.length === 0 && (memo(answers, value, test) || showsLine(value, text));
+  return (value, { secrets }) => secrets.length === 0 && isShown(value);
 }
 
-function isDump(value: Value): boolean {
-  // `{{ settings | to_nice_yaml }}` shows its changed lines, unless it reads a secret.
-  return /\bto_(?:nice_)?(?:yaml|json)\b/.test(value.written) && !readsSecret(value);
+/** Whether an input is a value or a file that someone has written. */
+function isWritten({ kind }: Input): boolean {
+  return kind === 'string' || kind === 'scalar' || kind === 'file';
 }
 
 /** Returns a function that gives what is printed above a changed line. Call it with rising indexes. */

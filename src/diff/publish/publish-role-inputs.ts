@@ -7,16 +7,13 @@ import { line, type ChangeLine } from '../model/change-line.js';
 import type { SideKey } from '../model/model.js';
 import type { PartChange } from '../files/call-parts.js';
 import { publishPart } from './publish-arguments.js';
-import type { Publicity } from './publish-lines.js';
+import type { Publicity } from './publicity.js';
 
-/** Empty unless the change adds or removes the text of the entry or task, since an untouched value may be a credential. */
 export function publishParameters(
   call: Call,
   key: SideKey,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  const { source, start, end } = call.span;
-  if (!publicity.isEdited(source.text.slice(start, end).trim(), key)) return [];
   return [...call.args].flatMap(([name, value]) => {
     const part = { old: undefined, new: undefined, [key]: value, keys: [name], isKeyword: false };
     return publishInput({ old: call, new: call }, part, publicity);

@@ -24,8 +24,8 @@ import { line, type ChangeLine } from '../model/change-line.js';
 import { actionOf, type SideKey } from '../model/model.js';
 import { hasSecretArgument } from './publish-arguments.js';
 import { publishChecks, publishWhen } from './publish-conditions.js';
-import { listExposedSides } from './publicity.js';
-import type { Publicity } from './publish-lines.js';
+import { listExposedSides } from './replaced-lines.js';
+import type { Publicity } from './publicity.js';
 import { publishInput } from './publish-role-inputs.js';
 import { listLiterals } from './written-code.js';
 
@@ -96,27 +96,14 @@ function isNameInCode(name: string, task: Values): boolean {
   return name === 'module';
 }
 
-/**
- * The reader is the start of the role, and `old` is undefined if its play lacked it. Only what the change writes is shown,
- * since an untouched value may be a credential.
- */
+/** The reader is the start of the role, and `old` is undefined if its play lacked it. */
 export function publishSettings(
   reader: Reader,
   { old, new: current }: { readonly old: Values | undefined; readonly new: Values },
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  if (old !== undefined)
-    return [...current].flatMap(([name, node]) =>
-      publishEditedValue(reader, name, { old: old.get(name), new: node }, publicity),
-    );
-  const edited = [...current].filter(([name, { source, start, end }]) =>
-    [name, source.text.slice(start, end).trim()].some((text) => publicity.isEdited(text, 'new')),
-  );
-  return publishValues(
-    reader.step,
-    { old: new Map(), new: new Map(edited) },
-    () => false,
-    publicity,
+  return [...current].flatMap(([name, node]) =>
+    publishEditedValue(reader, name, { old: old?.get(name), new: node }, publicity),
   );
 }
 
@@ -192,7 +179,7 @@ function isUsedAsSecret(name: string, node: Node, publicity: Publicity): boolean
   if (node.kind === 'list')
     return node.items.some((item, index) => isUsedAsSecret(`${name}[${index}]`, item, publicity));
   if (node.kind !== 'map')
-    return publicity.isSecret({ kind: 'string', name, text: textOfScalar(node) });
+    return publicity.isSecret({ kind: 'string', name, text: textOfScalar(node), writtenIn: node.source.path });
   const prefix = name === 'vars' ? '' : `${name}.`;
   return node.entries.some(({ key, value }) => isUsedAsSecret(prefix + key, value, publicity));
 }

@@ -24,7 +24,7 @@ import type {
   ShownRemainder,
   WordedDoubt,
 } from '../model/review.js';
-import type { SecretPath } from '../model/secret-paths.js';
+import { anyOf, type SecretTest } from '../model/secret-paths.js';
 import { judge, judgeRemainder, judgeSeveral, weigh, type Verdict } from '../model/verdict.js';
 import { displayChange, type DisplayedChange } from './display.js';
 import { listChanges } from './for-programs.js';
@@ -42,7 +42,7 @@ export type ChangesFor<Reader extends Audience> = {
 
 /** What the reviews in one output have in common. */
 interface Shared {
-  readonly secrets: readonly SecretPath[];
+  readonly isSecret: SecretTest;
   readonly allowance: Allowance;
 }
 
@@ -53,14 +53,14 @@ type Publisher<Reader extends Audience> = (
 ) => ChangesFor<Reader>;
 
 const publishers: { readonly [Reader in Audience]: Publisher<Reader> } = {
-  people: (changes, notices, { secrets }) => showChanges(changes, notices, secrets),
+  people: (changes, notices, { isSecret }) => showChanges(changes, notices, isSecret),
   programs: (changes, notices, { allowance }) => listChanges(changes, notices, allowance),
 };
 
 export function publish<Reader extends Audience>(
   comparison: WordedComparison,
   audience: Reader,
-  shared: Shared = share([comparison], audience),
+  shared: Shared = share([comparison]),
 ): Review<ChangesFor<Reader>> {
   const { names, hosts, isOrdinary, files, tasks, taskNotices } = comparison;
   const { changes, hiddenSides } = hidePlainText(comparison);
@@ -96,6 +96,7 @@ export function publish<Reader extends Audience>(
     warnings: comparison.warnings?.map(withPlace) ?? [],
     taskNotices: taskNotices.map(withPlace),
     omitsLines: false,
+    omitsTasks: comparison.omitsTasks === true,
     outsideHosts: listOutsideHosts(comparison),
   };
 }
@@ -116,7 +117,7 @@ export function publishSeveral<Reader extends Audience>(
   const comparisons = entries.flatMap(({ outcome }) =>
     'result' in outcome ? (outcome.result ?? []) : [],
   );
-  const shared = share(comparisons, audience);
+  const shared = share(comparisons);
   return {
     inventories: entries.map((entry) =>
       mapResult(entry, (comparison) => publish(comparison, audience, shared)),
@@ -140,14 +141,12 @@ export function publishChanges<Reader extends Audience>(
   changes: readonly Change[],
   audience: Reader,
 ): ChangesFor<Reader> {
-  return publishers[audience](changes.map(displayChange), [], share([], audience));
+  return publishers[audience](changes.map(displayChange), [], share([]));
 }
 
-function share(comparisons: readonly WordedComparison[], audience: Audience): Shared {
-  if (audience === 'people' && comparisons.some(({ secrets }) => secrets === undefined))
-    throw new Error('a comparison for programs cannot be shown to people');
+function share(comparisons: readonly WordedComparison[]): Shared {
   return {
-    secrets: comparisons.flatMap(({ secrets = [] }) => secrets),
+    isSecret: anyOf(comparisons.map(({ isSecret }) => isSecret)),
     allowance: createAllowance(),
   };
 }

@@ -13,7 +13,7 @@ import { findCopies, redactCopies } from '../../base/secrecy/redact-text.js';
 import { endsWithSecret } from '../../base/secrecy/secret-files.js';
 import { unquoted } from '../../base/yaml-tokens/scalars.js';
 import { splitLines } from './file-lines.js';
-import { unnamedLabel, type SecretPath, type SecretTest } from '../model/secret-paths.js';
+import { unnamedLabel, type SecretPath } from '../model/secret-paths.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { namesFetchedSecret } from '../../base/secrecy/fetched-secrets.js';
 
@@ -63,10 +63,6 @@ export function listSecretsOfSecretFile(segments: readonly Segment[]): readonly 
 /** The variables in a value that is a secret as a whole. */
 export function listLabelledSecrets(segments: readonly Segment[]): readonly SecretPath[] {
   return listRenderedSecrets([{ kind: 'text', text: 'password: ' }, ...segments]);
-}
-
-export function isSecretInput(input: Input, isSecret: SecretTest): boolean {
-  return isVariable(input) && isSecret(pathOf(input), { kind: 'unsafe', value: input.text });
 }
 
 /** Gives the destination of a file as it may be printed. */

@@ -22,16 +22,12 @@ export function withRoleValues(findings: Findings): Findings {
     ...change,
     derived: followed[index]?.derived,
   }));
-  return {
-    ...findings,
-    comparison: { ...comparison, changes },
-    calls: { ...calls, request: { ...request, secrets: request.findPossibleSecrets(followed) } },
-  };
+  return { ...findings, comparison: { ...comparison, changes } };
 }
 
 /**
  * Returns a function that turns into secrets the values which the comparison cannot judge: those of edited files,
- * which may have been encrypted on the other side, of installed content, and of tasks, which may have `no_log`.
+ * which may have been encrypted on the other side, and of tasks, which may have `no_log`.
  */
 function createConcealer(side: PlaySide, key: SideKey, { files: edited }: Edits): Conceal {
   const { files } = side.plays().project;
@@ -40,9 +36,7 @@ function createConcealer(side: PlaySide, key: SideKey, { files: edited }: Edits)
     const { path } = layer.vars.source;
     const isPlain =
       /^(?:role_\w+|play_vars|vars_files)$/.test(layer.kind) &&
-      !paths.has(files.system.realPath(path)) &&
-      !files.isInstalled(path) &&
-      !side.isInstalled(path);
+      !paths.has(files.system.realPath(path));
     return isPlain
       ? layer
       : { ...layer, vars: { ...asSensitive(layer.vars), sensitive: undefined } };

@@ -1,5 +1,6 @@
 /** What people see of the values that change through templates. */
 import { isOldCoreNote } from '../../analysis/templates/notes.js';
+import { hideValues } from '../../analysis/templates/obstacles.js';
 import { memo } from '../../base/data/memo.js';
 import { withoutWrittenSecrets } from '../../base/diagnostics/conceal-plain.js';
 import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
@@ -14,7 +15,7 @@ import type { ShownDerived, ShownResult } from '../model/review.js';
 import type { SecretTest } from '../model/secret-paths.js';
 import { displayNode } from './display.js';
 import { hideNode } from './hide-variables.js';
-import { explainUnknown, outlineResult } from './outline-results.js';
+import { readsHiddenValue } from './hidden-reads.js';
 import { listNotes } from './word-reasons.js';
 
 /** With more different results than this, one of them is shown as an example. */
@@ -75,9 +76,10 @@ function describe(
 function wordsOf(result: TemplateResult, keys: readonly string[], isSecret: SecretTest): string {
   switch (result.kind) {
     case 'value': {
-      const outline = hideNode(outlineResult(result.origin, isSecret), keys, isSecret);
+      if (readsHiddenValue(result.origin, isSecret)) return redacted;
+      const shown = hideNode(result.node, keys, isSecret);
       // While it is marked as unsafe, text with `{{ … }}` can be recognised as a password.
-      return displayNode(mapScalars(hidePlainSecrets(outline, keys), toPublishedScalar)).words;
+      return displayNode(mapScalars(hidePlainSecrets(shown, keys), toPublishedScalar)).words;
     }
     case 'unknown':
       return `(not known: ${explainUnknown(result, isSecret)})`;
@@ -88,6 +90,15 @@ function wordsOf(result: TemplateResult, keys: readonly string[], isSecret: Secr
     case 'secret':
       return redacted;
   }
+}
+
+/** The message may quote a value. */
+function explainUnknown(
+  { origin, obstacle }: Extract<TemplateResult, { kind: 'unknown' }>,
+  isSecret: SecretTest,
+): string {
+  const { isWritten } = origin.evaluated[origin.side].evaluator;
+  return (readsHiddenValue(origin, isSecret) ? hideValues(obstacle, isWritten) : obstacle).message;
 }
 
 /** The text of a template may be a whole configuration file, with `password = …` in it. */

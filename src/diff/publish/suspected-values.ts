@@ -1,6 +1,6 @@
 /**
  * Finds the values in the variables of plays and roles that may be the plain text of a secret. If one side has encrypted
- * text that the other lacks, any value that only the other has may be that text, under any name. `hide-plain-text.ts`
+ * text that the other lacks, any variable that only the other has may be that text. `hide-plain-text.ts`
  * applies the same rule to the variables of the inventory.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
@@ -10,17 +10,17 @@ import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
-import { hasOwn, type PlacedSecret } from '../inventory/exposed-sides.js';
+import { editsVault, hasOwn, type PlacedSecret } from '../inventory/exposed-sides.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { FileUse } from '../../analysis/questions/file-users.js';
-import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
+import { losesNoSecret, successorOf } from './lost-words.js';
 
 interface EditedFile extends Pick<FileUse, 'kind'> {
   readonly paths: Both<string>;
 }
 
-/** A scalar, or a whole file that cannot be decrypted. Its `identity` is its text, and its `path` has no list indices. */
+/** A scalar, or a whole file that cannot be decrypted. Its `identity` is its text. Its `path` has no list indices, and is empty for a file. */
 interface Leaf extends PlacedSecret {
   readonly kind: 'encrypted' | 'variable' | 'other';
 }
@@ -54,19 +54,19 @@ export function findSuspectedValues(
 
 function lacksEncrypted(leaves: Both<readonly Leaf[]>, side: SideKey): boolean {
   const encrypted = mapBoth(leaves, (all) => all.filter(({ kind }) => kind === 'encrypted'));
-  return hasOwn(encrypted[otherOf(side)], encrypted[side]);
+  const vaults = mapBoth(encrypted, (all) => all.filter(({ path }) => path === ''));
+  return hasOwn(encrypted[otherOf(side)], encrypted[side]) || (side === 'old' && editsVault(vaults));
 }
 
 /** Leaves out quantities, and the ordinary edits, which replace one literal with another. */
 function listOwnValues(leaves: readonly Leaf[], others: readonly Leaf[]): readonly string[] {
   const kept = new Set(others.map(({ identity }) => identity));
   const byPath = groupedBy(others, ({ path }) => path);
-  const isPlainEdit = ({ path, identity: text }: Leaf): boolean =>
+  const isPlainEdit = ({ path }: Leaf): boolean =>
     byPath
       .get(path)
       ?.every(
-        ({ kind, identity }) =>
-          kind === 'variable' && !holdsTemplate(identity) && !isCutFrom(identity, text),
+        ({ kind, identity }) => kind === 'variable' && !holdsTemplate(identity),
       ) === true;
   return leaves
     .filter((leaf) => leaf.kind === 'variable' && !kept.has(leaf.identity) && !isPlainEdit(leaf))
@@ -81,7 +81,7 @@ function readLeaves(side: PlaySide, path: string, use: FileUse['kind']): readonl
   const { root } = side.plays().project.files.parseIf(path);
   if (root !== undefined) return listLeaves(root, '', use === 'variables');
   const { text } = source.value;
-  return isVaultText(text) ? [{ kind: 'encrypted', path: text, identity: text }] : [];
+  return isVaultText(text) ? [{ kind: 'encrypted', path: '', identity: text }] : [];
 }
 
 function listLeaves(node: Node, path: string, isVariable: boolean): readonly Leaf[] {

@@ -28,6 +28,7 @@ const sentences: Readonly<Record<EditReason, string>> = {
   overridden: 'another value wins on every host',
   'hangs-on-undefined':
     'it has no effect only if no encrypted file or missing role sets an undefined variable',
+  'other-choice': 'no host loads its file, unless a run computes another name, as with `-e`',
   'unknown-effect': 'its effect on the tasks is not known',
   'untaken-branch': 'it may change a file',
   'moved-variable': 'it moves, so another value may win on some host',

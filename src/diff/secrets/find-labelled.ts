@@ -1,5 +1,5 @@
 /**
- * Finds the changed variables that a template writes after the label of a secret, as in
+ * Finds the variables that a template writes after the label of a secret, as in
  * `PrivateKey = {{ wg_key }}`, also by way of other variables. No play is traced and nothing is
  * rendered: any template of the project counts, whichever hosts get it.
  */
@@ -7,51 +7,48 @@ import { basename } from 'node:path';
 import { wordSearcher } from '../../analysis/playbooks/word-search.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { once, oncePerObject } from '../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
-import type { Change } from '../model/model.js';
-import { createComputedLabelTest } from './computed-labels.js';
 import { readFlows, splitFile, traceBack, type Flow } from './file-flows.js';
-import { holdsPlainText } from '../inventory/compared-values.js';
-import { unnamedLabel, variablePathOf, type SecretPath } from '../model/secret-paths.js';
+import { createSecretTest, type SecretPath, type SecretTest } from '../model/secret-paths.js';
 import { listSecretTemplates } from './secret-templates.js';
 import { listTags } from './template-outputs.js';
 
-export interface Labelled {
-  readonly secrets: readonly SecretPath[];
-  /** The other variables that may stand after a computed label. Only the tasks can tell. */
-  readonly possibleSecrets: readonly SecretPath[];
+/** `listTemplates` is called when the first value is judged. */
+export function createLabelTest(listTemplates: () => readonly Source[]): SecretTest {
+  const index = once(() => indexTemplates(listTemplates()));
+  const tests = new Map<string, SecretTest>();
+  const testOf = (name: string): SecretTest => createSecretTest(findLabelled(name, index()));
+  return (path, scalar, file) =>
+    path.length > 0 && memo(tests, String(path[0]), testOf)(path, scalar, file);
 }
 
-/** `listTemplates` is called only if the changes show a string or number. */
-export function findLabelledVariables(
-  changes: readonly Change[],
-  listTemplates: () => readonly Source[],
-): Labelled {
-  return findLabelledNames(changes.flatMap(listShownNames), listTemplates);
+interface TemplateIndex {
+  /** The files whose code has a name. */
+  readonly listReaders: (name: string) => readonly Source[];
+  readonly byFileName: () => ReadonlyMap<string, readonly Source[]>;
 }
 
-/** The same for the names of variables. `listTemplates` is called only if there are any. */
-export function findLabelledNames(
-  shown: readonly string[],
-  listTemplates: () => readonly Source[],
-): Labelled {
-  const names = new Set(shown);
-  if (names.size === 0) return { secrets: [], possibleSecrets: [] };
-  const files = listTemplates();
+function indexTemplates(files: readonly Source[]): TemplateIndex {
   const secretTemplates = listSecretTemplates(files);
   const sources = files
     .filter(({ text }) => text.includes('{{'))
     .map((file) => (secretTemplates.has(basename(file.path)) ? { ...file, isSecret: true } : file))
     .flatMap(splitFile);
   const { search } = wordSearcher(sources.map(({ text }) => text));
-  const byFileName = once(() => groupedBy(sources, ({ path }) => basename(path)));
+  return {
+    byFileName: once(() => groupedBy(sources, ({ path }) => basename(path))),
+    listReaders: (name) =>
+      search(name)
+        .flatMap((index) => sources[index] ?? [])
+        .filter((source) => listCodeWords(source).has(name)),
+  };
+}
+
+function findLabelled(variable: string, { listReaders, byFileName }: TemplateIndex): readonly SecretPath[] {
+  const names = new Set([variable]);
   const secrets: SecretPath[] = [];
   const flows: Flow[] = [];
-  const listReaders = (name: string): readonly Source[] =>
-    search(name)
-      .flatMap((index) => sources[index] ?? [])
-      .filter((source) => listCodeWords(source).has(name));
   for (const name of names)
     for (const file of listReaders(name).map(indexByName)) {
       pushAll(secrets, file.secrets.get(name) ?? []);
@@ -69,27 +66,7 @@ export function findLabelledNames(
         );
       }
     }
-  const mayComputeLabel = createComputedLabelTest(files);
-  const wholeSecrets = new Set(secrets.flatMap(({ keys }) => (keys.length === 1 ? keys : [])));
-  const possible = [...names]
-    .filter(
-      (name) =>
-        !wholeSecrets.has(name) && listReaders(name).some((file) => mayComputeLabel(file, name)),
-    )
-    .map((name) => ({ keys: [name], label: unnamedLabel }));
-  return { secrets: withSources(secrets, flows), possibleSecrets: withSources(possible, flows) };
-}
-
-function listShownNames(change: Change): readonly string[] {
-  const values = [change.old?.value, change.new?.value];
-  return [
-    ...values.flatMap((value) =>
-      value?.kind === 'node' && holdsPlainText(value.node)
-        ? variablePathOf(change, value.keys).slice(0, 1)
-        : [],
-    ),
-    ...(change.derived ?? []).flatMap(({ keys }) => keys.slice(0, 1)),
-  ];
+  return withSources(secrets, flows);
 }
 
 /** The words inside the tags of a file. Most files that have a common word have it only in their text. */

@@ -138,7 +138,8 @@ function comparePlaybook(job: Job): void {
   noteTouched(job);
   const start = result.differences.length;
   const ofAnyRow = job.byRow.reduce(allOf, noCauses);
-  for (const host of job.hosts) {
+  const formerNames = new Set(job.hosts.map((host) => edits.formerNames.get(host)));
+  for (const host of job.hosts.filter((name) => !formerNames.has(name))) {
     if (skips && commonOf(ofAnyRow, edits.origins.ofHost(host)) === noCauses) continue;
     const rowsOfHost = indexes.filter((index) => isWanted(job, index, host));
     if (rowsOfHost.length > 0) pushAll(result.differences, compareInLimit(job, host, rowsOfHost));
@@ -213,8 +214,10 @@ function causesOfPair(job: Job, { old, new: current }: CallPair, host: string): 
   return allOf(causesAt(job, old?.row ?? -1, host), causesAt(job, current?.row ?? -1, host));
 }
 
-function listCallsInRow(job: Job, row: number, host: string): Both<readonly Call[]> {
+/** A renamed host is compared with its old self. */
+function listCallsInRow(job: Job, row: number, name: string): Both<readonly Call[]> {
   return mapBoth(itemAt(job.rows, row), (stop, key) => {
+    const host = (key === 'old' ? job.edits.formerNames.get(name) : undefined) ?? name;
     const calls = stop ? listCallsAt(job.catalogs[key], stop, host) : [];
     for (const call of calls) job.result.work.count(call, host);
     if (calls.length === 0) job.result.work.countSkip();

@@ -7,6 +7,7 @@ import { blame, JinjaError, UnknownSignal } from '../error.js';
 import { evaluateNode, type Names } from '../evaluate.js';
 import { truthy } from '../compare.js';
 import { spend } from '../limits.js';
+import { isMapAttribute } from '../methods/names.js';
 import type { Node } from '../nodes.js';
 import { partsOf } from '../parts.js';
 import { shortName } from '../registry.js';
@@ -272,8 +273,9 @@ function reduceAccess(
     );
     return formula('', read, codeOf(context, node));
   }
+  const isMethod = node.type === 'attribute' && isMapAttribute(node.name);
   if (object.type !== 'item' || !isName(object.object, 'hostvars'))
-    return formula('item', [reduce(context, object), noteValue(context, '', key)]);
+    return formula(isMethod ? 'method' : 'item', [reduce(context, object), noteValue(context, '', key)]);
   // With an unknown name, `hostvars[name].port` depends on the port of every known host.
   const hosts = evaluateNode(context, object.object);
   const entries = isDict(hosts)

@@ -76,3 +76,8 @@ export function isRefusedMethod(name: string): boolean {
 export function hasAttribute(value: Value, name: string): boolean {
   return findMethod(value, name) !== undefined || (refused[typeOf(value)]?.includes(name) ?? false);
 }
+
+/** Whether `map.name` is a method, and so not the same as `map['name']`. */
+export function isMapAttribute(name: string): boolean {
+  return Object.hasOwn(methods.dict ?? {}, name) || refused.dict?.includes(name) === true;
+}

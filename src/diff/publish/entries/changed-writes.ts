@@ -6,16 +6,13 @@ import { memo } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { displayName } from '../../../base/source/display-name.js';
-import { inputsOf } from '../../../formats/jinja/template-files.js';
 import { showCondition } from '../../../query/render/show-content.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import type { SideKey } from '../../model/model.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import { describeChange, type Description } from './describe-change.js';
 import type { FileChange } from '../../model/file-changes.js';
 import type { WritePair } from '../../files/pair-files.js';
-import { listExposedSides } from '../publicity.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import {
   listRenderedSecrets,
   listSecretsOfSecretFile,
@@ -80,12 +77,6 @@ export function listSecretsOfFiles(
       ...(ofSecretFiles.has(content) ? listSecretsOfSecretFile(content.segments) : []),
     ];
   });
-}
-
-export function listExposedByFiles(pairs: readonly WritePair[]): readonly SideKey[] {
-  return listContents(pairs).flatMap(({ old, new: current }) =>
-    old && current ? listExposedSides({ old: inputsOf(old), new: inputsOf(current) }) : [],
-  );
 }
 
 export function describeWrites(

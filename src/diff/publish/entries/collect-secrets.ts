@@ -2,175 +2,66 @@
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { inputsOf } from '../../../formats/jinja/template-files.js';
+import type { Findings } from '../../compare/compare-sides.js';
+import type { ComparedCalls } from '../../compare/compare-calls.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { Comparison } from '../../model/comparison.js';
-import type { SideKey } from '../../model/model.js';
-import type { ChangedFile } from '../../plays/changed-files.js';
-import type { PlaySide } from '../../plays/play-side.js';
-import { listSecretsOfCall } from '../publish-arguments.js';
-import { listExposedSides } from '../publicity.js';
-import { findReplacedInLines, type EditedText } from '../replaced-lines.js';
-import { findSuspectedValues } from '../suspected-values.js';
-import { findLabelledNames } from '../../secrets/find-labelled.js';
-import { listTemplates } from '../../secrets/list-templates.js';
-import {
-  createFileTest,
-  listContents,
-  listExposedByFiles,
-  listSecretsOfFiles,
-} from './changed-writes.js';
+import { anyOf, createSecretTest, type SecretPath } from '../../model/secret-paths.js';
 import { inputsOfArguments } from '../../tasks/context/call-inputs.js';
-import { pairArguments } from './describe-calls.js';
-import { listWrites, type CatalogDiff } from '../../tasks/differences.js';
-import { findTasksOfMovedHosts, type FindTask } from './moved-hosts.js';
-import type { AddedRoles } from '../../tasks/context/role-settings.js';
-import { listSetNames } from './skipped-edits.js';
-import type { WritePair } from '../../files/pair-files.js';
-import type { ComparedCalls } from '../../compare/compare-calls.js';
+import { listWrites } from '../../tasks/differences.js';
+import { listSuspectedTexts } from '../hide-plain-text.js';
+import { listSecretsOfCall } from '../publish-arguments.js';
+import { listReplacedInputs } from '../replaced-lines.js';
+import { findSuspectedValues } from '../suspected-values.js';
+import { listContents, listSecretsOfFiles } from './changed-writes.js';
 
-/** What must be hidden in the whole review because of some tasks and files. */
-export interface LineSecrets extends Pick<Comparison, 'secrets' | 'replacedTexts'> {
-  /** The sides that lack a secret which a file or a play of the other side reads. */
-  readonly exposed: readonly SideKey[];
+/** What must be hidden in the whole review. */
+export type Hidden = Pick<Comparison, 'isSecret' | 'replacedTexts'>;
+
+export function collectSecrets({ comparison, calls }: Findings): Hidden {
+  const ofVariables = [...comparison.replacedTexts, ...listSuspectedTexts(comparison)];
+  if (calls === undefined) return { isSecret: comparison.isSecret, replacedTexts: ofVariables };
+  const { sides, edits, writes, request } = calls;
+  const pairs = listPairs(calls);
+  const inputs = [
+    ...listContents(writes).map((pair) => mapBoth(pair, (segments = []) => inputsOf(segments))),
+    ...pairs.map((pair) => mapBoth(pair, (call) => (call ? inputsOfArguments(call) : []))),
+  ];
+  const printed = request.isForPeople ? listPrintedSecrets(calls, pairs) : [];
+  return {
+    isSecret: anyOf([createSecretTest(printed), comparison.isSecret]),
+    replacedTexts: [
+      ...ofVariables,
+      ...findSuspectedValues(sides, edits.files, comparison.exposedSides),
+      ...inputs.flatMap(listReplacedInputs),
+    ],
+  };
 }
 
-/** The result includes what is hidden because of the variables. */
-export function collectSecrets(change: ComparedCalls): LineSecrets {
-  const { sides, request, edits, compared, writes, addedRoles, editedValues } = change;
-  const differences = [...compared.differences, ...compared.dormant];
-  const ofPlays = [...change.playVariables.values()];
-  const secrets = request.secrets && [
-    ...request.secrets,
-    ...(addedRoles
-      ? listSecretsOfSettings(sides, request.all, compared, { ofPlays, addedRoles, editedValues })
-      : []),
-    ...listPrintedSecrets(writes, differences, createFileTest(sides, writes)),
+/** Lists each pair of calls once, since many hosts have the same. The changed variables of a play count as a call. */
+function listPairs({ compared, playVariables, addedRoles }: ComparedCalls): readonly Both<Call | undefined>[] {
+  const pairs = [
+    ...[...compared.differences, ...compared.dormant].map(({ calls }) => calls),
+    ...playVariables.values(),
+    ...(addedRoles?.playVariables.values() ?? []),
   ];
-  const edited = listEditedTexts(
-    writes,
-    [...differences.map(({ calls }) => calls), ...ofPlays],
-    () => findTasksOfMovedHosts(compared, edits.origins),
-  );
-  const replacedTexts = [
-    ...request.diff.replacedTexts,
-    ...findSuspectedValues(sides, edits.files, request.diff.exposedSides),
-    ...findReplacedInLines([...edited, ...joinRoleInputs(compared, ofPlays)]),
-  ];
-  const exposed = [
-    ...listExposedByFiles(writes),
-    ...ofPlays.flatMap((calls) => listExposedSides(mapBoth(calls, inputsOfArguments))),
-  ];
-  return { secrets, replacedTexts, exposed };
-}
-
-/**
- * Joins the parameters of missing roles and the variables of their plays into one text for each side. A change may move
- * a value from the one to the other, and the role still gets it.
- */
-function joinRoleInputs(
-  { differences }: CatalogDiff,
-  ofPlays: readonly Both<Call>[],
-): readonly EditedText[] {
-  if (ofPlays.length === 0) return [];
-  const roles = listDistinct(
-    differences
-      .map(({ calls }) => calls)
-      .filter((calls) => (calls.new ?? calls.old)?.gap?.kind === 'missing-role'),
-  );
-  const parts = [...roles, ...listDistinct(ofPlays)].flatMap(pairArguments);
-  const contents = mapBoth({ old: parts, new: parts }, (ofSide, key) =>
-    ofSide.flatMap((part) => part.contents[key]),
-  );
-  return [{ label: '', contents }];
-}
-
-/** Lists each pair of calls once. Many hosts have the same pair. */
-function listDistinct(calls: readonly Both<Call | undefined>[]): readonly Both<Call | undefined>[] {
-  return [...groupedBy(calls, ({ old }) => old ?? null).values()].flatMap((same) =>
+  return [...groupedBy(pairs, ({ old }) => old ?? null).values()].flatMap((same) =>
     Array.from(groupedBy(same, (pair) => pair.new ?? null).values(), ([first]) => first),
   );
 }
 
-/**
- * The files and arguments that differ, each once. Usually the list is empty: it is only needed if one side of a pair
- * reads a secret that the other does not.
- */
-function listEditedTexts(
-  pairs: readonly WritePair[],
-  calls: readonly Both<Call | undefined>[],
-  findTasks: () => FindTask,
-): readonly EditedText[] {
-  const listSegments = (writes: readonly WritePair[]): readonly EditedText['contents'][] =>
-    listContents(writes).map((pair) => mapBoth(pair, (segments) => segments ?? []));
-  const distinct = listDistinct(calls);
-  const inputs = [
-    ...listSegments(pairs).map((pair) => mapBoth(pair, inputsOf)),
-    ...distinct.map((pair) => mapBoth(pair, (call) => (call ? inputsOfArguments(call) : []))),
-  ];
-  if (inputs.every((pair) => listExposedSides(pair).length === 0)) return [];
-  const taskOf = findTasks();
-  const byTask = groupedBy(pairs, ({ writes }) => taskOf(mapBoth(writes, (write) => write?.span)));
-  return [
-    ...[...byTask].flatMap(([task, writes]) =>
-      listSegments(writes).map((contents) => ({ label: '', contents, task })),
-    ),
-    ...distinct.flatMap((pair) =>
-      pairArguments(pair).map((text) => ({ ...text, task: taskOf(pair) })),
-    ),
-  ];
-}
-
-/** The secrets among the parameters of missing and added roles, the variables of their plays, and those of skipped tasks. */
-function listSecretsOfSettings(
-  sides: Both<PlaySide>,
-  changed: readonly ChangedFile[],
-  compared: CatalogDiff,
-  {
-    ofPlays,
-    addedRoles,
-    editedValues,
-  }: Pick<ComparedCalls, 'editedValues'> & {
-    ofPlays: readonly Both<Call>[];
-    addedRoles: AddedRoles;
-  },
-): NonNullable<Comparison['secrets']> {
-  const variables = [...ofPlays, ...addedRoles.playVariables.values()].flatMap((calls) => [
-    calls.old,
-    calls.new,
-  ]);
-  const roles = compared.differences
-    .flatMap(({ calls, suspects }) => (suspects ? [] : [calls.old ?? [], calls.new ?? []].flat()))
-    .filter(({ gap }) => gap?.kind === 'missing-role');
-  const names = [...new Set([...roles, ...variables])].flatMap(({ args }) => [...args.keys()]);
-  return [
-    ...variables.flatMap(listSecretsOfCall),
-    ...findLabelledNames(
-      [
-        ...names,
-        ...addedRoles.names,
-        ...editedValues.map(({ entry }) => entry.key),
-        ...listSetNames(compared),
-      ],
-      () => listTemplates(sides, changed),
-    ).secrets,
-  ];
-}
-
-/** The secrets that the review would print with these files and calls. */
+/** The variables that these files and calls use as secrets. */
 function listPrintedSecrets(
-  pairs: readonly WritePair[],
-  differences: CatalogDiff['differences'],
-  isInFiles: ReturnType<typeof createFileTest>,
-): NonNullable<Comparison['secrets']> {
-  const ofCalls = differences.filter(
-    (difference) => !difference.suspects && !isInFiles(difference),
-  );
-  const printed = differences.flatMap(({ calls }) => [calls.old ?? [], calls.new ?? []].flat());
+  { writes, compared }: ComparedCalls,
+  pairs: readonly Both<Call | undefined>[],
+): readonly SecretPath[] {
+  const differences = [...compared.differences, ...compared.dormant];
+  const calls = new Set(pairs.flatMap((pair) => [pair.old ?? [], pair.new ?? []].flat()));
   return [
     ...listSecretsOfFiles([
-      ...pairs.flatMap(({ writes }) => [writes.old, writes.new]),
-      ...ofCalls.flatMap(listWrites),
+      ...writes.flatMap((pair) => [pair.writes.old, pair.writes.new]),
+      ...differences.filter(({ suspects }) => !suspects).flatMap(listWrites),
     ]),
-    ...[...new Set(printed)].flatMap(listSecretsOfCall),
+    ...[...calls].flatMap(listSecretsOfCall),
   ];
 }

@@ -14,7 +14,7 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import { inputsOf, listInputs } from '../../../formats/jinja/template-files.js';
 import { displayName } from '../../../base/source/display-name.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import { listSome } from '../../model/change-line.js';
 import { actionOf, type SideKey } from '../../model/model.js';

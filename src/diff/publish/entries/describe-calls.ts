@@ -6,12 +6,11 @@ import { certainlyDiffer, type Digests } from '../../../analysis/questions/host-
 import {
   knownText,
   type Argument,
-  type Segment,
 } from '../../../analysis/questions/host-files/model.js';
 import { showCondition, showCode } from '../../../query/render/show-content.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import { listExposedSides } from '../publicity.js';
-import type { Publicity } from '../publish-lines.js';
+import { listExposedSides } from '../replaced-lines.js';
+import type { Publicity } from '../publicity.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import { openTemplates } from '../looked-up-templates.js';
 import { publishPath } from '../rendered-secrets.js';
@@ -26,8 +25,7 @@ import {
 import { conditionLine, line, listSome, remarkLine } from '../../model/change-line.js';
 import { isPrivate } from '../../../analysis/questions/catalog/make-call.js';
 import { listNotified } from '../../../analysis/questions/catalog/stops.js';
-import { inputsOf } from '../../../formats/jinja/template-files.js';
-import { listLeaves, textOfArgument } from '../../../analysis/questions/host-files/arguments.js';
+import { textOfArgument } from '../../../analysis/questions/host-files/arguments.js';
 import { compareContents, type Description } from './describe-change.js';
 import {
   mayChange,
@@ -47,8 +45,6 @@ import { withDeliveries } from './name-deliveries.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './describe-refusal.js';
 import { mayRenameFile } from '../../tasks/pair/renamed-sources.js';
-import type { EditedText } from '../replaced-lines.js';
-import { isCommandKey } from '../../../query/tasks/show-arguments.js';
 import { hasUnread } from '../../../analysis/questions/host-files/unread.js';
 import { describeReason } from './changed-inputs.js';
 import { signLines, describeLone } from './describe-lone.js';
@@ -200,13 +196,8 @@ function comparePair(
     return difference.hasMoved === 'no'
       ? undefined
       : { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
-  const inputs = mapBoth(calls, (call) => [
-    inputsOfArguments(call),
-    (isInFiles ? [] : call.files).map(({ content }) =>
-      inputsOf('segments' in content ? content.segments : []),
-    ),
-  ]);
-  const hiddenSides = new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]);
+  // A secret may take the place of another argument.
+  const hiddenSides = new Set(listExposedSides(mapBoth(calls, inputsOfArguments)));
   return describeUnequal(difference, calls, isInFiles, { ...publicity, hiddenSides });
 }
 
@@ -305,38 +296,6 @@ function describeContents(
       ],
     };
   });
-}
-
-/** The publicity for calls without a counterpart. If the change encrypts something, a removed task may have the plain text of a secret that an added one reads. */
-export function forLoneCalls<Tools extends Publicity>(
-  all: readonly Difference[],
-  publicity: Tools,
-): Tools {
-  if (!publicity.editsEncrypted) return publicity;
-  const inputs = mapBoth({ old: all, new: all }, (differences, key) =>
-    [...new Set(differences.flatMap(({ calls }) => calls[key] ?? []))].map(inputsOfArguments),
-  );
-  return {
-    ...publicity,
-    hiddenSides: new Set([...publicity.hiddenSides, ...listExposedSides(inputs)]),
-  };
-}
-
-/** The arguments and keywords of two calls, each with its counterpart. A side may lack its call. */
-export function pairArguments(calls: Both<Call | undefined>): readonly EditedText[] {
-  const parts = mapBoth(
-    calls,
-    (call) => new Map([...(call?.args ?? []), ...(call?.keywords ?? [])]),
-  );
-  const join = (argument: Argument | undefined): readonly Segment[] =>
-    (argument ? listLeaves(argument) : []).flatMap((leaf) => [
-      ...leaf,
-      { kind: 'text', text: '\n' } as const,
-    ]);
-  return [...new Set([...parts.old.keys(), ...parts.new.keys()])].map((name) => ({
-    label: isCommandKey(name) ? '' : name,
-    contents: mapBoth(parts, (byName) => join(byName.get(name))),
-  }));
 }
 
 function isCertainChange(

@@ -19,14 +19,14 @@ import { counted } from '../../../base/text/counted.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { describeConditions } from '../../../query/render/describe-conditions.js';
-import { showCode, showCondition } from '../../../query/render/show-content.js';
+import { readsSecret, showCode, showCondition } from '../../../query/render/show-content.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import { splitLines } from '../file-lines.js';
 import type { FileChange } from '../../model/file-changes.js';
 import { openTemplates, type OpenedTemplates } from '../looked-up-templates.js';
 import { publishName } from '../rendered-secrets.js';
-import { publishDumpedItems } from '../publish-inputs.js';
-import { publishLines, type Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
+import { publishLines } from '../publish-lines.js';
 import { describeReason, explainOnce } from './changed-inputs.js';
 import {
   describeDeliveries,
@@ -139,6 +139,20 @@ function hidesContent({ isPrivate, path }: FileWrite): boolean {
   return isPrivate || isSecretFile(path);
 }
 
+/** A copied file is shown only if it is a small text that any reader of the repository can read. */
+function hidesCopy({ content }: FileWrite, { isSecret }: Tools): boolean {
+  if (content.kind !== 'copy') return false;
+  return content.segments.some(
+    (segment) =>
+      segment.kind !== 'value' ||
+      segment.text.length > maxCopied ||
+      readsSecret(segment) ||
+      listInputs(segment.inputs).some(isSecret),
+  );
+}
+
+const maxCopied = 100_000;
+
 function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
   const { digests } = tools;
   const { old, new: current } = mapBoth(writes, ({ content }) => content);
@@ -160,12 +174,7 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
     areOtherBytes(old, current) ||
     (exact !== whole &&
       certainlyDiffer(digests.ofSegments(exact.old), digests.ofSegments(exact.new)));
-  if (
-    hidesContent(writes.old) ||
-    hidesContent(writes.new) ||
-    old.kind === 'copy' ||
-    current.kind === 'copy'
-  )
+  if ([writes.old, writes.new].some((write) => hidesContent(write) || hidesCopy(write, tools)))
     return {
       ...remark(isCertain, `${isCertain ? 'changed' : 'may change'} (not shown)`),
       isHidden: true,
@@ -174,10 +183,7 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
 }
 
 function describeLines(opened: OpenedTemplates, isCertain: boolean, tools: Tools): Finding {
-  const { hasMoved, ...ofText } = publishLines(opened.shown, tools);
-  const ofItems = publishDumpedItems(opened.shown, ofText.lines, tools);
-  const lines = [...ofText.lines, ...ofItems.lines];
-  const hiddenChanges = ofText.hiddenChanges.filter((name) => !ofItems.names.has(name));
+  const { hasMoved, lines, hiddenChanges } = publishLines(opened.shown, tools);
   const remarks = [
     ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),
     ...(hasMoved ? ['lines change their order'] : []),

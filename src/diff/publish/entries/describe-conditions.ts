@@ -1,15 +1,15 @@
 /** Words how the conditions of a call change, and lists those that are new. */
-import type { Step } from '../../../analysis/questions/plays/steps.js';
+import { listChain, type Step } from '../../../analysis/questions/plays/steps.js';
 import { itemsOf } from '../../../analysis/playbooks/fields.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import type { Difference } from '../../tasks/differences.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import type { Digests } from '../../../analysis/questions/host-files/digests.js';
 import { publishWhen } from '../publish-conditions.js';
 import type { SideKey } from '../../model/model.js';
-import { listWhenNodes, listConditions, codesOf } from '../../tasks/pair/edited-conditions.js';
+import { listConditions, codesOf } from '../../tasks/pair/edited-conditions.js';
 
 /** Says how the conditions differ under which both sides may make a call. */
 export function compareConditions(
@@ -55,15 +55,12 @@ function listEditedConditions(steps: Both<Step>): Both<readonly string[]> {
 /** The conditions that the change gives the new call, whether or not they are decided. They may hold secrets. */
 export function listNewConditions(
   { calls, comparer }: Difference,
-  { isEdited }: Pick<Publicity, 'isEdited'>,
 ): readonly string[] {
   const step = calls.new?.step;
   if (step === undefined) return [];
   if (calls.old) return listEditedConditions({ old: calls.old.step, new: step }).new;
-  const ofEditedTask =
-    step.task && comparer.isEdited(step, 'new') ? itemsOf(nodeAt(step.node, 'when')) : [];
-  const added = listWhenNodes(step).filter(({ source, start, end }) =>
-    isEdited(source.text.slice(start, end).trim(), 'new'),
-  );
-  return codesOf([...added, ...ofEditedTask], step);
+  const added = listChain(step)
+    .flatMap(({ scope, task, node }) => [...scope.keywords, ...(task?.blocks ?? []), node])
+    .filter((node) => comparer.isEdited({ ...step, node }, 'new'));
+  return codesOf(added.flatMap((node) => itemsOf(nodeAt(node, 'when'))), step);
 }

@@ -6,7 +6,7 @@ import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { conditionLine, remarkLine, type ChangeLine } from '../../model/change-line.js';
 import { publishCall } from '../publish-arguments.js';
 import { publishWhen } from '../publish-conditions.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import { publishParameters } from '../publish-role-inputs.js';
 import { mayChange, type Finding } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
@@ -70,16 +70,20 @@ function describeStartOrStop(
   isInFiles: boolean,
   publicity: Publicity,
 ): Finding {
-  const { calls, comparer, editedCondition, isOfRole = false } = difference;
+  const { calls, comparer, editedCondition, fellow, isOfRole = false } = difference;
   const key = calls.new ? 'new' : 'old';
   const condition = editedCondition && publishWhen(editedCondition, publicity);
-  const isEdited = call.step.task ? comparer.isEdited(call.step, key) : call.module === 'meta';
+  const isEdited =
+    call.step.task || call.gap ? comparer.isEdited(call.step, key) : call.module === 'meta';
   const publish = (): Finding['lines'] =>
     call.gap
       ? publishParameters(call, key, publicity)
-      : publishCall(call, key, isEdited, publicity);
+      : publishCall(call, key, { isEdited, fellow }, publicity);
   const hasArguments =
-    !isInFiles && !isPrivate(call.keywords) && !isExplained(call, editedCondition);
+    !isInFiles &&
+    !isPrivate(call.keywords) &&
+    !isExplained(call, editedCondition) &&
+    (isEdited || !(isOfRole || call.gap));
   const lines = [
     ...(condition === undefined ? [] : [conditionLine(condition)]),
     ...(hasArguments ? publish() : []),

@@ -4,7 +4,7 @@ import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { shorten } from '../../../base/text/shorten.js';
 import { line } from '../../model/change-line.js';
 import { publishCondition } from '../publish-conditions.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import { mayChange, type Finding } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
 import { areRefusedAlike } from '../../files/call-parts.js';

@@ -19,8 +19,8 @@ import type { CatalogDiff } from '../../tasks/differences.js';
 import { namePlaybook } from '../../tasks/context/name-playbook.js';
 import { describeEdits } from './skipped-edits.js';
 import type { FileEdits } from './delivered-files.js';
-import type { Publicity } from '../publish-lines.js';
-import { describeDifference, forLoneCalls } from './describe-calls.js';
+import type { Publicity } from '../publicity.js';
+import { describeDifference } from './describe-calls.js';
 import { signLines } from './describe-lone.js';
 import { distinctLines, remarkLine } from '../../model/change-line.js';
 import type { ComparedCalls } from '../../compare/compare-calls.js';
@@ -85,10 +85,8 @@ function listDormantNotices(
   { dormant }: CatalogDiff,
   publicity: Publicity & FileEdits,
 ): readonly TaskNotice[] {
-  const ofLone = forLoneCalls(dormant, publicity);
   const described = dormant.flatMap((difference) => {
-    const { old, new: current } = difference.calls;
-    const description = describeDifference(difference, false, old && current ? publicity : ofLone);
+    const description = describeDifference(difference, false, publicity);
     if (description === undefined) return [];
     const remarks = description.reason === undefined ? [] : [remarkLine(description.reason)];
     return { ...description, lines: [...signLines(difference, description.lines), ...remarks] };

@@ -2,7 +2,7 @@
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { lineOf } from '../../../analysis/playbooks/model.js';
 import { memo } from '../../../base/data/memo.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import { publishEditedValue } from '../publish-written.js';
 import type { EditedSetting } from '../../model/task-changes.js';
 import { toReader, withPrivateReads } from './private-reads.js';

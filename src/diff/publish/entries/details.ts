@@ -13,7 +13,7 @@ import type { ChangeLine } from '../../model/change-line.js';
 import type { FileChange } from '../../model/file-changes.js';
 import { listChangedInputs } from './changed-inputs.js';
 import { publishCondition } from '../publish-conditions.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import {
   findUncertainty,
   startsOrStops,
@@ -21,7 +21,6 @@ import {
   type Setting,
 } from '../../model/task-changes.js';
 import type { Origins } from '../../tasks/reach/causes.js';
-import { forLoneCalls } from './describe-calls.js';
 import type { CatalogDiff, Difference } from '../../tasks/differences.js';
 import { listNewConditions } from './describe-conditions.js';
 import { describeEditedValues } from './describe-values.js';
@@ -53,18 +52,17 @@ export function openDetails(
   compared: CatalogDiff,
   origins: Origins,
   settings: FoundSettings,
-  general: Publicity,
+  publicity: Publicity,
 ): Details {
   const { differences } = compared;
-  const publicity = forLoneCalls(differences, general);
   const settingsOf = describeAllSettings(compared, settings, publicity);
   const guardsOf = (difference: Difference): readonly string[] =>
-    listNewConditions(difference, publicity).map((code) =>
+    listNewConditions(difference).map((code) =>
       publishCondition(code, 'new', publicity),
     );
   // All hosts of a task share its edit.
   const loopEditOf = oncePerObject((old: Step) =>
-    oncePerObject((current: Step) => describeEditedLoop(compared, { old, new: current }, general)),
+    oncePerObject((current: Step) => describeEditedLoop(compared, { old, new: current }, publicity)),
   );
   const findWriter = indexWriters(differences);
   const numbers = new Map<string, number>();

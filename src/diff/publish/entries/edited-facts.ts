@@ -12,7 +12,7 @@ import { showCode } from '../../../query/render/show-content.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import { toEntry, type CallChange } from '../../model/task-changes.js';
 import { commonOf, noCauses, type Origins } from '../../tasks/reach/causes.js';
 import type { CatalogDiff } from '../../tasks/differences.js';

@@ -10,14 +10,13 @@ import { otherHost, type PlayRun, type Step } from '../../../analysis/questions/
 import { mapBoth, type Both } from '../../model/both.js';
 import { distinctLines } from '../../model/change-line.js';
 import type { FileEdits } from './delivered-files.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
 import type { Details } from './details.js';
 import {
   describeDifference,
   describeMoved,
   describeSwitches,
-  forLoneCalls,
   nameOfCall,
 } from './describe-calls.js';
 import {
@@ -63,7 +62,7 @@ export function listCallChanges(
   { differences, catalogs }: CatalogDiff,
   presentation: Presentation,
 ): readonly CallChange[] {
-  const describe = createDescriber(differences, presentation);
+  const describe = createDescriber(presentation);
   const changes = new Map<
     string,
     CallChange & { readonly hosts: string[]; readonly playbooks: string[] }
@@ -119,12 +118,18 @@ export function listCallChanges(
   }));
 }
 
+/** Each item of a loop may have a file of its own that cannot be read. */
+const maxReasons = 10;
+
 /** One description for all calls that a host makes at a task: for each item of its loop, and on each way to it. */
 function joinDescriptions(items: readonly [Described, ...Described[]]): CallDescription {
   const all = items.map(({ description }) => description);
   const lines = all.flatMap((description) => description.lines);
+  const first = all.find(isNewFailure) ?? items[0].description;
+  const reasons = all.flatMap((one) => (findUncertainty(one, 'unread part') && one.reason) ?? []);
   return {
-    ...(all.find(isNewFailure) ?? items[0].description),
+    ...first,
+    ...(reasons.length > 1 && { reason: [...new Set(reasons)].slice(0, maxReasons).join('; ') }),
     lines: distinctLines(lines),
     settings: [...new Set(all.flatMap(({ settings }) => settings))],
     newGuards: [...new Set(all.flatMap(({ newGuards }) => newGuards))],
@@ -136,10 +141,8 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
 }
 
 function createDescriber(
-  all: readonly Difference[],
   { publicity, isInFiles, shownFailures, playVariables, details }: Presentation,
 ): (difference: Difference) => Described | [] {
-  const ofLone = forLoneCalls(all, publicity);
   const descriptions = oncePerObject((_call: Call) =>
     oncePerObject((_other: Call) => new Map<string, CallDescription | undefined>()),
   );
@@ -169,12 +172,12 @@ function createDescriber(
         describeDifference(
           difference,
           isInFiles(difference),
-          calls.old && calls.new ? publicity : ofLone,
+          publicity,
         ),
     );
     if (description === undefined) return [];
     const detailed = details?.ofCall(difference, description, isInFiles(difference)) ?? description;
-    const lines = [...detailed.lines, ...describePlayVariables(playVariables, difference, ofLone)];
+    const lines = [...detailed.lines, ...describePlayVariables(playVariables, difference, publicity)];
     return { difference, call, description: { ...detailed, lines } };
   };
 }

@@ -18,7 +18,7 @@ import {
   type Delivery,
   type FileEdits,
 } from './delivered-files.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import type { Finding } from '../../model/task-changes.js';
 import type { Difference } from '../../tasks/differences.js';
 

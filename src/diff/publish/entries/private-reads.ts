@@ -4,7 +4,7 @@ import { traceName } from '../../../analysis/questions/catalog/stops.js';
 import type { Step } from '../../../analysis/questions/plays/steps.js';
 import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
-import type { Publicity } from '../publish-lines.js';
+import type { Publicity } from '../publicity.js';
 import type { Reader } from '../publish-written.js';
 import type { CatalogDiff, Difference } from '../../tasks/differences.js';
 import { inputsOfCall, variableOf } from '../../tasks/context/call-inputs.js';

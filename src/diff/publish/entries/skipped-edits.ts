@@ -6,7 +6,7 @@ import type { Step } from '../../../analysis/questions/plays/steps.js';
 import { findLoop, listLoopVariables } from '../../../analysis/playbooks/tasks.js';
 import { textsIn } from '../../../base/secrecy/redact-text.js';
 import { holdsRedacted } from '../../../base/secrecy/secrecy.js';
-import { entriesOf, nodeAt } from '../../../formats/yaml/look-up.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { listInputs, type Input, type Inputs } from '../../../formats/jinja/template-files.js';
 import { mapBoth, type Both } from '../../model/both.js';
@@ -14,8 +14,8 @@ import type { ChangeLine } from '../../model/change-line.js';
 import type { SideKey } from '../../model/model.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import type { PlaySide } from '../../plays/play-side.js';
-import { listExposedSides } from '../publicity.js';
-import type { Publicity } from '../publish-lines.js';
+import { listExposedSides } from '../replaced-lines.js';
+import type { Publicity } from '../publicity.js';
 import { publishEdit } from '../publish-written.js';
 import { listReadPaths, type ReadPath } from '../written-code.js';
 import type { CatalogDiff } from '../../tasks/differences.js';
@@ -76,18 +76,6 @@ function listExposed(compared: CatalogDiff, steps: Both<readonly Step[]>): reado
   return listExposedSides(
     mapBoth(steps, (list, key) => list.map((step) => traceTask(compared, step, key))),
   );
-}
-
-/** The variables that edited tasks without calls set. An edit shows their values, unless they are used as secrets. */
-export function listSetNames(compared: CatalogDiff): readonly string[] {
-  const edited = findEdited(compared);
-  return [...edited.old, ...edited.new]
-    .filter(([, byHost]) => [...byHost.values()].every((calls) => calls.length === 0))
-    .flatMap(([{ task, node }]) => [
-      ...entriesOf(nodeAt(node, 'vars')),
-      ...(task?.action === 'set_fact' ? callOf(task).entries : []),
-    ])
-    .map(({ key }) => key);
 }
 
 /** What the templates and the `when` of a task would read on its first host. An encrypted value in it counts as one secret. */

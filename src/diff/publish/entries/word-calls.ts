@@ -8,7 +8,7 @@ import { listUnreadChanges } from './unread-changes.js';
 import { describeSkippedTasks } from './describe-skipped.js';
 import { doubtBumped } from './bumped-entries.js';
 import { listEditedFacts } from './edited-facts.js';
-import type { LineSecrets } from './collect-secrets.js';
+import type { Hidden } from './collect-secrets.js';
 import { openFileEdits } from './delivered-files.js';
 import type { SideKey } from '../../model/model.js';
 import { openPublicity } from '../publicity.js';
@@ -32,12 +32,12 @@ export interface WordedCalls extends Entries {
 export function wordCalls(
   calls: ComparedCalls,
   warnings: FoundWarnings | undefined,
-  secrets: LineSecrets,
+  hidden: Hidden,
 ): WordedCalls {
   const { sides, request, edits, compared, writes } = calls;
   const { differences, digests } = compared;
   const noted = new Set<SideKey>();
-  const presentation = openPresentation(calls, secrets, noted);
+  const presentation = openPresentation(calls, hidden, noted);
   const { publicity, details } = presentation;
   const showPath = createPathPrinter(publicity);
   const { files, shownFailures } = describeWrites(
@@ -85,12 +85,11 @@ function openPresentation(
     playVariables,
     addedRoles,
   }: ComparedCalls,
-  { secrets, replacedTexts, exposed }: LineSecrets,
+  hidden: Hidden,
   noted: Set<SideKey>,
 ): Omit<Presentation, 'shownFailures'> {
-  const diff = { ...request.diff, replacedTexts };
   const publicity = {
-    ...openPublicity(sides, { diff, secrets }, request.all, { exposed, noted }),
+    ...openPublicity(sides, hidden, request.isForPeople, noted),
     ...openFileEdits(sides, edits.files),
   };
   const settings = addedRoles && { roles: addedRoles, values: editedValues, playVariables };

@@ -18,11 +18,13 @@ import { pairFiles, type WritePair } from '../../files/pair-files.js';
 import { shareContents } from '../../files/shared-contents.js';
 import { readInventory, type PlaySide } from '../../plays/play-side.js';
 import { leaveOut, listWrites, type CatalogDiff, type Difference } from '../differences.js';
+import type { Edits } from '../reach/edits.js';
 
 /** A host whose other writers exceed the limit on the work gets no pairs, and is noted in `compared` as left out. */
 export function pairChangedWrites(
   sides: Both<PlaySide>,
   compared: CatalogDiff,
+  { formerNames }: Edits,
 ): readonly WritePair[] {
   const { differences, catalogs, reached, digests, work } = compared;
   const writing = differences
@@ -34,6 +36,13 @@ export function pairChangedWrites(
   if (writing.length === 0) return [];
   const paths = new Set(writing.flatMap(listWrites).map(({ path }) => path));
   const byHost = indexChangedPaths(sides, writing);
+  const newNames = new Map<string, string>();
+  for (const [name, former] of formerNames) {
+    const changed = byHost.get(name);
+    if (changed === undefined || byHost.has(former)) continue;
+    byHost.set(former, changed);
+    newNames.set(former, name);
+  }
   const unfinished = new Set<string>();
   const isSpent = work.startStage();
   const listOthers: Within['listOthers'] = (step, host, evaluate) => {
@@ -63,9 +72,9 @@ export function pairChangedWrites(
       tasks: { hasFile: () => true, hasStep: chooseByDestination([...paths]) },
       within,
     };
-    return listHostFiles(plays, question, sides[key].plays()).filter(({ host, path }) =>
-      byHost.get(host)?.paths.has(path),
-    );
+    return listHostFiles(plays, question, sides[key].plays())
+      .filter(({ host, path }) => byHost.get(host)?.paths.has(path))
+      .map((file) => ({ ...file, host: newNames.get(file.host) ?? file.host }));
   });
   const pairs = doubtReplaced(
     pairFiles(sides, files, digests).filter(({ host }) => !unfinished.has(host)),
@@ -89,7 +98,7 @@ interface ChangedPaths {
 function indexChangedPaths(
   sides: Both<PlaySide>,
   writing: readonly Difference[],
-): ReadonlyMap<string, ChangedPaths> {
+): Map<string, ChangedPaths> {
   const byHost = new Map<string, Set<string>>();
   for (const difference of writing)
     for (const write of listWrites(difference))

@@ -8,9 +8,10 @@ import { isAssumedSkipped } from '../../../analysis/questions/catalog/assumed-un
 import { listLoadedPaths } from '../../../analysis/questions/catalog/flows.js';
 import { entryOf, listGiven } from '../../../analysis/questions/catalog/stops.js';
 import { isWork, otherHost, type Step } from '../../../analysis/questions/plays/steps.js';
+import { listNamedFiles } from '../../../analysis/playbooks/loaded-files.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../../base/source/source.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -82,6 +83,14 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     kinds,
     loaded: new Set(
       (['old', 'new'] as const).flatMap((key) => listLoaded(sides[key], traced[key])),
+    ),
+    listChoices: once(
+      () =>
+        new Set(
+          listNamedFiles(sides.new.plays().project).flatMap(({ how, isTemplated, paths }) =>
+            how === 'include_vars' && isTemplated ? paths : [],
+          ),
+        ),
     ),
     nested: new Set(
       (['old', 'new'] as const).flatMap((key) => listNested(sides[key], traced[key])),

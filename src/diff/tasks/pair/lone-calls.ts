@@ -50,8 +50,13 @@ export function openLoneCalls(
         inner.path?.endsWith(`/${gap.name}`) === true ||
         (gap.span.source.text === '' && inner.path === gap.span.source.path) ||
         isInside(gap, inner.parent));
-    const hiddenBy = lone[otherOf(key)].find(({ gap }) => gap && isInside(gap, step))?.gap?.name;
     const role = call.gap?.name ?? step.use?.role.name;
+    // A role that enters Git is shown as added, so its gap on the old side says nothing more.
+    if (key === 'old' && call.gap?.kind === 'missing-role' && roles.new().has(role))
+      return { hiddenBy: role };
+    const hiddenBy = lone[otherOf(key)].find(
+      ({ gap }) => gap && (key === 'old' || gap.kind !== 'missing-role') && isInside(gap, step),
+    )?.gap?.name;
     const isOfPlay = lone[key].some((one) => one.module === 'play' && one.step.run === step.run);
     return {
       isOfRole: isOfPlay || (role !== undefined && !roles[otherOf(key)]().has(role)),

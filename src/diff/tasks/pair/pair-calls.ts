@@ -4,7 +4,7 @@ import { textOfArgument } from '../../../analysis/questions/host-files/arguments
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
 import { formatLocation } from '../../../base/source/position.js';
-import type { Both } from '../../model/both.js';
+import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import type { SideKey } from '../../model/model.js';
 import { pairBy } from '../../plays/pair-plays.js';
 import { writtenName } from '../../../analysis/questions/catalog/picked-handlers.js';
@@ -13,7 +13,7 @@ import { patternOf } from '../../../analysis/playbooks/model.js';
 
 import { verdictOf, type Verdict } from '../../../analysis/playbooks/value.js';
 import type { CallComparer, CallPair, PlacedCall } from './call-comparer.js';
-import { pairItems } from './pair-items.js';
+import { isInLoop, pairItems } from './pair-items.js';
 
 /**
  * Pairs the old calls with the new ones, by the keys below in turn, from the strictest to the loosest. Calls of tasks
@@ -36,6 +36,7 @@ function pairByKeys(
   };
   const nameOf = ({ step, name }: Call): string =>
     step.task ? writtenName(step) : (textOfArgument(name) ?? '');
+  const names = mapBoth(calls, (list) => new Set(list.map(({ call }) => nameOf(call))));
   const by =
     (list: (call: Call) => readonly (string | undefined)[]) =>
     ({ call }: PlacedCall, key: SideKey): string => {
@@ -43,6 +44,8 @@ function pairByKeys(
       const parts = [
         ...list(call),
         step.isHandler,
+        // An item that moves between two loops leaves one task, and joins another.
+        isInLoop(step) && names[otherOf(key)].has(nameOf(call)) ? nameOf(call) : '',
         step.task === undefined || isEdited(step, key) ? '' : keyOfValue(step.node),
       ];
       return parts.includes(undefined) ? key : parts.join('\n');

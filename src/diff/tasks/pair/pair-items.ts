@@ -89,7 +89,7 @@ export function mayBeAnyItem(call: Call): boolean {
 }
 
 /** The loop may be that of an include around the task. */
-const isInLoop = oncePerObject(
+export const isInLoop = oncePerObject(
   (step: Step) =>
     step.task !== undefined && listChain(step).some(({ task }) => task && findLoop(task)),
 );

@@ -73,6 +73,8 @@ export interface Edits {
   readonly spread: Spread;
   /** The hosts whose own values or groups have changed. */
   readonly hosts: ReadonlySet<string>;
+  /** Maps the new name of each renamed host to the old one. */
+  readonly formerNames: ReadonlyMap<string, string>;
   /** The names of the changed variables. Any host may get them by joining a group through `group_by` or `add_host`. */
   readonly changedVariables: readonly string[];
   /**
@@ -120,6 +122,11 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
     readers,
     spread,
     hosts,
+    formerNames: new Map(
+      changes.flatMap(({ subject, action, name, old }) =>
+        subject === 'host' && action === 'renamed' && old?.name ? [[name, old.name] as const] : [],
+      ),
+    ),
     changedVariables: [...variables.keys()],
     plays,
     changesServices,

@@ -1,0 +1,36 @@
+/** Finds out whether the result of a template is computed from a value that the review hides. */
+import { createEvaluator } from '../../analysis/templates/evaluator.js';
+import type { HostVariables } from '../../analysis/templates/template-inventory.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { EvaluatedSide, ResultOrigin } from '../model/model.js';
+import type { SecretTest } from '../model/secret-paths.js';
+import { hideNode } from './hide-variables.js';
+
+/** Evaluates the template once more, with such values marked as secrets. */
+export function readsHiddenValue(origin: ResultOrigin, isSecret: SecretTest): boolean {
+  if (origin.readsHidden) return true;
+  const { pair, node, path, side: key } = origin;
+  const side = origin.evaluated[key];
+  const evaluator = markedEvaluator(side)(isSecret);
+  const variables = mark(side.openScope(pair[key]).variables, isSecret);
+  const result = evaluator.evaluate(evaluator.openScope(pair[key].host.name, variables), node, path);
+  return result.isSecret || (result.kind === 'unknown' && result.obstacle.kind === 'limit');
+}
+
+const markedEvaluator = oncePerObject(({ evaluator }: EvaluatedSide) =>
+  oncePerObject((isSecret: SecretTest) => {
+    const variablesOf = (host: string): HostVariables =>
+      mark(evaluator.scopeInHostvars(host).variables, isSecret);
+    return createEvaluator({ ...evaluator.inventory, variablesOf }, { reveals: false });
+  }),
+);
+
+function mark(variables: HostVariables, isSecret: SecretTest): HostVariables {
+  const marked = new Map<string, Node | undefined>();
+  const markVariable = (name: string): Node | undefined => {
+    const node = variables.get(name);
+    return node && hideNode(node, [name], isSecret);
+  };
+  return { ...variables, get: (name) => memo(marked, name, markVariable) };
+}

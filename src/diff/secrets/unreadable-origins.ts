@@ -1,0 +1,72 @@
+/** Tells the files that every reader of the repository can read from those whose values a review must not show. */
+import { isAbsolute, join } from 'node:path';
+import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { readFilters } from '../../base/git/filters.js';
+import { listNamesNow } from '../../base/git/run-git.js';
+import type { System } from '../../base/platform/system.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Both } from '../model/both.js';
+import type { PlaySide } from '../plays/play-side.js';
+import type { Snapshot } from '../sides/snapshots.js';
+
+/** Whether the values that are written in a file must be hidden. */
+export type OriginTest = (file: string) => boolean;
+
+/** With `isPublished`, a file that is not yet added to Git is hidden too. */
+export function createOriginTest(
+  system: System,
+  origins: Both<Snapshot>,
+  projects: Both<PlaySide> | undefined,
+  isPublished: boolean,
+): OriginTest {
+  const sides = [origins.new, origins.old];
+  const { repository, isForeign, analysis } = origins.new;
+  const extraFiles = once(() => new Set(listExtraFiles(analysis.files)));
+  const isInstalled = (path: string): boolean =>
+    sides.some((side) => side.isInstalled(path)) ||
+    (projects !== undefined && isInstalledContent(projects.new, path));
+  const test = (file: string): boolean => {
+    // The text of `-e`, or a state that is kept on a server.
+    if (!isAbsolute(file)) return /^-e|:\/\//.test(file);
+    const isExtra = extraFiles().has(file);
+    if (repository === undefined || sides.some(({ kind }) => kind === 'path')) return isExtra;
+    const states = sides.map((side) =>
+      listFiles(side)(system).get(side.analysis.files.system.realPath(file)),
+    );
+    if (states.includes('filtered')) return true;
+    if (states.includes('tracked')) return false;
+    if (states.includes('untracked')) return isPublished || isExtra;
+    // The revisions may be those of the inventory's own repository, with the project around it.
+    const isInProject = !isWithin(repository.root, file) && isForeign?.(file) === false;
+    return !isInProject && !isInstalled(file);
+  };
+  const answers = new Map<string, boolean>();
+  return (file) => memo(answers, file, test);
+}
+
+/** An inventory may lie outside the project, so a foreign file counts only if the plays may load it. */
+function isInstalledContent({ plays }: PlaySide, path: string): boolean {
+  const { files } = plays().project;
+  return files.admits(path) && files.isInstalled(path);
+}
+
+type FileState = 'tracked' | 'untracked' | 'filtered';
+
+/** The files of a side, without those of its submodules. If Git fails there are none, so that all values are hidden. */
+const listFiles = oncePerObject(({ repository, commit }: Snapshot) =>
+  oncePerObject((system: System): ReadonlyMap<string, FileState> => {
+    if (repository === undefined) return new Map();
+    const { root } = repository;
+    const list = (...args: string[]): readonly string[] => listNamesNow(system, root, args) ?? [];
+    const tracked = commit ? list('ls-tree', '-rz', '--name-only', commit) : list('ls-files', '-z');
+    const untracked = commit ? [] : list('ls-files', '-z', '--others', '--exclude-standard');
+    const names = [...tracked, ...untracked];
+    const filters = readFilters(system, root, names);
+    const stateOf = (name: string, index: number): FileState => {
+      if (filters?.has(name) ?? true) return 'filtered';
+      return index < tracked.length ? 'tracked' : 'untracked';
+    };
+    return new Map(names.map((name, index) => [join(root, name), stateOf(name, index)]));
+  }),
+);
