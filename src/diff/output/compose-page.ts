@@ -167,7 +167,6 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
     sections,
     closing: listLastLines(
       pool,
-      sections,
       folded.filter((count) => count !== false),
     ),
   };

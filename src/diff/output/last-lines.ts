@@ -2,18 +2,15 @@
 import { joinWithAnd } from '../../base/text/some-names.js';
 import type { Review, SideName } from '../model/review.js';
 import { describeUnreadSources } from './assumptions.js';
-import { nameSome, type Prose, type Section } from './page.js';
+import { nameSome, type Prose } from './page.js';
 import { selectDoubts, unite, type Pool } from './pool.js';
 import type { Quote } from '../model/host-words.js';
 
 /** `folded` counts what only `-v` shows, such as "2 assumptions". */
 export function listLastLines(
   pool: Pool,
-  sections: readonly Section[],
   folded: readonly string[],
 ): readonly Prose[] {
-  const cells = sections.flatMap(({ entries }) => entries.flat().flatMap((row) => row.cells));
-  const shown = new Set(cells.map(({ text }) => text));
   const lines: readonly ((quote: Quote) => readonly string[])[] = [
     (quote) => [
       describeSides(pool, quote),
@@ -22,7 +19,6 @@ export function listLastLines(
     ],
     (quote) => [
       warnOfLeftovers(pool),
-      explainTemplates(pool, shown, quote),
       explainHidden(pool),
       ...unite(pool.reviews, ({ changes: { derived } }) =>
         derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [],
@@ -100,17 +96,6 @@ function warnOfLeftovers({ tasks, files }: Pool): string {
     ({ status }) => status === 'no longer run' || status === 'no longer written',
   );
   return hasStops ? 'Ansible does not undo what no longer runs' : '';
-}
-
-function explainTemplates(
-  { tasks, files }: Pool,
-  shown: ReadonlySet<string>,
-  quote: Quote,
-): string {
-  const hasTemplates = [...tasks, ...files].some(({ lines }) =>
-    lines.some(({ text }) => text.includes('{{') && shown.has(text)),
-  );
-  return hasTemplates ? `${quote('{{ … }}')} stands for a value that is hidden` : '';
 }
 
 function explainHidden({ reviews }: Pool): string {

@@ -88,9 +88,15 @@ function listLeaves(node: Node, path: string, isVariable: boolean): readonly Lea
   if (node.kind === 'list') return node.items.flatMap((item) => listLeaves(item, path, isVariable));
   if (node.kind === 'map')
     return node.entries.flatMap(({ key, value }) =>
-      listLeaves(value, `${path}\n${key}`, isVariable || /^vars$|\bset_fact$/.test(key)),
+      listLeaves(value, `${path}\n${key}`, isVariable || holdsVariables(path, key)),
     );
   const identity = 'value' in node ? String(node.value) : path;
   if (isRedacted(node) || isSensitive(node)) return [{ kind: 'encrypted', path, identity }];
   return [{ kind: isVariable && 'value' in node ? 'variable' : 'other', path, identity }];
+}
+
+/** The parameters of a role count too. */
+function holdsVariables(path: string, key: string): boolean {
+  const isParameter = /\n(?:roles|dependencies)$/.test(path) && !/^(?:role|name|tags|when)$/.test(key);
+  return isParameter || /^vars$|\bset_fact$/.test(key);
 }

@@ -1,6 +1,7 @@
 /** Words a call that only one side makes, so that it may be published. */
 import { isPrivate } from '../../../analysis/questions/catalog/make-call.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { entryOf } from '../../../analysis/questions/catalog/stops.js';
 import { otherHost } from '../../../analysis/questions/plays/steps.js';
 import { findLoop } from '../../../analysis/playbooks/tasks.js';
 import { conditionLine, remarkLine, type ChangeLine } from '../../model/change-line.js';
@@ -73,8 +74,8 @@ function describeStartOrStop(
   const { calls, comparer, editedCondition, fellow, isOfRole = false } = difference;
   const key = calls.new ? 'new' : 'old';
   const condition = editedCondition && publishWhen(editedCondition, publicity);
-  const isEdited =
-    call.step.task || call.gap ? comparer.isEdited(call.step, key) : call.module === 'meta';
+  const node = (call.gap && entryOf(call.gap, call.step)) ?? call.step.task?.node;
+  const isEdited = node ? comparer.isEdited({ ...call.step, node }, key) : call.module === 'meta';
   const publish = (): Finding['lines'] =>
     call.gap
       ? publishParameters(call, key, publicity)

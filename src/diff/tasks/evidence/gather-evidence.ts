@@ -11,6 +11,7 @@ import { isWork, otherHost, type Step } from '../../../analysis/questions/plays/
 import { listNamedFiles } from '../../../analysis/playbooks/loaded-files.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';
+import { findExtraValue } from '../../../ansible/vars-files/extra-vars.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../../base/source/source.js';
@@ -84,14 +85,7 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     loaded: new Set(
       (['old', 'new'] as const).flatMap((key) => listLoaded(sides[key], traced[key])),
     ),
-    listChoices: once(
-      () =>
-        new Set(
-          listNamedFiles(sides.new.plays().project).flatMap(({ how, isTemplated, paths }) =>
-            how === 'include_vars' && isTemplated ? paths : [],
-          ),
-        ),
-    ),
+    listChoices: once(() => listChoices(sides.new)),
     nested: new Set(
       (['old', 'new'] as const).flatMap((key) => listNested(sides[key], traced[key])),
     ),
@@ -224,6 +218,17 @@ function listLoaded({ inventory: { files } }: PlaySide, steps: readonly Step[]):
     [step.node.source.path, step.path ?? [], isWork(step) ? [] : listLoadedPaths(step).all].flat(),
   );
   return [...new Set(paths)].map((path) => files.system.realPath(path));
+}
+
+/** A name that reads a variable of `-e` is chosen already. */
+function listChoices({ plays, inventory }: PlaySide): ReadonlySet<string> {
+  const isChosen = (name: string): boolean =>
+    (name.match(/\w+/g) ?? []).some((word) => findExtraValue(inventory.files, word));
+  return new Set(
+    listNamedFiles(plays().project).flatMap(({ how, isTemplated, text, paths }) =>
+      how === 'include_vars' && isTemplated && !isChosen(text) ? paths : [],
+    ),
+  );
 }
 
 /** The files that `include_vars` loads under a `name`. */
