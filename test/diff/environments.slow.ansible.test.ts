@@ -106,22 +106,16 @@ const rows: readonly Row[] = [
     files: { 'inventories/staging/cloud.yml': plugin },
     edit: { ...resize, 'inventories/prod/group_vars/all.yml': 'size: 3\n' },
     exitCode: 1,
-    lines: [
-      /size {2}1 → 3/,
-      /staging\/hosts: not compared: .*needs the plugin/,
-      /1 not compared$/m,
-    ],
-    starts: 2,
+    lines: [/size {2}1 → 3/, /staging\/cloud.yml was not run, so the hosts are not known/],
   },
   {
-    title: 'fails if the configured environment has a plugin, even if it is not affected',
+    title: 'says that the configured environment has a plugin, even if it is not affected',
     files: { 'ansible.cfg': setting('inventories/prod'), 'inventories/prod/cloud.yml': plugin },
     edit: resize,
-    exitCode: 2,
+    exitCode: 1,
     lines: [
       /size {2}1 → 2/,
       /^ +inventories\/prod: The hosts are not known; no differences in what could be read/m,
-      /1 without hosts/,
     ],
   },
   {
@@ -198,12 +192,10 @@ describe('diff --recursive', () => {
   });
 
   it('marks a comment that lacks an affected environment', async () => {
-    const files = { ...project, 'inventories/staging/cloud.yml': plugin };
+    const files = { ...project, 'inventories/staging/hosts': '[web]\nstaging1\n[web:chldren]\n' };
     const comment = async (edit: Files) => (await diff(files, edit, '-r HEAD~1 --markdown')).stdout;
     expect(await comment(resize)).to.match(/<!-- inventory-script: incomplete -->\n$/);
-    expect(await comment({ 'README.md': '' }))
-      .to.include('not compared')
-      .and.not.include('<!--');
+    expect(await comment({ 'README.md': '' })).not.to.include('<!--');
   });
 });
 

@@ -208,7 +208,7 @@ describe('diff of revisions', () => {
     repo.git('-C', 'lib', 'pull', '--quiet', shared.root, 'main');
     repo.commit({});
     expect(bodyOf(await runCommandLine(repo.system(), ['diff', 'HEAD~1', 'HEAD']))).to.equal(
-      '@@ 1 of 1 host, because of tag base (order 0)\n~ x  1 → 2  link.yaml:1:25',
+      '@@ 1 of 1 host, because of tag base (order 0)\n~ x  different value (not shown)  link.yaml:1:25',
     );
     repo.git('submodule', '--quiet', 'deinit', '--force', 'lib');
     const { exitCode, stderr } = await runCommandLine(repo.system(), ['diff', 'HEAD~1', 'HEAD']);

@@ -46,7 +46,7 @@ describe('a reference to a secret', () => {
       { [vars]: 'uplink: "{{ vault_pin }}"\ncolour: red\nnew_wood: [birch]\n' },
     ],
     'in a line of a template': [
-      { [template]: 'link zebra1\ncolour {{ colour }}\ntree maple\n' },
+      { [template]: 'link zebra1\ncolour {{ colour }}\n', 'site.yml': play('command: echo maple') },
       {
         [template]: 'link {{ vault_pin }}\ncolour {{ colour }}\n',
         'site.yml': play('command: echo birch'),
@@ -73,13 +73,6 @@ describe('a reference to a secret', () => {
       },
       {
         'site.yml': play('{name: Join, command: "join {{ vault_pin }}"}'),
-        [vars]: 'colour: birch\n',
-      },
-    ],
-    'in a command that moves to another module': [
-      { 'site.yml': play('{name: Join, command: join zebra1}'), [vars]: 'colour: maple\n' },
-      {
-        'site.yml': play('{name: Enter, shell: "join {{ vault_pin }}"}'),
         [vars]: 'colour: birch\n',
       },
     ],
@@ -119,7 +112,7 @@ describe('a reference to a secret', () => {
   });
 });
 
-describe('the wider rule', () => {
+describe('a variable that is removed while a vault is edited', () => {
   const edit = {
     'group_vars/all/vault.yml': `vault_pin: ${encrypted('6162')}vault_link: ${encrypted('6364')}`,
     [vars]: 'colour: red\n',
@@ -127,23 +120,20 @@ describe('the wider rule', () => {
   };
   const before = {
     [vars]: 'colour: red\nhalf: zebra1\n',
-    'site.yml': play('command: join zebra2'),
+    'site.yml': play('command: join {{ half | upper }}'),
   };
 
   for (const flags of ['', '--tasks', '--tasks --markdown'])
-    it(`hides old text if encrypted text is added, and says so once with "${flags}"`, async () => {
+    it(`is hidden with its readers, which is said once with "${flags}"`, async () => {
       const text = await review(before, edit, flags);
-      expect(text, text).not.to.include('zebra');
+      expect(text, text).not.to.match(/zebra/i);
       expect(text.match(/are hidden because/g), text).to.have.length(1);
     });
 
-  it('says so if only a task is hidden', async () => {
-    const text = await review(
-      { 'site.yml': before['site.yml'] },
-      { ...edit, [template]: 'colour {{ colour }}\nlink {{ vault_link }}\n' },
-    );
-    expect(text, text).not.to.include('zebra');
-    expect(text.match(/are hidden because/g), text).to.have.length(1);
+  it('leaves the words of an added task and the value of an added variable', async () => {
+    const task = 'file: {path: /srv/cache, state: directory, owner: "{{ vault_link }}"}';
+    const text = await review(before, { ...edit, [vars]: 'wood: birch\n', 'site.yml': play(task) });
+    expect(text, text).to.include('path=/srv/cache state=directory').and.include('"birch"');
   });
 });
 

@@ -9,17 +9,17 @@ const [server] = await importServers(1);
 const site = `- {hosts: all, tasks: [command: "name {{ vlans[10] | default('unused') }}"]}`;
 
 /** `«old→new»` marks the edits. Returns the lines of the variables and tasks, without their places. */
-async function diff(name: string, text: string, ...flags: string[]): Promise<readonly string[]> {
+async function diff(name: string, text: string): Promise<readonly string[]> {
   const version = (group: string) => ({ [name]: text.replaceAll(/«(.*?)→(.*?)»/gs, group) });
   const { root, commit } = testRepository({ ...version('$1'), 'site.yml': site });
   commit(version('$2'));
-  const args = ['diff', '-i', name, 'HEAD~1', 'HEAD', ...flags];
+  const args = ['diff', '-i', name, 'HEAD~1', 'HEAD'];
   const { stdout, stderr, exitCode } = await runCommandLine(server.systemIn(root), args);
   expect(exitCode, stderr).to.equal(1);
   const lines =
     stdout.slice(stdout.search(/^Variables$|^On |$(?!\n)/m)).match(/^[-+~?] (?!the play).*/gm) ??
     [];
-  return lines.map((line) => line.replace(/ +\S+:\d+:\d+.*/, '').replaceAll(/ +/g, ' '));
+  return lines.map((line) => line.replace(/ +\S+:\d+.*/, '').replaceAll(/ +/g, ' '));
 }
 
 const retyped = ['- vlans[10] "users"', '+ vlans["10"] "users"'];
@@ -68,11 +68,14 @@ const rows: readonly (readonly [
 describe('diff of inline values', () => {
   for (const [title, name, text, lines] of rows)
     it(title, async () => {
-      expect(await diff(name, text)).to.deep.equal(lines);
+      const variables = (await diff(name, text)).filter((line) => line.includes(' variable '));
+      expect(
+        variables.map((line) => line.replace(/ variable| for an added host/g, '')),
+      ).to.deep.equal(lines);
     });
 
   it('follows the type of a key in INI to a task', async () => {
-    const lines = await diff('hosts', `a vlans="{«10→'10'»: 'users'}"`, '--tasks');
+    const lines = await diff('hosts', `a vlans="{«10→'10'»: 'users'}"`);
     expect(lines.join('\n')).to.match(/^[~?] command/m);
   });
 });

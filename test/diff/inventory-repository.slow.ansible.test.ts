@@ -37,11 +37,11 @@ for (const [name, textOf] of Object.entries(formats))
         `${root}/roles`,
         `HEAD~1 --tasks -i ../private/${name} --playbook ../site.yml`,
       );
-      expect(inRoles.stdout).to.include('register 2 → enrol 2');
+      expect(inRoles.stdout).to.include('register {{ size }} → enrol {{ size }}');
       for (const flags of ['', named, '-r', '-r -i private']) {
         const { exitCode, stdout, stderr } = await diff(`HEAD~1 --tasks ${flags}`);
         expect(exitCode, flags + stderr).to.equal(1);
-        expect(stdout, flags).to.include('register 2 → enrol 2');
+        expect(stdout, flags).to.include('register {{ size }} → enrol {{ size }}');
         expect(stdout).to.not.include(notice);
       }
     });
@@ -51,7 +51,7 @@ for (const [name, textOf] of Object.entries(formats))
       write(task('leave'));
       for (const flags of ['', named, '-r', '-r -i private'])
         expect((await diff(`--tasks ${flags}`)).stdout, flags)
-          .to.include('enrol 2 → leave 2')
+          .to.include('enrol {{ size }} → leave {{ size }}')
           .and.not.include(notice);
       const { exitCode, stderr } = await diff('first --tasks');
       expect(exitCode).to.equal(2);
@@ -72,7 +72,7 @@ for (const [name, textOf] of Object.entries(formats))
       expect({ exitCode, stdout }).to.deep.equal({ exitCode: 2, stdout: '' });
       expect(stderr).to.include('private is another Git repository');
       const ofProject = await diff(`HEAD~1 --tasks ${named} --playbook site.yml`);
-      expect(ofProject.stdout).to.include('register 2 → enrol 2');
+      expect(ofProject.stdout).to.include('register {{ size }} → enrol {{ size }}');
     });
 
     it('does not lend its revisions to a shallow clone of the project', async () => {
@@ -85,12 +85,12 @@ for (const [name, textOf] of Object.entries(formats))
       }
     });
 
-    it('shows the values of both repositories, as a submodule', async () => {
+    it('names the changes of both repositories, and hides the values of the submodule', async () => {
       const { diff, write } = openProject('submodule add');
       write({ 'group_vars/web.yml': 'port: 80\n', [`private/${name}`]: textOf(3) });
       expect((await diff('')).stdout)
-        .to.include('+ port')
-        .and.include('2 → 3');
+        .to.include('+ variable port  80')
+        .and.include('size  different value (not shown)');
     });
 
     it('has its own revisions if -i names it or only it has them, and says so', async () => {

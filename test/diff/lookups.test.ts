@@ -25,7 +25,7 @@ const mayOnAll = /may change .* on 2 hosts/;
 
 /** A template, what `diff` says about it if `port_live` changes, and whether `explain` counts it as a reader. */
 const rows: readonly (readonly [string, RegExp | undefined, boolean])[] = [
-  ["lookup('vars', 'port_' ~ stage)", /different value/, true],
+  ["lookup('vars', 'port_' ~ stage)", /80 → 81/, true],
   ["q('vars', 'alias_live', 'port_live') | last", /80 → 81/, true],
   ["lookup('vars', 'other_' ~ stage, default=1)", undefined, false],
   ["ansible_fqdn ~ lookup('vars', 'stage', 'port_live')", may, true],
@@ -34,7 +34,7 @@ const rows: readonly (readonly [string, RegExp | undefined, boolean])[] = [
   ["lookup('vars', 'other_' ~ ansible_fqdn)", undefined, false],
   ["lookup('vars', '%s_live' % ansible_fqdn)", may, true],
   ["lookup('vars', '{}_test'.format(ansible_fqdn))", undefined, false],
-  ["lookup('vars', 'port_{{ stage }}')", /different value/, true],
+  ["lookup('vars', 'port_{{ stage }}')", /80 → 81/, true],
   ["lookup('vars', 'port_{{ stage | lower }}')", may, true],
   ["lookup('vars', ansible_fqdn)", may, true],
   ["lookup('vars', ('PORT_' ~ ansible_fqdn) | lower)", may, true],

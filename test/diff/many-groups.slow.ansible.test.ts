@@ -35,7 +35,9 @@ describe('diff with many edited groups and many plays', function () {
   it('names the groups that it leaves out, and still compares their variables and the groups of plays', async () => {
     const { stdout, exitCode } = await project(files, edit).diff('--without-hosts');
     expect(exitCode).to.equal(1);
-    expect(stdout).to.match(/^\? too many .* real hosts with -i.* on a host of site_g or site_h$/m);
+    expect(stdout).to.match(
+      /^\? too many .* real hosts with -i.* on a host of site_g or site_h\b/m,
+    );
     expect(stdout).to.include('port  87 → 97').and.include('check → probe');
   });
 

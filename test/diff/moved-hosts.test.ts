@@ -76,10 +76,6 @@ describe('diff hides the copies of a value that a secret replaces while its host
 - {hosts: wheels, tasks: [command: "note ${note}"]}`,
   });
   const rows = {
-    'in a template': [
-      side('first', '', 'seed hush1', 'hush1'),
-      side('second', '', 'seed {{ vault_seed }}', 'done'),
-    ],
     'in a variable': [
       side('first', 'seed: hush1', 'seed {{ seed }}', 'hush1'),
       side('second', 'seed: "{{ vault_seed }}"', 'seed {{ seed }}', 'done'),
@@ -90,32 +86,6 @@ describe('diff hides the copies of a value that a secret replaces while its host
     it(title, async () => {
       expect(await review({ ...old, ...vault }, { ...current, ...vault }))
         .to.include('note done')
-        .and.not.include('hush');
-    });
-});
-
-describe('diff hides the value that a secret replaces on a host that stays', () => {
-  const side = (hosts: string, play: string, line: string): Files => ({
-    'inventory.yaml': inventory(hosts),
-    'group_vars/all.yml': 'vault_x: !vault "6162"\n',
-    'roles/enrol/tasks/main.yml': '- command: enrol --with {{ vault_x }}\n',
-    'templates/a.j2': `${line}\n`,
-    'site.yml': `- {hosts: all, tasks: [template: {src: a.j2, dest: /etc/a}]}\n- {hosts: all, ${play}}`,
-  });
-  const old = side(kiln('first'), 'tasks: [command: join --with hush1]', 'one');
-  const hosts = `${kiln('first')}, ${kiln('second')}`;
-  const rows = {
-    'if a role replaces its task while a host is added': side(hosts, 'roles: [enrol]', 'one'),
-    'if a template replaces its task while a host is added': side(
-      hosts,
-      'tasks: []',
-      '--with {{ vault_x }}',
-    ),
-  };
-  for (const [title, current] of Object.entries(rows))
-    it(title, async () => {
-      expect(await review(old, current))
-        .to.include('--with <redacted>')
         .and.not.include('hush');
     });
 });

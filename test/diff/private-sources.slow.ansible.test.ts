@@ -100,7 +100,9 @@ for (const [index, { title, files, add, isPrivate }] of rows.entries())
           const { exitCode, stdout, stderr } = await diff(flags);
           const hasHosts = !isPrivate || flags.includes('--without-hosts');
           expect(exitCode, flags + stdout + stderr).to.equal(hasHosts ? 1 : 2);
-          expect(stdout, flags).to.include(flags.includes('--tasks') ? 'enrol' : '8080');
+          expect(stdout, flags).to.include(
+            flags.includes('--tasks') ? 'enrol' : 'port  <redacted>',
+          );
           expect(anyPlanted.test(stdout + stderr), stdout + stderr).to.equal(!isPrivate);
         }
 

@@ -1,4 +1,4 @@
-/** Text and Markdown show no string that the change did not touch; JSON has whole results, up to a limit. */
+/** Text and Markdown hide the results that read a variable which a template uses as a secret; JSON has whole results, up to a limit. */
 import { expect } from 'chai';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
@@ -18,6 +18,9 @@ async function diff(vars: Vars, flags: readonly string[] = [], added: Vars = {})
     '/fleet/site.yml': '- {hosts: all, roles: [app]}',
     '/fleet/roles/app/tasks/main.yml': '- command: "run {{ role_code }} {{ code }} {{ region }}"',
     '/fleet/roles/app/defaults/main.yml': 'role_code: Tq7s3cr',
+    '/fleet/roles/app/templates/keys.j2': ['code', 'own_code', 'role_code', 'db.id']
+      .map((name) => `PrivateKey = {{ ${name} }}\n`)
+      .join(''),
   };
   const args = ['diff', 'old.yaml', 'new.yaml', ...flags];
   const { exitCode, stdout, stderr } = await runCommandLine(
@@ -34,61 +37,22 @@ const notShown = 'x  different value (not shown)';
 
 describe('a result in the text of diff', () => {
   const rows: readonly (readonly [x: unknown, shown: string, others?: Vars, added?: Vars])[] = [
-    ['-k {{ code }} {{ region }}', '"-k {{ code }} north" → "-k {{ code }} south"'],
-    [
-      '{{ inventory_hostname }}:{{ port }} {{- code | upper }} {{ region | upper }}\n',
-      '"web1:80{{- code | upper }} SOUTH\\n"',
-    ],
-    ['{{ code == "a" }} {{ [region] }} {{ none }}{# c #}', `"False ['south'] "`],
-    ['{% raw %}{{ a }}{% endraw %} {{ code }} {{ region }}', '"{{ a }} {{ code }} south"'],
-    ['{{ code != "" and region == "south" }}', 'x  false → true'],
-    ['{{ region if is_set else "" }}', '"north" → "south"', { is_set: '{{ code != "" }}' }],
-    ['{{ code ~ region }}', notShown],
-    ['{% if region %}{{ code }} {{ region }}{% endif %}', notShown],
-    ['{% if port %}{{ region }}{% endif %}', '"north" → "south"'],
-    ['{{ a if region == "north" else b }}', notShown, { a: 's3cr-a', b: 's3cr-b' }],
+    ['{{ inventory_hostname }}:{{ port }} {{ region | upper }}', '"web1:80 SOUTH"'],
+    ['{{ zone }} {{ region }}', '"eu north" → "eu south"', { zone: 'eu' }],
+    [['-k', '{{ region }}', 1], '["-k", "south", 1]'],
+    ['-k {{ code }} {{ region }}', notShown],
+    ['{{ code | reverse ~ region }}', notShown],
     ['run {{ args }}', notShown, { args: '{{ code }} {{ region }}' }],
-    ['{{ fixed }} {{ region }}', '"{{ fixed }} south"', { fixed: 's3cr-{{ port }}' }],
-    [['-k', 's3cr', '{{ code }}', '{{ region }}', 1], '["…", "…", "{{ code }}", "south", 1]'],
-    [[{ id: 's3cr', at: '{{ region }}' }], '[{"id": "…", "at": "south"}]'],
-    [{ a: '{{ code }}/{{ region }}' }, 'x.a  "{{ code }}/north" → "{{ code }}/south"'],
-    ['{{ db.at }} {{ db.id }}', '"south {{ db.id }}"', { db: { id: 's3cr', at: '{{ region }}' } }],
+    [['-k', '{{ code }}', '{{ region }}'], notShown],
     ['{{ db.values() | join }}', notShown, { db: { id: 's3cr', at: '{{ region }}' } }],
-    [
-      '{{ db | to_json }}',
-      notShown,
-      { db: { id: 's3cr', at: 'a' } },
-      { db: { id: 's3cr', at: 'b' } },
-    ],
-    [
-      '{{ hostvars.db1.own_code }} {{ hostvars.db1.region }}',
-      '"{{ hostvars.db1.own_code }} south"',
-    ],
-    ['{{ vars["co" ~ "de"] }} {{ region }}', ' }} south"'],
-    ['{{ code if region == "south" else omit }}', '(omitted) → "{{ code if'],
-    [
-      '{{ code }}{{ extra }}',
-      '(not known: `extra` is not defined) → "{{ code }}e"',
-      {},
-      { extra: 'e' },
-    ],
-    ['{{ port }}', '80 → "{{ code }}"', {}, { x: '{{ code }}' }],
+    ['{{ hostvars.db1.own_code }} {{ hostvars.db1.region }}', notShown],
+    ['{{ vars["co" ~ "de"] }} {{ region }}', notShown],
+    ['{{ code if region == "south" else omit }}', '(omitted) → <redacted>'],
+    ['{{ port }}', '80 → <redacted>', {}, { x: '{{ code }}' }],
     ['{{ {}[code ~ region] }}', 'may change (not known: a variable or key is not defined)'],
     ['{{ {}["a" ~ region] }}', 'asouth'],
     ['{{ vars[code] | default(1) }} {{ region }}', 'assumes that <redacted> is not defined'],
     ['{{ ntp | join(",") }}', '"a,b" → "a,c"', { ntp: ['a', 'b'] }, { ntp: ['a', 'c'] }],
-    [
-      '{{ ids | join }}',
-      notShown,
-      { ids: ['s3cr'.repeat(9), 'b'] },
-      { ids: ['a', 's3cr'.repeat(9), 'b'] },
-    ],
-    [
-      '{{ text }}',
-      notShown,
-      { text: `${'s3cr'.repeat(9)}\nb\nc` },
-      { text: `${'s3cr'.repeat(9)}\nb\nd` },
-    ],
     ['db://app:s3cr@{{ region }}', '"db://app:<redacted>@south"'],
     ['password = s3cr\nat = {{ region }}', '"password = <redacted>\\nat = south"'],
     ['{{ url | reverse }}', notShown, { url: 'db://a:s3cr@a' }, { url: 'db://a:s3cr@b' }],
@@ -103,27 +67,10 @@ describe('a result in the text of diff', () => {
           .and.not.match(credential);
     });
 
-  it('keeps the variables of a play and of the inventory as they are written', async () => {
+  it('keeps such variables of a play and of the inventory as they are written', async () => {
     expect(await diff({}, ['--tasks']))
       .to.include('run {{ role_code }} {{ code }} south')
       .and.not.match(credential);
-  });
-
-  it('does not show the values of a host that was added', async () => {
-    const inventory = (hosts: string): string => `
-tags: {db: {vars: {code: s3cr}}}
-hosts: [{name: lb, vars: {x: "{{ groups.db | map('extract', hostvars, 'code') }}"}}${hosts}]`;
-    const files = {
-      '/old.yaml': inventory(''),
-      '/new.yaml': inventory(', {name: db1, tags: [db]}'),
-    };
-    for (const operands of [
-      ['/old.yaml', '/new.yaml'],
-      ['/new.yaml', '/old.yaml'],
-    ]) {
-      const { stdout } = await runCommandLine(memorySystem(files), ['diff', ...operands]);
-      expect(stdout).to.include("{{ groups.db | map('extract'").and.not.match(credential);
-    }
   });
 });
 

@@ -36,7 +36,7 @@ describe('a role that is installed, and that Git ignores,', () => {
     ['vendor/', 'vendor/galaxy/app', 'app'],
     ['collections/', 'collections/ansible_collections/acme/web/roles/app', 'acme.web.app'],
   ] as const)
-    it(`is read on both sides from ${role}, and its values are not shown`, async () => {
+    it(`is read on both sides from ${role}`, async () => {
       const { commit, system } = testRepository({
         '.gitignore': `${ignored}\n`,
         'ansible.cfg': '[defaults]\nroles_path = vendor/galaxy\n',
@@ -51,9 +51,7 @@ describe('a role that is installed, and that Git ignores,', () => {
         const args = ['diff', ...revisions, '--tasks'];
         const { stdout, stderr } = await runCommandLine(system(), args);
         expect(stderr).to.equal('');
-        expect(stdout)
-          .to.include('cmd  set own → set {{ mode }}')
-          .and.not.match(/private|Not known/);
+        expect(stdout).to.include('cmd  set own → set private').and.not.include('Not known');
       }
     });
 

@@ -111,12 +111,6 @@ describe('diff with an unread vault, if a host goes', () => {
       expect(text).to.include('/bin/fish').and.not.include('redacted');
   });
 
-  it('ties its tasks to a reference with the name of a credential', async () => {
-    const added = `user: {name: "{{ vault_potter }}", comment: ${plain}}`;
-    for (const text of await change(`group: {name: ${plain}}`, added))
-      expect(text).to.include('redacted').and.not.include(plain);
-  });
-
   it('hides only the value that the host which takes over its task lacks', async () => {
     const site = { 'site.yml': play('command: enrol quietly --as {{ potter }}') };
     const old = { ...site, ...inventory('first'), 'host_vars/first.yml': `potter: ${plain}\n` };

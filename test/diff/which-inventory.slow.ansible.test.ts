@@ -19,8 +19,11 @@ const planted = {
 };
 
 function expectStandIns({ exitCode, stdout, stderr }: CommandOutput, opening: string): void {
-  expect(exitCode, stderr).to.equal(2);
-  expect(stdout).to.include(opening).and.include('enrol').and.include('--without-hosts');
+  // A source that is not run is no error.
+  const isGap = opening.endsWith('not run');
+  expect(exitCode, stderr).to.equal(isGap ? 1 : 2);
+  expect(stdout).to.include(opening).and.include('enrol');
+  expect(stdout.includes('--without-hosts')).to.equal(!isGap);
 }
 
 describe('diff refuses', () => {
@@ -85,7 +88,7 @@ describe('an inventory that is kept out of Git', () => {
       for (const flags of lines) {
         const text = await diff(flags);
         expect(text.exitCode, flags + text.stderr).to.equal(1);
-        expect(text.stdout).to.include('On planted1').and.include('enrol 76007');
+        expect(text.stdout).to.include('On planted1').and.include('enrol {{ size }}');
         expect(text.stdout).to.match(
           /^\? Both sides read \S+ from outside Git, so its own changes/m,
         );
@@ -205,15 +208,14 @@ describe('several inventories without a default', () => {
     expect(stdout).to.match(/^On prod1, staging1 (?:.+\n)+~ variable size/m);
   });
 
-  it('fail if one is not read, which gets stand-ins', async () => {
+  it('give stand-ins to one that is not run', async () => {
     const { diff } = project({ ...both, 'inventories/cloud/aws_ec2.yml': plugin });
     expectStandIns(await diff(), 'inventories/cloud/aws_ec2.yml was not run');
-    expect((await diff()).stdout.match(/the exit code is 2 unless/g)).to.have.length(1);
     const { inventories } = JSON.parse((await diff('--json')).stdout) as {
       inventories: { status: string; diff: { hosts_known?: boolean } }[];
     };
     expect(inventories.map((entry) => [entry.status, entry.diff.hosts_known])).to.deep.equal([
-      ['errors', false],
+      ['changed', false],
       ['changed', undefined],
       ['changed', undefined],
     ]);
@@ -241,7 +243,7 @@ describe('in a subfolder,', () => {
     [
       ['one inventory', { ...hosts, ...setting('hosts.ini') }, 1, 'On web1'],
       ['several', both, 1, 'prod1'],
-      ['a plugin', { ...setting('aws_ec2.yml'), 'aws_ec2.yml': plugin }, 2, 'was not run'],
+      ['a plugin', { ...setting('aws_ec2.yml'), 'aws_ec2.yml': plugin }, 1, 'was not run'],
       ['a missing one', setting('hosts.ini'), 2, '../../hosts.ini does not exist'],
       ['none', variables, 2, 'The project has no inventory'],
     ];

@@ -17,12 +17,12 @@ function encrypted(digits: string): string {
 }
 
 describe('the text of diff', () => {
-  it('does not take the edit of an encrypted file for a removed secret', async () => {
+  it('shows a variable that is added while an encrypted file is edited', async () => {
     const text = await printDiff(
       { 'group_vars/all/vault.yml': encrypted('6162') },
       { 'group_vars/all/vault.yml': encrypted('6364'), 'host_vars/a.yml': 'tag: main\n' },
     );
-    expect(text).to.include('new values are hidden because a file that cannot be read has changed');
+    expect(text).to.include('"main"').and.not.include('hidden');
   });
 
   it('does not claim that a hidden result has changed if the new one is not known', async () => {
@@ -38,7 +38,8 @@ describe('the text of diff', () => {
     const text = await printDiff(
       { 'ops/site.yml': '- {hosts: all}\n'.repeat(3), 'ops/group_vars/all.yml': 'size: 1\n' },
       { 'ops/group_vars/all.yml': 'size: 2\n' },
+      '-v',
     );
-    expect(text).to.include('group_vars of all, in the play at ops/site.yml:1 and 2 more\n');
+    expect(text).to.include('group_vars of all, in the play at ops/site.yml:1 and 2 more');
   });
 });

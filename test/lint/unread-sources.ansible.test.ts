@@ -16,12 +16,12 @@ const [oldest] = await importServers(1);
 
 const constructed = 'plugin: constructed\nkeyed_groups: [{key: app_site}]\n';
 const partial = { 'inventory/hosts': web, 'inventory/z.yml': constructed };
-const notRun = 'inventory/z.yml:1 error import/needs-running: `import/needs-running = hint`';
+const notRun = 'inventory/z.yml:1 hint import/needs-running: `--run-sources`';
 const doubt = 'unless `inventory/z.yml` adds hosts or groups';
 const gapRow = (title: string, files: Files, findings: readonly string[]): LintRow => [
   title,
   { ...partial, ...files },
-  [notRun, ...findings],
+  [...findings, notRun],
 ];
 
 const narrow = {
@@ -149,11 +149,11 @@ describe('lint with an unread source', function () {
       expectFindings(await listFindings(systemWith(project), ['inventory']), expected);
     });
 
-  for (const [source, code] of [
-    ['cloud.yml', 'import/needs-running'],
-    ['generated.ini', 'import/ansible-failed'],
+  for (const [source, code, byDefault] of [
+    ['cloud.yml', 'import/needs-running', 0],
+    ['generated.ini', 'import/ansible-failed', 1],
   ] as const)
-    it(`fails with the unread source ${source}, until the level of ${code} is lowered`, async () => {
+    it(`exits with ${byDefault} for the unread source ${source}, unless ${code} has another level`, async () => {
       const run = async (level: string): Promise<number> => {
         const system = systemWith({
           hosts: web,
@@ -165,7 +165,11 @@ describe('lint with an unread source', function () {
         expect(stderr).to.include(`[${code}]`).and.include('[lint/duplicate-key]');
         return exitCode;
       };
-      expect([await run(''), await run(`${code} = warning`)]).to.deep.equal([1, 0]);
+      expect([
+        await run(''),
+        await run(`${code} = warning`),
+        await run(`${code} = error`),
+      ]).to.deep.equal([byDefault, 0, 1]);
     });
 });
 

@@ -127,12 +127,19 @@ describe('a CI job with `fail-on`', function () {
     await expectExit(runOnGitlab({}, false), 0);
   });
 
-  it('needs `without-hosts` for a cloud', async () => {
+  it('judges a change beside a cloud', async () => {
     openRequest({ 'a.j2': 'b\n' }, { 'inventory/cloud.yml': 'plugin: acme.cloud.servers\n' });
-    await expectExit(runOnGithub(), 2);
-    await expectExit(runOnGithub({ 'without-hosts': 'true' }), 0);
+    await expectExit(runOnGithub(), 0);
     repository.commit({ 'a.j2': '{% if %}\n' });
-    await expectExit(runOnGithub({ 'without-hosts': 'true' }), 1);
+    await expectExit(runOnGithub(), 1);
+  });
+
+  it('prints the lines of files in the log only with `tasks` or `files`', async () => {
+    openRequest({ 'a.j2': 'planted\n' });
+    expect(await expectExit(runOnGithub(), 0))
+      .to.include('/a')
+      .and.not.include('planted');
+    expect(await expectExit(runOnGithub({ files: 'true' }), 0)).to.include('planted');
   });
 
   it('refuses another value', async () => {

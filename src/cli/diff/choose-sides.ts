@@ -51,7 +51,9 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
   const inProject = startInProject(machine.system, request, sorted);
   if (inProject !== undefined) return inProject;
   if (!sorted.areSeveral)
-    return (await chooseAll(machine, request, sorted)) ?? (await chooseOne(machine, request, options));
+    return (
+      (await chooseAll(machine, request, sorted)) ?? (await chooseOne(machine, request, options))
+    );
   const files = [...options.files, ...sorted.paths];
   const { hasPassword, recursive: isRecursive } = options;
   const named = { ...request.command, files, hasPassword, isRecursive };
@@ -86,7 +88,12 @@ async function chooseAll(
     .map((path) => followFolders(system, path));
   const marked = pairs.map((pair) => ({ ...pair, member: markUnasked(pair.member, mainSources) }));
   const choice = { kind: 'several', pairs: marked, mainSources, isImplied: false } as const;
-  return pairs.some((pair) => isMain(pair, choice)) ? choice : undefined;
+  const main = pairs.find((pair) => isMain(pair, choice));
+  // If the change moves the only inventory, each side follows its own `ansible.cfg`.
+  const isMoved = (['old', 'new'] as const).every(
+    (key) => pairs.filter((pair) => pair[key].environment).length === 1,
+  );
+  return main && !(isMoved && main.old.environment === undefined) ? choice : undefined;
 }
 
 /** Compares the inventory that a command reads in each folder. If there is no such one, both folders are searched. */

@@ -192,8 +192,7 @@ async function compareEntry(
   context: { readonly isMain: boolean; readonly others: OtherEnvironments },
 ): Promise<Result<ComparedEntry, GitFailure>> {
   const isCompared = context.isMain || mayBeAffected(machine, pair, settings);
-  const isGap = !pair.member.isOptional && lacksOnlyRuns(pair, settings.open.runsSources);
-  const standIns = settings.standIns === 'accepted' || isGap ? settings.standIns : 'none';
+  const standIns = chooseStandIns(pair, settings);
   const whole = standIns === 'none' ? pair : withMissingSources(pair);
   const isReached = !isCompared && reachesEnvironment(machine.system, whole, pair.changed);
   const entry = { file: pair.file, causes: pair.causes ?? [], isReached, isMain: context.isMain };
@@ -228,6 +227,15 @@ async function compareEntry(
   }
   const obstacle = await explainRefusal(pair, sides, settings, context.others);
   return ok(await enterUnread(machine, pair, settings, { entry, sides, ...obstacle }));
+}
+
+/** A script or plugin that is not run is a gap, and no error, so it gets stand-ins at once. */
+function chooseStandIns(
+  pair: InventoryPair,
+  settings: SeveralSettings,
+): SeveralSettings['standIns'] {
+  const isGap = mustBeRead(pair, settings) && lacksOnlyRuns(pair, settings.open.runsSources);
+  return settings.standIns === 'accepted' || isGap ? settings.standIns : 'none';
 }
 
 /** The revisions record the commit of a submodule, so its sources are known to be the same even if it is not checked out. */

@@ -8,8 +8,7 @@ import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
 import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
 
-type Settings = DiffOptions &
-  Pick<SeveralInventories, 'mainSources' | 'isImplied'>;
+type Settings = DiffOptions & Pick<SeveralInventories, 'mainSources' | 'isImplied'>;
 
 export interface Obstacle {
   /** Why the inventory cannot be read; undefined if a side has errors. */

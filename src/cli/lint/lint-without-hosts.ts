@@ -72,9 +72,7 @@ function explainAbsence(files: Files, errors: readonly Diagnostic[]): readonly D
 
 function hasReadableInventory(system: System): boolean {
   return findProject(system).environments.some(
-    (environment) =>
-      exists(system, environment) &&
-      !environment.isOnlyDynamic,
+    (environment) => exists(system, environment) && !environment.isOnlyDynamic,
   );
 }
 

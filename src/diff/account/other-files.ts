@@ -30,8 +30,8 @@ export interface Surroundings {
   readonly openProjects: () => readonly Project[];
   /** The hosts that a file of variables may reach. */
   readonly hosts: readonly string[];
-  /** One for each inventory. Undefined if one was not compared. */
-  readonly comparisons: readonly Comparison[] | undefined;
+  /** One for each inventory; undefined if that was not compared. */
+  readonly comparisons: readonly (Comparison | undefined)[];
   /** Says why a file may change a host after all. */
   readonly findDoubt: (file: ChangedFile) => FileReason | undefined;
 }
@@ -53,7 +53,7 @@ export function accountForRest(
     };
     const content = ofOtherTools.test(path) ? undefined : readContent(files, file);
     const [ownerless] =
-      content && comparisons
+      content && comparisons.every((comparison) => comparison !== undefined)
         ? projects().flatMap((project) => explainOwnerless(project, comparisons, path) ?? [])
         : [];
     if (ownerless) others.push({ ...name, ownerless });

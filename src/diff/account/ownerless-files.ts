@@ -22,7 +22,9 @@ export function explainOwnerless(
   const names = new Set(
     comparisons.flatMap(({ sides }) => {
       const { groups, hosts } = readBack(sides.new.resolved);
-      return kind === 'group_vars' ? ['all', 'ungrouped', ...groups.keys()] : ['localhost', ...hosts];
+      return kind === 'group_vars'
+        ? ['all', 'ungrouped', ...groups.keys()]
+        : ['localhost', ...hosts];
     }),
   );
   const name = inner.replace(/[/\\].*|\.(?:ya?ml|json)$/, '');

@@ -75,16 +75,13 @@ export function accountForChange(
   const names = new Set(uncompared.map(({ file }) => file));
   const rest = unclaimed.filter((file) => !names.has(displayName(files.new.system, file.new)));
   const findDoubt = openDoubts(files.new, claimants, listProjects);
-  const compared = claimants.flatMap(({ comparison }) => comparison ?? []);
-  const comparisons = compared.length === claimants.length ? compared : undefined;
-  const ofRest = accountForRest(rest, { files, hosts, findDoubt, comparisons, openProjects: listProjects });
+  const comparisons = claimants.map(({ comparison }) => comparison);
+  const around = { files, hosts, findDoubt, comparisons, openProjects: listProjects };
+  const ofRest = accountForRest(rest, around);
   const ofFiles = [...doubtUncompared(uncompared), ...ofRest];
   // What the projects lack may read a file that nothing else uses.
   const missing = hasUnclaimedContent(ofRest) ? listProjects().flatMap(listMissing) : [];
-  const doubts = [
-    ...ofFiles,
-    ...missing.map(({ name }): Doubt => ({ kind: 'missing-code', name })),
-  ];
+  const doubts = [...ofFiles, ...missing.map(doubtMissing)];
   if (!comparesTasks) return { comparesTasks, doubts, idleEdits: [] };
   const ledger = accountForEdits({
     files,
@@ -126,6 +123,10 @@ function openDoubts(
       explainUnnamedRole(files, path, listProjects)
     );
   };
+}
+
+function doubtMissing({ name }: { readonly name: string }): Doubt {
+  return { kind: 'missing-code', name };
 }
 
 function doubtEdit(edit: Edit): Doubt {

@@ -24,9 +24,9 @@ import type { Diff, SideName } from '../model/model.js';
 import { openLoadedSides } from '../plays/open-sides.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { addUntrackedFiles } from '../plays/untracked-files.js';
-import type { SecretTest } from '../model/secret-paths.js';
+import { anyOf, type SecretTest } from '../model/secret-paths.js';
 import { createLabelTest } from '../secrets/find-labelled.js';
-import { createOriginTest, type OriginTest } from '../secrets/unreadable-origins.js';
+import { createOriginTest } from '../secrets/unreadable-origins.js';
 import { listTemplates } from '../secrets/list-templates.js';
 import { checkExtraFiles } from '../sides/extra-files.js';
 import {
@@ -113,7 +113,7 @@ export async function compare(
   if (completed) return await compare({ system, analysis }, completed, given, changed);
   const openLinter = chooseLinterOfWarnings(settings);
   const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
-  const isUnreadable = createOriginTest(system, origins, projects, play.isPublished);
+  const isUnreadable = createOriginTest(system, origins, { loaded, projects }, play.isPublished);
   const change = { listed: diff, names, inGit: inGit.value, forWarnings, work, isUnreadable };
   const compareAlone = (): Findings =>
     compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.asksForTasks);
@@ -207,7 +207,7 @@ interface ProjectChange {
   /** Set for `--fail-on warning`. */
   readonly forWarnings: WarningRequest | undefined;
   readonly work: ReviewWork;
-  readonly isUnreadable: OriginTest;
+  readonly isUnreadable: SecretTest;
 }
 
 /** The steps after the inventories: the variables of plays, and then the files and tasks of hosts. */
@@ -225,8 +225,7 @@ async function compareProjects(
   const { comparesTasks, omitsTasks } = value;
   const isForPeople = options.audience === 'people';
   const isLabelled = createLabelTest(() => listTemplates(sides, changed.all));
-  const isSecret: SecretTest = (path, scalar, file) =>
-    (file !== undefined && isUnreadable(file)) || (isForPeople && isLabelled(path, scalar, file));
+  const isSecret = isForPeople ? anyOf([isUnreadable, isLabelled]) : isUnreadable;
   if (comparesTasks) await decryptVariables(sides, options.openKeyring);
   const { calls, evidence, doubts, unpicked, ...ofHosts }: CallFindings = comparesTasks
     ? compareCalls(sides, {

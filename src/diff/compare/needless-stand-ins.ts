@@ -25,8 +25,10 @@ export function openStandInFilter(all: readonly Findings[]): (findings: Findings
 
 /** The compared plays that have known hosts. */
 const listPlayed = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
-  if (calls === undefined || calls.sides.new.inventory.unknownHosts) return new Set();
-  const steps = calls.compared.playbooks.flatMap(({ standIn, stops }) =>
+  const playbooks = calls?.sides.new.inventory.unknownHosts
+    ? []
+    : (calls?.compared.playbooks ?? []);
+  const steps = playbooks.flatMap(({ standIn, stops }) =>
     standIn === undefined ? [...stops.old, ...stops.new].map(({ step }) => step) : [],
   );
   return new Set(steps.map(keyOfPlay));

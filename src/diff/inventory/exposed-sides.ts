@@ -13,7 +13,7 @@ import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
-import type { Diff, Side } from '../model/model.js';
+import type { Diff, Side, SideKey } from '../model/model.js';
 import { findReplacedValues } from './replaced-values.js';
 import type { Difference } from '../../inventory/resolve/node-differences.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
@@ -75,13 +75,25 @@ export function findExposure(
     ),
   );
   const encrypted = mapBoth(unpaired, (ofSide, key) => [...ofSide, ...vaults[key]]);
+  const countEncrypted = (node: Node): number =>
+    secretsIn(node).filter(({ word }) => word === undefined).length;
+  const lacksEncrypted = (key: SideKey): boolean =>
+    differences.some(
+      ({ [key]: value, [otherOf(key)]: counterpart }) =>
+        value && counterpart && countEncrypted(value) < countEncrypted(counterpart),
+    );
+  const hasSecrets = secrets.old.length + secrets.new.length > 0;
   const exposedSides = (['old', 'new'] as const).filter(
     (key) =>
-      hasOwn(encrypted[otherOf(key)], encrypted[key]) || (key === 'old' && editsVault(vaults)),
+      hasOwn(encrypted[otherOf(key)], encrypted[key]) ||
+      (key === 'old' && editsVault(vaults)) ||
+      (hasSecrets && lacksEncrypted(key)),
   );
   const written = { layers: mapBoth(sides, listLayers), countReferences };
-  const hasSecrets = secrets.old.length + secrets.new.length > 0;
-  return { exposedSides, replacedTexts: hasSecrets ? findReplacedValues(written, differences) : [] };
+  return {
+    exposedSides,
+    replacedTexts: hasSecrets ? findReplacedValues(written, differences) : [],
+  };
 }
 
 /** Any edit of a file that stays encrypted may have added a secret. */

@@ -1,6 +1,12 @@
 /** Judges a comparison. The exit code, the field `equal` and the first line all come from here. */
 import { oncePerObject } from '../../base/data/memo.js';
-import { areNotRun, type Doubt, type InventoryEntry, type Remainder, type WordedComparison } from './comparison.js';
+import {
+  areNotRun,
+  type Doubt,
+  type InventoryEntry,
+  type Remainder,
+  type WordedComparison,
+} from './comparison.js';
 import type { FileChange } from './file-changes.js';
 import { findUncertainty, type Outcome } from './task-changes.js';
 

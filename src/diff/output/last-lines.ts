@@ -7,10 +7,7 @@ import { selectDoubts, unite, type Pool } from './pool.js';
 import type { Quote } from '../model/host-words.js';
 
 /** `folded` counts what only `-v` shows, such as "2 assumptions". */
-export function listLastLines(
-  pool: Pool,
-  folded: readonly string[],
-): readonly Prose[] {
+export function listLastLines(pool: Pool, folded: readonly string[]): readonly Prose[] {
   const lines: readonly ((quote: Quote) => readonly string[])[] = [
     (quote) => [
       describeSides(pool, quote),

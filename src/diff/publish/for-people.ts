@@ -28,7 +28,8 @@ export function showChanges(
     ({ action, name, switched, tags = [] }) =>
       action === 'renamed' ? `renamed ${name}` : JSON.stringify([action, switched, tags]),
   );
-  const show = (change: DisplayedChange): ShownChange => showChange(hideVariable(change, isSecret), isSecret);
+  const show = (change: DisplayedChange): ShownChange =>
+    showChange(hideVariable(change, isSecret), isSecret);
   return {
     hosts: [...similarHosts.values()].map(([first, ...others]) => ({
       changes: [headOf(first, 'words'), ...others.map((change) => headOf(change, 'words'))],

@@ -14,7 +14,11 @@ export function readsHiddenValue(origin: ResultOrigin, isSecret: SecretTest): bo
   const side = origin.evaluated[key];
   const evaluator = markedEvaluator(side)(isSecret);
   const variables = mark(side.openScope(pair[key]).variables, isSecret);
-  const result = evaluator.evaluate(evaluator.openScope(pair[key].host.name, variables), node, path);
+  const result = evaluator.evaluate(
+    evaluator.openScope(pair[key].host.name, variables),
+    node,
+    path,
+  );
   return result.isSecret || (result.kind === 'unknown' && result.obstacle.kind === 'limit');
 }
 

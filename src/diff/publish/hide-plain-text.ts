@@ -81,18 +81,22 @@ function hideSide(
   key: SideKey,
 ): readonly DisplayedChange[] {
   const computed = computedNames(side);
+  const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));
   return changes.map((change) => {
-    const { subject, name, [key]: aspect, [otherOf(key)]: counterpart } = change;
+    const { subject, name, keys, cause, [key]: aspect, [otherOf(key)]: counterpart } = change;
     if (aspect === undefined) return change;
-    if (subject === 'group' && computed.has(name)) return { ...change, name: redacted };
+    let shown = change;
+    if (subject === 'group' && computed.has(name)) shown = { ...shown, name: redacted };
+    // A condition may compare a variable with the plain text.
+    if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
     // The text of a service or an export has no value that could be paired with a secret.
     const stays =
       subject === 'variable'
-        ? counterpart?.value !== undefined
+        ? change.isSameLayer === true && counterpart?.value && !composed.has(keys[0] ?? '')
         : isPlainEdit(aspect.value, counterpart?.value);
     return stays || aspect.value?.holdsPlainText !== true || isHarmlessLoss(change, key)
-      ? change
-      : hideResults({ ...change, [key]: { ...aspect, value: redactedDisplay } }, key);
+      ? shown
+      : hideResults({ ...shown, [key]: { ...aspect, value: redactedDisplay } }, key);
   });
 }
 

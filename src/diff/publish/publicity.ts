@@ -13,6 +13,8 @@ import { createCopyHiders, type HideCopies } from './replaced-text.js';
 export interface Publicity {
   /** Whether a value is hidden because of its use or its origin. */
   readonly isSecret: (input: Input) => boolean;
+  /** For a name such as a path, which has no side: also true if either side hides a copy in the value. */
+  readonly isSecretInName: (input: Input) => boolean;
   /** The sides of the task at hand that may have the plain text of a secret of the other one. */
   readonly hiddenSides: ReadonlySet<SideKey>;
   /** Hides the copies of what a secret replaces. */
@@ -52,10 +54,13 @@ export function openPublicity(
     const path = name === '' ? [] : pathOf(input);
     return isSecret(path, { kind: 'unsafe', value: text }, writtenIn) && !names().has(text);
   };
+  const hideCopies = createCopyHiders(replacedTexts);
   return {
     isSecret: oncePerObject(test),
+    isSecretInName: (input) =>
+      test(input) || hideCopies.new(hideCopies.old(input.text)) !== input.text,
     hiddenSides: new Set(),
-    hideCopies: createCopyHiders(replacedTexts),
+    hideCopies,
     noteHidden: (key) => noted.add(key),
     isForPeople,
     namesBranches: sides.new.inventory.unknownHosts !== undefined,

@@ -150,7 +150,14 @@ function openSide(segments: readonly Segment[], isCommand: boolean | undefined):
   const lines = splitLines(segments, isCommand);
   return {
     lines,
-    read: once(() => new Set(listInputs(inputsOf(segments)).filter(isWritten).map(({ text }) => text))),
+    read: once(
+      () =>
+        new Set(
+          listInputs(inputsOf(segments))
+            .filter(isWritten)
+            .map(({ text }) => text),
+        ),
+    ),
     outlines: once(() => new Set(lines.map(outlineOf))),
     templates: once(() => new Set(lines.map(templateOf))),
   };

@@ -179,7 +179,12 @@ function isUsedAsSecret(name: string, node: Node, publicity: Publicity): boolean
   if (node.kind === 'list')
     return node.items.some((item, index) => isUsedAsSecret(`${name}[${index}]`, item, publicity));
   if (node.kind !== 'map')
-    return publicity.isSecret({ kind: 'string', name, text: textOfScalar(node), writtenIn: node.source.path });
+    return publicity.isSecret({
+      kind: 'string',
+      name,
+      text: textOfScalar(node),
+      writtenIn: node.source.path,
+    });
   const prefix = name === 'vars' ? '' : `${name}.`;
   return node.entries.some(({ key, value }) => isUsedAsSecret(prefix + key, value, publicity));
 }

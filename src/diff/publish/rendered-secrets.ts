@@ -69,11 +69,7 @@ export function listLabelledSecrets(segments: readonly Segment[]): readonly Secr
 export type ShowPath = (write: FileWrite) => string;
 
 /** The destination of a task with `diff: false` shows no string that it reads. */
-export function createPathPrinter({
-  isSecret,
-}: {
-  readonly isSecret: (input: Input) => boolean;
-}): ShowPath {
+export function createPathPrinter(isSecret: (input: Input) => boolean): ShowPath {
   return (write) =>
     publishPath(write, write.isPrivate ? ({ kind }) => kind === 'string' : isSecret);
 }

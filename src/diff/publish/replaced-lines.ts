@@ -1,24 +1,49 @@
 /** Finds the files and arguments that gain or lose a secret, since their other side may have its plain text. */
-import type { Input } from '../../analysis/questions/host-files/model.js';
-import { listInputs, type Inputs } from '../../formats/jinja/template-files.js';
+import {
+  holdsSecret,
+  type Input,
+  type Segment,
+} from '../../analysis/questions/host-files/model.js';
+import { inputsOf, listInputs, type Inputs } from '../../formats/jinja/template-files.js';
 import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
-import { losesNoSecret, successorOf } from './lost-words.js';
+import { losesNoSecret, splitWords, successorOf } from './lost-words.js';
 
 /** The sides that lack a secret which the other one reads. */
 export function listExposedSides(inputs: Both<Inputs>): readonly SideKey[] {
   return (['old', 'new'] as const).filter((key) => listOwnSecrets(inputs, otherOf(key)).size > 0);
 }
 
-/** The values that only an exposed side reads. */
-export function listReplacedInputs(inputs: Both<Inputs>): readonly ReplacedText[] {
+/** What a secret replaces in a file or in the arguments of a task: the values that only the exposed side reads, and the word in the secret's place. */
+export function listReplacedTexts(contents: Both<readonly Segment[]>): readonly ReplacedText[] {
+  const inputs = mapBoth(contents, inputsOf);
   return listExposedSides(inputs).flatMap((side) => {
-    const kept = new Set(listInputs(inputs[otherOf(side)]).map(({ text }) => text));
-    return listInputs(inputs[side])
-      .filter(({ kind, name, text }) => kind === 'string' && name !== '' && !kept.has(text))
-      .filter(({ text }) => !losesNoSecret(text, successorOf('')))
-      .map(({ text }) => ({ text, side, isSuspected: true }));
+    const other = contents[otherOf(side)];
+    const kept = new Set([
+      ...listInputs(inputs[otherOf(side)]).map(({ text }) => text),
+      ...other.flatMap(listWords),
+    ]);
+    const labels = new Set(
+      other.flatMap((segment, index) =>
+        'inputs' in segment && holdsSecret(segment.inputs)
+          ? listWords(other[index - 1]).slice(-1)
+          : [],
+      ),
+    );
+    const values = listInputs(inputs[side]).flatMap(({ kind, name, text }) =>
+      kind === 'string' && name !== '' ? text : [],
+    );
+    const words = contents[side]
+      .flatMap(listWords)
+      .filter((_word, index, all) => labels.has(all[index - 1] ?? ''));
+    return [...values, ...words]
+      .filter((text) => !kept.has(text) && !losesNoSecret(text, successorOf('')))
+      .map((text) => ({ text, side, isSuspected: true }));
   });
+}
+
+function listWords(segment: Segment | undefined): readonly string[] {
+  return segment && 'text' in segment ? splitWords(segment.text) : [];
 }
 
 /** The names of the secrets that one side reads and the other does not. The places of secrets in lists do not count. */

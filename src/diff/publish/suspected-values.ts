@@ -55,7 +55,9 @@ export function findSuspectedValues(
 function lacksEncrypted(leaves: Both<readonly Leaf[]>, side: SideKey): boolean {
   const encrypted = mapBoth(leaves, (all) => all.filter(({ kind }) => kind === 'encrypted'));
   const vaults = mapBoth(encrypted, (all) => all.filter(({ path }) => path === ''));
-  return hasOwn(encrypted[otherOf(side)], encrypted[side]) || (side === 'old' && editsVault(vaults));
+  return (
+    hasOwn(encrypted[otherOf(side)], encrypted[side]) || (side === 'old' && editsVault(vaults))
+  );
 }
 
 /** Leaves out quantities, and the ordinary edits, which replace one literal with another. */
@@ -65,9 +67,7 @@ function listOwnValues(leaves: readonly Leaf[], others: readonly Leaf[]): readon
   const isPlainEdit = ({ path }: Leaf): boolean =>
     byPath
       .get(path)
-      ?.every(
-        ({ kind, identity }) => kind === 'variable' && !holdsTemplate(identity),
-      ) === true;
+      ?.every(({ kind, identity }) => kind === 'variable' && !holdsTemplate(identity)) === true;
   return leaves
     .filter((leaf) => leaf.kind === 'variable' && !kept.has(leaf.identity) && !isPlainEdit(leaf))
     .map(({ identity }) => identity)
@@ -97,6 +97,7 @@ function listLeaves(node: Node, path: string, isVariable: boolean): readonly Lea
 
 /** The parameters of a role count too. */
 function holdsVariables(path: string, key: string): boolean {
-  const isParameter = /\n(?:roles|dependencies)$/.test(path) && !/^(?:role|name|tags|when)$/.test(key);
+  const isParameter =
+    /\n(?:roles|dependencies)$/.test(path) && !/^(?:role|name|tags|when)$/.test(key);
   return isParameter || /^vars$|\bset_fact$/.test(key);
 }

@@ -45,7 +45,10 @@ function indexTemplates(files: readonly Source[]): TemplateIndex {
   };
 }
 
-function findLabelled(variable: string, { listReaders, byFileName }: TemplateIndex): readonly SecretPath[] {
+function findLabelled(
+  variable: string,
+  { listReaders, byFileName }: TemplateIndex,
+): readonly SecretPath[] {
   const names = new Set([variable]);
   const secrets: SecretPath[] = [];
   const flows: Flow[] = [];

@@ -5,21 +5,56 @@ import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { readFilters } from '../../base/git/filters.js';
 import { listNamesNow } from '../../base/git/run-git.js';
 import type { System } from '../../base/platform/system.js';
+import { textsIn } from '../../base/secrecy/redact-text.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { Both } from '../model/both.js';
+import type { SecretTest } from '../model/secret-paths.js';
 import type { PlaySide } from '../plays/play-side.js';
+import type { LoadedSide } from '../sides/side.js';
 import type { Snapshot } from '../sides/snapshots.js';
 
-/** Whether the values that are written in a file must be hidden. */
-export type OriginTest = (file: string) => boolean;
-
-/** With `isPublished`, a file that is not yet added to Git is hidden too. */
+/** With `isPublished`, the values of a file that is not yet added to Git are hidden too. */
 export function createOriginTest(
+  system: System,
+  origins: Both<Snapshot>,
+  {
+    loaded,
+    projects,
+  }: { readonly loaded: Both<LoadedSide>; readonly projects: Both<PlaySide> | undefined },
+  isPublished: boolean,
+): SecretTest {
+  const isUnreadable = createFileTest(system, origins, projects, isPublished);
+  // The value of a reference has the place of the reference, so it is known by its text.
+  const listOfUpstreams = once(() =>
+    [...loaded.old.side.uses, ...loaded.new.side.uses].flatMap(
+      ({ result, scalar, origins: steps }) => {
+        const isHidden = steps().some(({ state, exported }) =>
+          isUnreadable(state?.location ?? exported.source.path),
+        );
+        const texts = isHidden && result.kind === 'known' ? textsIn(result.value) : [];
+        return texts.map((text) => ({ text, file: scalar.source.path }));
+      },
+    ),
+  );
+  return (_path, { value }, file) =>
+    file !== undefined &&
+    (isUnreadable(file) ||
+      listOfUpstreams().some(
+        (hidden) => hidden.file === file && hasCopy(String(value), hidden.text),
+      ));
+}
+
+/** A short text counts only as a whole value. */
+function hasCopy(value: string, text: string): boolean {
+  return text.length < 4 ? value === text : value.includes(text);
+}
+
+function createFileTest(
   system: System,
   origins: Both<Snapshot>,
   projects: Both<PlaySide> | undefined,
   isPublished: boolean,
-): OriginTest {
+): (file: string) => boolean {
   const sides = [origins.new, origins.old];
   const { repository, isForeign, analysis } = origins.new;
   const extraFiles = once(() => new Set(listExtraFiles(analysis.files)));

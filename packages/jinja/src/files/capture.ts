@@ -275,7 +275,10 @@ function reduceAccess(
   }
   const isMethod = node.type === 'attribute' && isMapAttribute(node.name);
   if (object.type !== 'item' || !isName(object.object, 'hostvars'))
-    return formula(isMethod ? 'method' : 'item', [reduce(context, object), noteValue(context, '', key)]);
+    return formula(isMethod ? 'method' : 'item', [
+      reduce(context, object),
+      noteValue(context, '', key),
+    ]);
   // With an unknown name, `hostvars[name].port` depends on the port of every known host.
   const hosts = evaluateNode(context, object.object);
   const entries = isDict(hosts)

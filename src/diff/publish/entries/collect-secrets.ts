@@ -1,17 +1,17 @@
 /** Collects the secrets in all that a review will print of tasks and files, since what is a secret in one entry is hidden in all. */
 import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { listLeaves } from '../../../analysis/questions/host-files/arguments.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { inputsOf } from '../../../formats/jinja/template-files.js';
+import type { Segment } from '../../../formats/jinja/template-files.js';
 import type { Findings } from '../../compare/compare-sides.js';
 import type { ComparedCalls } from '../../compare/compare-calls.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import type { Comparison } from '../../model/comparison.js';
 import { anyOf, createSecretTest, type SecretPath } from '../../model/secret-paths.js';
-import { inputsOfArguments } from '../../tasks/context/call-inputs.js';
 import { listWrites } from '../../tasks/differences.js';
 import { listSuspectedTexts } from '../hide-plain-text.js';
 import { listSecretsOfCall } from '../publish-arguments.js';
-import { listReplacedInputs } from '../replaced-lines.js';
+import { listReplacedTexts } from '../replaced-lines.js';
 import { findSuspectedValues } from '../suspected-values.js';
 import { listContents, listSecretsOfFiles } from './changed-writes.js';
 
@@ -23,9 +23,9 @@ export function collectSecrets({ comparison, calls }: Findings): Hidden {
   if (calls === undefined) return { isSecret: comparison.isSecret, replacedTexts: ofVariables };
   const { sides, edits, writes, request } = calls;
   const pairs = listPairs(calls);
-  const inputs = [
-    ...listContents(writes).map((pair) => mapBoth(pair, (segments = []) => inputsOf(segments))),
-    ...pairs.map((pair) => mapBoth(pair, (call) => (call ? inputsOfArguments(call) : []))),
+  const contents = [
+    ...listContents(writes).map((pair) => mapBoth(pair, (segments = []) => segments)),
+    ...pairs.flatMap((pair) => (pair.old && pair.new ? mapBoth(pair, joinArguments) : [])),
   ];
   const printed = request.isForPeople ? listPrintedSecrets(calls, pairs) : [];
   return {
@@ -33,13 +33,25 @@ export function collectSecrets({ comparison, calls }: Findings): Hidden {
     replacedTexts: [
       ...ofVariables,
       ...findSuspectedValues(sides, edits.files, comparison.exposedSides),
-      ...inputs.flatMap(listReplacedInputs),
+      ...contents.flatMap(listReplacedTexts),
     ],
   };
 }
 
+/** One text in which each argument follows its name. */
+function joinArguments(call: Call | undefined): readonly Segment[] {
+  return [...(call?.args ?? [])].flatMap(([name, value]) => [
+    { kind: 'text', text: ` ${name} ` } as const,
+    ...listLeaves(value).flat(),
+  ]);
+}
+
 /** Lists each pair of calls once, since many hosts have the same. The changed variables of a play count as a call. */
-function listPairs({ compared, playVariables, addedRoles }: ComparedCalls): readonly Both<Call | undefined>[] {
+function listPairs({
+  compared,
+  playVariables,
+  addedRoles,
+}: ComparedCalls): readonly Both<Call | undefined>[] {
   const pairs = [
     ...[...compared.differences, ...compared.dormant].map(({ calls }) => calls),
     ...playVariables.values(),

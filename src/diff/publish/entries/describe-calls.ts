@@ -3,10 +3,7 @@ import { listOpenInputs } from '../../../analysis/questions/catalog/compared-cal
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { listUnrendered } from '../../../analysis/questions/catalog/unknown.js';
 import { certainlyDiffer, type Digests } from '../../../analysis/questions/host-files/digests.js';
-import {
-  knownText,
-  type Argument,
-} from '../../../analysis/questions/host-files/model.js';
+import { knownText, type Argument } from '../../../analysis/questions/host-files/model.js';
 import { showCondition, showCode } from '../../../query/render/show-content.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { listExposedSides } from '../replaced-lines.js';
@@ -289,7 +286,7 @@ function describeContents(
       ...change,
       lines: [
         line(' ', [
-          current.isPrivate ? 'content' : publishPath(current, tools.isSecret),
+          current.isPrivate ? 'content' : publishPath(current, tools.isSecretInName),
           ...change.remarks,
         ]),
         ...change.lines,

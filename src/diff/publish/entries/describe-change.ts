@@ -245,14 +245,14 @@ function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): rea
 /** Without `mode`, a file keeps the one that it has, so only two known values make a certain change. */
 function compareAttributes(
   writes: Both<FileWrite>,
-  { digests, isSecret }: Tools,
+  { digests, isSecretInName }: Tools,
 ): readonly Finding[] {
   return (['mode', 'owner', 'group'] as const).flatMap((key) => {
     const values = mapBoth(writes, ({ attributes }) => attributes.get(key) ?? []);
     if (digests.ofSegments(values.old) === digests.ofSegments(values.new)) return [];
     const { old, new: current } = mapBoth(
       values,
-      (segments) => publishName(segments, isSecret) || 'not set',
+      (segments) => publishName(segments, isSecretInName) || 'not set',
     );
     const isSymbolic = key === 'mode' && !/^\d+$/.test(old + current);
     const isCertain = !isSymbolic && [values.old, values.new].every((value) => knownText(value));

@@ -2,6 +2,7 @@
 import { listChain, type Step } from '../../../analysis/questions/plays/steps.js';
 import { itemsOf } from '../../../analysis/playbooks/fields.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
+import type { Node } from '../../../formats/yaml/node.js';
 import { mapBoth, otherOf, type Both } from '../../model/both.js';
 import type { Difference } from '../../tasks/differences.js';
 import type { Publicity } from '../publicity.js';
@@ -53,14 +54,17 @@ function listEditedConditions(steps: Both<Step>): Both<readonly string[]> {
 }
 
 /** The conditions that the change gives the new call, whether or not they are decided. They may hold secrets. */
-export function listNewConditions(
-  { calls, comparer }: Difference,
-): readonly string[] {
+export function listNewConditions({ calls, comparer }: Difference): readonly string[] {
   const step = calls.new?.step;
   if (step === undefined) return [];
   if (calls.old) return listEditedConditions({ old: calls.old.step, new: step }).new;
+  const isEdited = (node: Node): boolean => comparer.isEdited({ ...step, node }, 'new');
+  // A block that has kept a task is not new.
   const added = listChain(step)
     .flatMap(({ scope, task, node }) => [...scope.keywords, ...(task?.blocks ?? []), node])
-    .filter((node) => comparer.isEdited({ ...step, node }, 'new'));
-  return codesOf(added.flatMap((node) => itemsOf(nodeAt(node, 'when'))), step);
+    .filter((node) => isEdited(node) && itemsOf(nodeAt(node, 'block')).every(isEdited));
+  return codesOf(
+    added.flatMap((node) => itemsOf(nodeAt(node, 'when'))),
+    step,
+  );
 }

@@ -65,17 +65,22 @@ function hasOpenItems({ fellow }: Difference, call: Call): boolean {
     : mayBeAnyItem(fellow);
 }
 
+/** Whether the change edits its task, or the entry of its missing role. */
+function isCallEdited({ calls, comparer }: Difference, { gap, step, module }: Call): boolean {
+  const node = (gap && entryOf(gap, step)) ?? step.task?.node;
+  return node ? comparer.isEdited({ ...step, node }, calls.new ? 'new' : 'old') : module === 'meta';
+}
+
 function describeStartOrStop(
   difference: Difference,
   call: Call,
   isInFiles: boolean,
   publicity: Publicity,
 ): Finding {
-  const { calls, comparer, editedCondition, fellow, isOfRole = false } = difference;
+  const { calls, editedCondition, fellow, isOfRole = false } = difference;
   const key = calls.new ? 'new' : 'old';
   const condition = editedCondition && publishWhen(editedCondition, publicity);
-  const node = (call.gap && entryOf(call.gap, call.step)) ?? call.step.task?.node;
-  const isEdited = node ? comparer.isEdited({ ...call.step, node }, key) : call.module === 'meta';
+  const isEdited = isCallEdited(difference, call);
   const publish = (): Finding['lines'] =>
     call.gap
       ? publishParameters(call, key, publicity)

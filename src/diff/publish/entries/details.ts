@@ -57,12 +57,12 @@ export function openDetails(
   const { differences } = compared;
   const settingsOf = describeAllSettings(compared, settings, publicity);
   const guardsOf = (difference: Difference): readonly string[] =>
-    listNewConditions(difference).map((code) =>
-      publishCondition(code, 'new', publicity),
-    );
+    listNewConditions(difference).map((code) => publishCondition(code, 'new', publicity));
   // All hosts of a task share its edit.
   const loopEditOf = oncePerObject((old: Step) =>
-    oncePerObject((current: Step) => describeEditedLoop(compared, { old, new: current }, publicity)),
+    oncePerObject((current: Step) =>
+      describeEditedLoop(compared, { old, new: current }, publicity),
+    ),
   );
   const findWriter = indexWriters(differences);
   const numbers = new Map<string, number>();

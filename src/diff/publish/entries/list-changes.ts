@@ -126,7 +126,9 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
   const all = items.map(({ description }) => description);
   const lines = all.flatMap((description) => description.lines);
   const first = all.find(isNewFailure) ?? items[0].description;
-  const reasons = all.flatMap((one) => (findUncertainty(one, 'unread part') && one.reason) ?? []);
+  const reasons = all.flatMap(
+    (item) => (findUncertainty(item, 'unread part') && item.reason) ?? [],
+  );
   return {
     ...first,
     ...(reasons.length > 1 && { reason: [...new Set(reasons)].slice(0, maxReasons).join('; ') }),
@@ -140,9 +142,13 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
   };
 }
 
-function createDescriber(
-  { publicity, isInFiles, shownFailures, playVariables, details }: Presentation,
-): (difference: Difference) => Described | [] {
+function createDescriber({
+  publicity,
+  isInFiles,
+  shownFailures,
+  playVariables,
+  details,
+}: Presentation): (difference: Difference) => Described | [] {
   const descriptions = oncePerObject((_call: Call) =>
     oncePerObject((_other: Call) => new Map<string, CallDescription | undefined>()),
   );
@@ -168,16 +174,14 @@ function createDescriber(
     const description = memo(
       descriptions(call)(calls.old ?? call),
       [hasMoved, suspects, difference.handedBy, ...traits].join(),
-      () =>
-        describeDifference(
-          difference,
-          isInFiles(difference),
-          publicity,
-        ),
+      () => describeDifference(difference, isInFiles(difference), publicity),
     );
     if (description === undefined) return [];
     const detailed = details?.ofCall(difference, description, isInFiles(difference)) ?? description;
-    const lines = [...detailed.lines, ...describePlayVariables(playVariables, difference, publicity)];
+    const lines = [
+      ...detailed.lines,
+      ...describePlayVariables(playVariables, difference, publicity),
+    ];
     return { difference, call, description: { ...detailed, lines } };
   };
 }

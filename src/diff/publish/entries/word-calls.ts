@@ -39,7 +39,7 @@ export function wordCalls(
   const noted = new Set<SideKey>();
   const presentation = openPresentation(calls, hidden, noted);
   const { publicity, details } = presentation;
-  const showPath = createPathPrinter(publicity);
+  const showPath = createPathPrinter(publicity.isSecretInName);
   const { files, shownFailures } = describeWrites(
     sides,
     writes,

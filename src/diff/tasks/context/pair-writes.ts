@@ -36,13 +36,7 @@ export function pairChangedWrites(
   if (writing.length === 0) return [];
   const paths = new Set(writing.flatMap(listWrites).map(({ path }) => path));
   const byHost = indexChangedPaths(sides, writing);
-  const newNames = new Map<string, string>();
-  for (const [name, former] of formerNames) {
-    const changed = byHost.get(name);
-    if (changed === undefined || byHost.has(former)) continue;
-    byHost.set(former, changed);
-    newNames.set(former, name);
-  }
+  const newNames = addFormerNames(byHost, formerNames);
   const unfinished = new Set<string>();
   const isSpent = work.startStage();
   const listOthers: Within['listOthers'] = (step, host, evaluate) => {
@@ -81,6 +75,21 @@ export function pairChangedWrites(
   );
   const areHostsKnown = sides.new.inventory.unknownHosts === undefined;
   return shareContents(areHostsKnown ? pairs : addFormerContents(pairs, digests), digests);
+}
+
+/** Gives the old name of each renamed host the paths of the new one. Returns the new names by the old. */
+function addFormerNames(
+  byHost: Map<string, ChangedPaths>,
+  formerNames: Edits['formerNames'],
+): ReadonlyMap<string, string> {
+  const newNames = new Map<string, string>();
+  for (const [name, former] of formerNames) {
+    const changed = byHost.get(name);
+    if (changed === undefined || byHost.has(former)) continue;
+    byHost.set(former, changed);
+    newNames.set(former, name);
+  }
+  return newNames;
 }
 
 /** The host that gets a file of a call. */
