@@ -12,7 +12,7 @@ export function findNotExecutable(
   const source = resolution.loaded.workspace.documents[0]?.source;
   const shebang = source && /^#!.*inventory-script.*/.exec(source.text)?.[0];
   if (source === undefined || shebang === undefined) return [];
-  const mode = use.project.files.system.machine().modeOf(source.path);
+  const mode = use.project.files.system.modeOf(source.path);
   if (mode === undefined || (mode & 0o111) !== 0 || usesPlugin()) return [];
   return [
     plain(

@@ -134,7 +134,7 @@ describe('a report with values of a private state', () => {
     system.machine().setMode('/w/up/.inventory.state.json', 0o600);
     for (const name of ['new.html', 'old.html']) {
       await runCommandLine(system, ['report', '-o', name, '--force']);
-      expect(system.machine().modeOf(`/w/${name}`), name).to.equal(0o600);
+      expect(system.modeOf(`/w/${name}`), name).to.equal(0o600);
     }
   });
 });

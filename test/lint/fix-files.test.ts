@@ -63,7 +63,7 @@ describe('lint --fix writes', () => {
   };
   const broken: readonly (readonly [
     string,
-    (system: System) => Partial<ReturnType<System['machine']>>,
+    (system: System) => Partial<ReturnType<System['machine']> & Pick<System, 'modeOf'>>,
     string,
   ])[] = [
     [
@@ -89,7 +89,7 @@ describe('lint --fix writes', () => {
     [
       'a file is read-only',
       (system) => ({
-        modeOf: (file) => (file === '/tags.yaml' ? 0o444 : system.machine().modeOf(file)),
+        modeOf: (file) => (file === '/tags.yaml' ? 0o444 : system.modeOf(file)),
       }),
       'it is read-only',
     ],
@@ -97,9 +97,10 @@ describe('lint --fix writes', () => {
   for (const [name, fault, reason] of broken) {
     it(`nothing if ${name}`, async () => {
       const system = memorySystem(two);
-      const machine = { ...system.machine(), ...fault(system) };
+      const { modeOf = (path: string) => system.modeOf(path), ...faults } = fault(system);
+      const machine = { ...system.machine(), ...faults };
       const { exitCode, stdout, stderr } = await runCommandLine(
-        { ...system, machine: () => machine },
+        { ...system, modeOf, machine: () => machine },
         ['lint', '--fix', '--no-color'],
       );
       expect({ exitCode, stdout }).to.deep.equal({

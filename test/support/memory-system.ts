@@ -58,6 +58,8 @@ export function memorySystem(
     },
     listFolder: (path) => list(files, lookUp(path)),
     kindOf: (path) => kind(lookUp(path)),
+    modeOf: (path) =>
+      lookUp(path).entry === undefined ? undefined : (modes.get(lookUp(path).path) ?? 0o644),
     realPath: (path) => {
       const lookup = lookUp(path);
       return lookup.entry === undefined ? path : lookup.path;
@@ -149,8 +151,6 @@ function memoryMachine(
       if (failure === undefined) files.set(path, { linkTo: target });
       return failure;
     },
-    modeOf: (path) =>
-      lookUp(path).entry === undefined ? undefined : (modes.get(lookUp(path).path) ?? 0o644),
     metadataOf: (path) =>
       lookUp(path).entry === undefined
         ? undefined

@@ -28,14 +28,13 @@ export interface Provenance {
 export function mayStoreUnasked(system: System, provenance: Provenance): boolean {
   if (provenance.hasSecrets || provenance.isVolatile) return false;
   const project = workTreeOf(system, system.realPath(system.cwd));
-  const machine = system.machine();
   const trees = new Map<string, string | undefined>();
   const listings = new Map<string, ReadonlySet<string>>();
   const verdicts = new Map<string, boolean>();
   const treeAround = (path: string): string | undefined =>
     memo(trees, dirname(path), (folder) => workTreeOf(system, folder));
   const isReadable = (path: string): boolean =>
-    memo(verdicts, path, () => ((machine.modeOf(path) ?? 0) & 0o004) !== 0);
+    memo(verdicts, path, () => ((system.modeOf(path) ?? 0) & 0o004) !== 0);
   const isShared = (path: string): boolean => {
     const tree = treeAround(path);
     if (tree === undefined) return false;

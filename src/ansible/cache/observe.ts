@@ -78,6 +78,7 @@ function guardSystem(system: System, unrepeatable: () => System): System {
       return unrepeatable().env;
     },
     stampOf: (path) => unrepeatable().stampOf(path),
+    modeOf: (path) => unrepeatable().modeOf(path),
     makeTemporaryFolder: () => unrepeatable().makeTemporaryFolder(),
     removeFolder: (path) => {
       unrepeatable().removeFolder(path);

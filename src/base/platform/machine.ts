@@ -74,8 +74,6 @@ export interface Machine {
   linkTarget(path: string): string | undefined;
   /** Creates a symbolic link to `target` at `path`. Never replaces anything. */
   createLink(target: string, path: string): WriteFailure | undefined;
-  /** Returns the permissions of a file; undefined if it does not exist. */
-  modeOf(path: string): number | undefined;
   /** Returns the metadata of a file, following links; undefined if it does not exist. */
   metadataOf(path: string): FileMetadata | undefined;
   /** Sets the owner, group and permissions of a file. */
@@ -150,7 +148,6 @@ export function nodeMachine(): Machine {
       attempt(() => {
         symlinkSync(target, path);
       }),
-    modeOf,
     metadataOf,
     setOwnership,
     setMode,
@@ -269,14 +266,6 @@ function linkTarget(path: string): string | undefined {
   } catch {
     return undefined;
   }
-}
-
-function modeOf(path: string): number | undefined {
-  let mode: number | undefined;
-  attempt(() => {
-    mode = statSync(path).mode & 0o777;
-  });
-  return mode;
 }
 
 function mounts(): string {

@@ -55,7 +55,7 @@ export async function prepareReplacement(
 
 /** Whether a file has no write permission bits, even though a superuser could still write to it. */
 export function isReadOnly(system: System, path: string): boolean {
-  const mode = system.machine().modeOf(path);
+  const mode = system.modeOf(path);
   return mode !== undefined && (mode & 0o222) === 0;
 }
 

@@ -131,6 +131,8 @@ export interface System {
   listFolder(path: string): readonly string[] | undefined;
   /** Returns the type of the entry at a path, following links; undefined if it does not exist. */
   kindOf(path: string): 'file' | 'folder' | 'other' | undefined;
+  /** Returns the permissions of a file; undefined if it does not exist. */
+  modeOf(path: string): number | undefined;
   /** The path with all links resolved; the path itself if it does not exist. */
   realPath(path: string): string;
   /**
@@ -182,6 +184,13 @@ export const nodeSystem: System = {
   readFile: (path, maxBytes = Infinity) =>
     withFile(path, (descriptor, stats) => readOpen(descriptor, stats, maxBytes)),
   stampOf: (path) => withFile(path, (_descriptor, stats) => stampFrom(stats)),
+  modeOf(path) {
+    try {
+      return statSync(path).mode & 0o777;
+    } catch {
+      return undefined;
+    }
+  },
   listFolder(path) {
     try {
       return readdirSync(path).sort();

@@ -56,7 +56,7 @@ export function inProject({ system }: Machine, project: string): Machine {
 export function snapshotOfDisk({ analysis }: Machine, kind: SideName['kind'], name = ''): Snapshot {
   const { system } = analysis.files;
   const isExecutable: Snapshot['isExecutable'] = (path) => {
-    const mode = system.kindOf(path) === 'file' ? system.machine().modeOf(path) : undefined;
+    const mode = system.kindOf(path) === 'file' ? system.modeOf(path) : undefined;
     return mode === undefined ? undefined : (mode & 0o100) !== 0;
   };
   return {

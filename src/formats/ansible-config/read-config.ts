@@ -78,7 +78,7 @@ function findStart(system: System, file: ConfigFile | undefined): string {
 
 /** Ansible skips such a folder, where anyone could plant settings that run a password script. */
 export function isWorldWritable(system: System, folder: string): boolean {
-  return ((system.machine().modeOf(folder) ?? 0) & 0o002) !== 0;
+  return ((system.modeOf(folder) ?? 0) & 0o002) !== 0;
 }
 
 /** Whether the folder is skipped for that reason. If it has an `ansible.cfg`, the command says so. */

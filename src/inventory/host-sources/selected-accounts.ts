@@ -25,7 +25,7 @@ function listAccountFiles(system: System, folder: string): readonly string[] {
 
 /** Other files that a command names are data, which may change with every fetch. */
 function isScript(system: System, path: string): boolean {
-  const isExecutable = ((system.machine().modeOf(path) ?? 0) & 0o111) !== 0;
+  const isExecutable = ((system.modeOf(path) ?? 0) & 0o111) !== 0;
   return (
     system.kindOf(path) === 'file' &&
     (isExecutable || /\.(?:(?:ba)?sh|py|rb|pl|php|[cm]?[jt]s|jq)$/.test(path))

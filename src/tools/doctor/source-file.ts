@@ -116,7 +116,7 @@ function explainNotExecutable(
 } {
   const machine = system.machine();
   const word = shellWord(displayName(system, path));
-  if (((machine.modeOf(path) ?? 0) & executable) === 0)
+  if (((system.modeOf(path) ?? 0) & executable) === 0)
     return { kind: 'bit', reason: 'the executable bit is not set', remedy: `chmod +x ${word}` };
   const mount = noexecMount(machine.mounts(), system.realPath(path));
   if (mount !== undefined)

@@ -138,13 +138,13 @@ export function findExposure(
   { entry, place }: Definition,
   target: Source,
 ): Cause | undefined {
-  const machine = open.files.system.machine();
+  const { system } = open.files;
   const { path } = entry.source;
   if (entry.value.kind === 'vault') return undefined;
-  const readers = (file: string): number => (machine.modeOf(file) ?? 0) & 0o044;
+  const readers = (file: string): number => (system.modeOf(file) ?? 0) & 0o044;
   const folders = pathAndParents(dirname(path))
     .filter((folder) => place.kind === 'file' && folder.startsWith(place.file.folder.path))
-    .map((folder) => ((machine.modeOf(folder) ?? 0) & 0o011) << 2);
+    .map((folder) => ((system.modeOf(folder) ?? 0) & 0o011) << 2);
   const allowed = folders.reduce((bits, folder) => bits & folder, readers(path));
   if ((readers(target.path) & ~allowed) === 0) return undefined;
   return {
