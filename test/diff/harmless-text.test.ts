@@ -251,3 +251,27 @@ describe('a review of several inventories', () => {
     }
   });
 });
+
+describe('a file that the change encrypts or decrypts', () => {
+  for (const task of [
+    'copy: {src: word, dest: /etc/word}',
+    `copy: {content: "word {{ lookup('file', 'word') }}", dest: /etc/word}`,
+    `command: join {{ lookup('file', 'word') | upper }}`,
+    `{command: "join {{ item }}", with_file: word}`,
+    'template: {src: files/word, dest: /etc/word}',
+  ])
+    it(`shows no plain text for ${task}`, async () => {
+      const [plain, locked] = [{ 'files/word': 'zebra1\n' }, { 'files/word': unreadVault }];
+      for (const [before, after] of [[plain, locked], [locked, plain]] as const)
+        expect(await review({ ...before, 'site.yml': play(task) }, after)).not.to.match(/zebra/i);
+    });
+});
+
+it('a copied file shows its changed lines without their passwords', async () => {
+  const env = (number: number): Files => ({
+    'files/app.env': `WORKERS=${number}\nAPI_TOKEN=zebra${number}\n`,
+    'site.yml': play('copy: {src: app.env, dest: /etc/app.env}'),
+  });
+  const text = await review(env(1), env(2));
+  expect(text).to.include('+ WORKERS=2').and.include('API_TOKEN=<redacted>').and.not.include('zebra');
+});

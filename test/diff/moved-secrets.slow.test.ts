@@ -49,6 +49,10 @@ describe('diff hides the plain text of a secret', () => {
       withVars('pass: hunter2', fallback),
       withVars(`p: ${vault}`, fallback),
     ],
+    'in a result that another edit changes too': [
+      withVars(`zone: a, url: "{{ zone }}{{ word | reverse }}", word: 2retnuh`),
+      withVars(`zone: b, url: "{{ zone }}{{ word | default('') }}", p: ${vault}`),
+    ],
     'that is a copy of an encrypted value': [
       withVars(`p: ${vault}, pass: hunter2`),
       withVars(`p: ${vault}, q: ${vault}`),

@@ -4,6 +4,7 @@
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../../inventory/model/safe-name.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { textsIn } from '../../base/secrecy/redact-text.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import {
@@ -14,7 +15,9 @@ import {
 } from './display.js';
 import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
 import { otherOf } from '../model/both.js';
-import type { Diff, ReplacedText, Side, SideKey, DerivedValue } from '../model/model.js';
+import type { Diff, ReplacedText, Side, SideKey, DerivedValue, TemplateResult } from '../model/model.js';
+import type { SecretTest } from '../model/secret-paths.js';
+import { readsHiddenValue } from './hidden-reads.js';
 import { createCopyHiders, type HideCopies } from './replaced-text.js';
 
 /** Formats the values of a diff. `hiddenSides` are those of its exposed sides that had something to hide. */
@@ -54,10 +57,16 @@ function hideCopiesIn(change: DisplayedChange, key: SideKey, hide: HideCopies): 
   const results = (change.derived ?? []).flatMap(({ results }) =>
     results.map((result) => result[key]),
   );
-  return results.some((result) => 'node' in result && textsIn(result.node).some(hasCopy))
-    ? hideResults(shown, key)
-    : shown;
+  // A template may compute something from the plain text, whichever change it is listed under.
+  const readsCopy = (result: TemplateResult): boolean =>
+    ('node' in result && textsIn(result.node).some(hasCopy)) ||
+    ('origin' in result && readsHiddenValue(result.origin, toCopyTest(hide)));
+  return results.some(readsCopy) ? hideResults(shown, key) : shown;
 }
+
+const toCopyTest = /* @__PURE__ */ oncePerObject(
+  (hide: HideCopies): SecretTest => (_path, { value }) => hide(String(value)) !== String(value),
+);
 
 /** The strings of the variables that are hidden on an exposed side, to be hidden wherever they are read. */
 export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {

@@ -179,7 +179,10 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
       ...remark(isCertain, `${isCertain ? 'changed' : 'may change'} (not shown)`),
       isHidden: true,
     };
-  return describeLines(opened, isCertain, tools);
+  const shown = mapBoth({ old, new: current }, ({ kind, segments }, key) =>
+    kind === 'copy' ? [{ kind: 'text', text: nameOf(segments) } as const] : opened.shown[key],
+  );
+  return describeLines({ ...opened, shown }, isCertain, tools);
 }
 
 function describeLines(opened: OpenedTemplates, isCertain: boolean, tools: Tools): Finding {
