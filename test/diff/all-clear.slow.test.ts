@@ -59,8 +59,8 @@ describe('the summary of diff, with Git', () => {
     const files = { 'site.yml': '- {hosts: all, roles: [acme.compose]}\n' };
     expect(await diff(files, { 'services/web1/compose.yaml': 'a: 1\n' }, '--tasks'))
       .to.include('no differences in what could be read')
-      .and.to.match(/is assumed to read only .*: acme\.compose/);
-    expect(await diff(files, { 'services/web1/compose.yaml': 'a: 1\n' }, '--tasks -r')).to.match(
+      .and.include('Not read: 1 role or file.');
+    expect(await diff(files, { 'services/web1/compose.yaml': 'a: 1\n' }, '--tasks -r -v')).to.match(
       /is assumed to read only .*: acme\.compose/,
     );
     expect(await diff(files, { 'README.md': 'a\n' }, '--tasks'))

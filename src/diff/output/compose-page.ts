@@ -44,6 +44,8 @@ import { listWarningEntries } from './warning-entries.js';
 export interface PageOptions {
   /** True with `-v`. */
   readonly isUnfolded?: boolean;
+  /** True with `-r`, which asks for a row for each inventory. */
+  readonly listsInventories?: boolean;
   /** The inventories that the change can affect too, and that were not asked for. */
   readonly otherInventories?: readonly { readonly name: string; readonly isEdited: boolean }[];
   /** The edited files that look like inventories, and that no search finds. */
@@ -90,7 +92,7 @@ export function composeSeveral(several: SeveralReviews, options: PageOptions = {
   const overview =
     inventories.length === 1 && reviews.length === 1 && !inventories.some(isEditedLink)
       ? []
-      : describeInventories(several);
+      : describeInventories(several, pool.isUnfolded || options.listsInventories === true);
   const page = compose(pool, joinVerdicts(several), { ...options, unknowns, overview });
   const warning: Prose = (quote) =>
     `${nameSome(names.map(quote))} ${plural(names.length, 'was', 'were')} not compared.`;
@@ -132,7 +134,6 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
   const unknowns = [...additions.unknowns, ...listUnknowns(pool)];
   const assumptions = listAssumptions(pool);
   const isAllClear = verdict.outcome !== 'different';
-  const statesAssumptions = isUnfolded || isAllClear;
   // The closing line names the files that are none of Ansible's.
   const others = new Set(selectDoubts(pool, 'other-file').map(({ file }) => file));
   const idleEdits = pool.idleEdits.filter(({ place }) => !others.has(place.file));
@@ -141,7 +142,7 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
       isAllClear &&
       idleEdits.length > 0 &&
       counted(idleEdits.length, 'edit that reaches no host', 'edits that reach no host'),
-    !statesAssumptions && assumptions.length > 0 && counted(assumptions.length, 'assumption'),
+    !isUnfolded && assumptions.length > 0 && counted(assumptions.length, 'assumption'),
   ];
   const regained = wordAssumption(pool, 'regained-role');
   const firstLine = describeVerdict(pool, verdict, unknowns.length);
@@ -156,8 +157,8 @@ function compose(whole: Pool, verdict: Verdict, additions: Additions): Page {
     ...section('Edits that reach no host', isUnfolded ? listIdleEdits(pool) : []),
     ...section('Not known', [
       ...keepFirst(unknowns, isUnfolded ? Infinity : maxUnknowns),
-      ...(statesAssumptions ? assumptions : []),
-      ...(additions.ignoredPassword && (statesAssumptions || showsVault(pool))
+      ...(isUnfolded ? assumptions : []),
+      ...(additions.ignoredPassword && (isUnfolded || showsVault(pool))
         ? [[row('?', [additions.ignoredPassword])]]
         : []),
     ]),

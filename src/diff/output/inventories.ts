@@ -84,9 +84,17 @@ export function isEditedLink({ file, causes }: Inventory): boolean {
   );
 }
 
-/** A row for each inventory, with its own verdict and the changed files that it depends on. */
-export function describeInventories(several: SeveralReviews): readonly Section[] {
-  const listed = several.inventories.filter((inventory) => !isLacking(inventory));
+/** Whether its row says more than the rest of the page: it is not compared, or only one side has it. */
+function hasNews(inventory: Inventory): boolean {
+  const { old, new: current } = reviewOf(inventory)?.names ?? {};
+  return statusOf(inventory) === 'not_compared' || old?.exists !== current?.exists || isEditedLink(inventory);
+}
+
+/** A row for each inventory, with its own verdict and the changed files that it depends on. Unless `isWhole`, only for those with news. */
+export function describeInventories(several: SeveralReviews, isWhole: boolean): readonly Section[] {
+  const listed = several.inventories.filter(
+    (inventory) => !isLacking(inventory) && (isWhole || hasNews(inventory)),
+  );
   const unaffected = listed.filter((inventory) => statusOf(inventory) === 'unaffected');
   const entries = listed
     .filter((inventory) => statusOf(inventory) !== 'unaffected')

@@ -1,4 +1,5 @@
 /** The two lines that close a review: what was compared, and what is left out. */
+import { counted } from '../../base/text/counted.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import type { Review, SideName } from '../model/review.js';
 import { describeUnreadSources } from './assumptions.js';
@@ -16,6 +17,7 @@ export function listLastLines(pool: Pool, folded: readonly string[]): readonly P
     ],
     (quote) => [
       warnOfLeftovers(pool),
+      describeGaps(pool),
       explainHidden(pool),
       ...unite(pool.reviews, ({ changes: { derived } }) =>
         derived.count > 0 && derived.note ? [`Note: ${derived.note}`] : [],
@@ -86,6 +88,21 @@ function describeOtherFiles(pool: Pool, quote: Quote): string {
     return `${quote(file)} (no ${owner} has this name${advice})`;
   });
   return files.length === 0 ? '' : `Also changed: ${nameSome(files, pool.isUnfolded ? 100 : 3)}`;
+}
+
+/** What is unread in every commit, and that the review has had to assume something about. */
+function describeGaps(pool: Pool): string {
+  const count = (...kinds: readonly ('unread-vault' | 'missing-code' | 'unread-reader')[]): number =>
+    unite(
+      kinds.flatMap((kind) => selectDoubts(pool, kind)),
+      ({ kind, weight, name }) => (kind === 'missing-code' && weight !== 'assumption' ? [] : [name]),
+    ).length;
+  const [vaults, others] = [count('unread-vault'), count('missing-code', 'unread-reader')];
+  const parts = [
+    ...(vaults > 0 ? [counted(vaults, 'vault')] : []),
+    ...(others > 0 ? [counted(others, 'role or file', 'roles or files')] : []),
+  ];
+  return parts.length === 0 || pool.isUnfolded ? '' : `Not read: ${joinWithAnd(parts)}`;
 }
 
 function warnOfLeftovers({ tasks, files }: Pool): string {

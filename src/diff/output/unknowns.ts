@@ -66,7 +66,7 @@ export function listUnknowns(pool: Pool): readonly Entry[] {
   ];
 }
 
-/** They are only counted, unless an all-clear rests on them. */
+/** Without `-v`, they are only counted. */
 export function listAssumptions(pool: Pool): readonly Entry[] {
   const kinds = Object.keys(places) as readonly ShownDoubt['kind'][];
   return kinds.flatMap((kind) => (places[kind] === 'assumption' ? state(pool, kind) : []));
