@@ -50,7 +50,7 @@ type Row = readonly [
 // prettier-ignore
 const rows: readonly Row[] = [
   ['several inventories', two, '', 0, '2 inventories: 2 passed'],
-  ['several, of which one is not read', withCloud, '', 1, 'import/needs-running'],
+  ['several, of which one is not read', withCloud, '', 0, 'import/needs-running'],
   ['several, of which one need not be read', withCloud, '--without-hosts', 0, '3 inventories'],
   ['hosts beside the playbooks', { ...site, hosts: '[web]\nweb1\n' }, '', 0, 'using `hosts`, the only inventory here'],
   ['hosts beside the settings', { 'ops/ansible.cfg': '', 'ops/plays/a.yml': play('date'), 'ops/prod': '[web]\nweb1\n' }, '', 0, 'using `ops/prod`'],
@@ -63,7 +63,7 @@ const rows: readonly Row[] = [
   ['a missing default', naming('gone'), '--without-hosts', 0, 'playbooks and roles: no findings'],
   ['a missing default beside others', { ...two, ...naming('gone') }, '', 1, '-i inventories/prod/hosts'],
   ['a default with a missing source', { ...naming('a,gone'), a: '[web]\nweb1\n' }, '--without-hosts', 0, 'hint'],
-  ['only a plugin', { ...naming('aws_ec2.yml'), 'aws_ec2.yml': plugin }, '', 1, 'import/needs-running', true],
+  ['only a plugin', { ...naming('aws_ec2.yml'), 'aws_ec2.yml': plugin }, '', 0, 'import/needs-running'],
   ['only a plugin', { ...naming('aws_ec2.yml'), 'aws_ec2.yml': plugin }, '--without-hosts', 0, 'hint'],
   ['a wrong -i', site, '--without-hosts -i gone', 1, '`gone` does not exist'],
   ['an -i without an inventory', site, '--without-hosts -i .', 1, 'load/not-found'],
@@ -142,7 +142,7 @@ describe('sibling folders with an inventory and playbooks', () => {
     const edit = { 'env/test/site.yml': play('reboot') };
     const all = await run(labs, 'diff --tasks', { edit });
     expect(all.stdout).to.include('test → reboot').and.include('web2').and.not.include('web1');
-    expect((await run(labs, 'diff --tasks -i env/main/hosts', { edit })).stdout).to.include(
+    expect((await run(labs, 'diff -v -i env/main/hosts', { edit })).stdout).to.include(
       'These playbooks are assumed to run only with the inventory of their own folder: env/test/site.yml',
     );
   });

@@ -262,7 +262,10 @@ describe('a file that the change encrypts or decrypts', () => {
   ])
     it(`shows no plain text for ${task}`, async () => {
       const [plain, locked] = [{ 'files/word': 'zebra1\n' }, { 'files/word': unreadVault }];
-      for (const [before, after] of [[plain, locked], [locked, plain]] as const)
+      for (const [before, after] of [
+        [plain, locked],
+        [locked, plain],
+      ] as const)
         expect(await review({ ...before, 'site.yml': play(task) }, after)).not.to.match(/zebra/i);
     });
 });
@@ -273,5 +276,8 @@ it('a copied file shows its changed lines without their passwords', async () => 
     'site.yml': play('copy: {src: app.env, dest: /etc/app.env}'),
   });
   const text = await review(env(1), env(2));
-  expect(text).to.include('+ WORKERS=2').and.include('API_TOKEN=<redacted>').and.not.include('zebra');
+  expect(text)
+    .to.include('+ WORKERS=2')
+    .and.include('API_TOKEN=<redacted>')
+    .and.not.include('zebra');
 });

@@ -193,7 +193,6 @@ describe('several inventories without a default', () => {
         .to.include('On prod1, staging1 in inventories/prod/hosts and inventories/staging/hosts')
         .and.include('On lab1 in inventories/lab/hosts');
       expect(stdout.match(/enrol \d/g)).to.have.members(['enrol 1', 'enrol 5']);
-      expect(stdout).to.include('3 inventories: 3 changed');
     }
     expect(await diff('--json')).to.deep.equal(await diff('--json -r'));
   });

@@ -87,7 +87,11 @@ export function isEditedLink({ file, causes }: Inventory): boolean {
 /** Whether its row says more than the rest of the page: it is not compared, or only one side has it. */
 function hasNews(inventory: Inventory): boolean {
   const { old, new: current } = reviewOf(inventory)?.names ?? {};
-  return statusOf(inventory) === 'not_compared' || old?.exists !== current?.exists || isEditedLink(inventory);
+  return (
+    statusOf(inventory) === 'not_compared' ||
+    old?.exists !== current?.exists ||
+    isEditedLink(inventory)
+  );
 }
 
 /** A row for each inventory, with its own verdict and the changed files that it depends on. Unless `isWhole`, only for those with news. */

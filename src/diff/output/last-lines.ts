@@ -92,10 +92,13 @@ function describeOtherFiles(pool: Pool, quote: Quote): string {
 
 /** What is unread in every commit, and that the review has had to assume something about. */
 function describeGaps(pool: Pool): string {
-  const count = (...kinds: readonly ('unread-vault' | 'missing-code' | 'unread-reader')[]): number =>
+  const count = (
+    ...kinds: readonly ('unread-vault' | 'missing-code' | 'unread-reader')[]
+  ): number =>
     unite(
       kinds.flatMap((kind) => selectDoubts(pool, kind)),
-      ({ kind, weight, name }) => (kind === 'missing-code' && weight !== 'assumption' ? [] : [name]),
+      ({ kind, weight, name }) =>
+        kind === 'missing-code' && weight !== 'assumption' ? [] : [name],
     ).length;
   const [vaults, others] = [count('unread-vault'), count('missing-code', 'unread-reader')];
   const parts = [

@@ -15,7 +15,14 @@ import {
 } from './display.js';
 import { isCutFrom, losesNoSecret, successorOf } from './lost-words.js';
 import { otherOf } from '../model/both.js';
-import type { Diff, ReplacedText, Side, SideKey, DerivedValue, TemplateResult } from '../model/model.js';
+import type {
+  Diff,
+  ReplacedText,
+  Side,
+  SideKey,
+  DerivedValue,
+  TemplateResult,
+} from '../model/model.js';
 import type { SecretTest } from '../model/secret-paths.js';
 import { readsHiddenValue } from './hidden-reads.js';
 import { createCopyHiders, type HideCopies } from './replaced-text.js';
@@ -65,7 +72,9 @@ function hideCopiesIn(change: DisplayedChange, key: SideKey, hide: HideCopies): 
 }
 
 const toCopyTest = /* @__PURE__ */ oncePerObject(
-  (hide: HideCopies): SecretTest => (_path, { value }) => hide(String(value)) !== String(value),
+  (hide: HideCopies): SecretTest =>
+    (_path, { value }) =>
+      hide(String(value)) !== String(value),
 );
 
 /** The strings of the variables that are hidden on an exposed side, to be hidden wherever they are read. */

@@ -38,7 +38,7 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
     { ...site('tasks: []'), 'plays/group_vars/all.yml': 'size: 1\n' },
     { 'plays/group_vars/all.yml': 'size: 2\n' },
     [],
-    '@@ 2 of 3 hosts, because of group_vars of all, in the play at plays/site.yml:1\n    web[1:2]\n~ size  1 → 2',
+    'On web[1:2]\n~ variable size  1 → 2  plays/group_vars/all.yml:1',
   ],
   [
     'nothing if no play beside the folder applies to the group',
@@ -65,7 +65,7 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
     },
     { 'fleet/group_vars/os_bsd.yml': 'shell: ksh\n' },
     [],
-    'group_vars of os_bsd if group_by at plays/site.yml:1 adds hosts to it\n    web[1:2]\n~ shell  "sh" → "ksh"',
+    'On web[1:2]\n~ variable shell  "sh" → "ksh"  if group_by at plays/site.yml:1 adds hosts to it',
   ],
   [
     'a host that only add_host creates',
@@ -96,14 +96,14 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
     { ...site('vars_files: [group_vars/shared.yml]'), 'plays/group_vars/shared.yml': 'size: 1\n' },
     { 'plays/group_vars/shared.yml': 'size: 2\n' },
     [],
-    'because of vars_files, in the play at plays/site.yml:1\n    web[1:2]\n~ size  1 → 2',
+    'On web[1:2]\n~ variable size  1 → 2  plays/group_vars/shared.yml:1',
   ],
   [
     'the name of an encrypted file beside a playbook',
     { ...site('tasks: []'), 'plays/group_vars/web.yml': vaultText('size: 1\n', 'pw') },
     { 'plays/group_vars/web.yml': vaultText('size: 2\n', 'pw') },
     [],
-    '~ file plays/group_vars/web.yml  different value (not shown)  on 2 hosts',
+    '? `plays/group_vars/web.yml` has changed, and cannot be read  on web[1:2]',
   ],
   [
     'a folder beside a playbook that cannot be read',
@@ -166,7 +166,7 @@ describe('with playbooks,', () => {
       const { write, commit, run } = project(before);
       write(edit);
       const { exitCode, stdout } = await run('diff', ...flags);
-      expect(stdout).to.include(expected);
+      expect(stdout, stdout).to.include(expected);
       expect(exitCode).to.equal(expected === 'no differences' ? 0 : 1);
       commit({});
       if (exitCode === 1)
@@ -188,7 +188,7 @@ describe('with playbooks,', () => {
       'fleet/host_vars/db1.yml': 'size: 2\nown: "db.{{ domain }}"\n',
     });
     const { stdout } = await run('diff', '--tasks', ...named);
-    expect(stdout).to.include('cmd  get {{ url }} 1  domain changed');
+    expect(stdout).to.include('cmd  get org/shop 1 → get net/shop 1');
     expect(stdout.match(/(?<=^ {4}~ )\w.*/gm)).to.have.members([
       'own  "db.org" → "db.net"  on 1 host: db1',
       'peer  1 → 2  on 2 hosts: web[1:2]',
@@ -266,7 +266,7 @@ describe('with playbooks,', () => {
     write({ 'plays/group_vars/web.yml': 'login: "{{ vault_login }}"\n' });
     for (const flags of [[], named])
       expect((await run('diff', ...flags)).stdout)
-        .to.include('~ login')
+        .to.include('~ variable login')
         .and.not.include('hunter2');
   });
 

@@ -188,7 +188,6 @@ describe('the parts of the program', () => {
       './fetch-environment.cjs',
       './limit-process.cjs',
       './machine.cjs',
-      './ssh-settings.cjs',
       './stop-ansible.cjs',
       'node:fs',
       'node:path',

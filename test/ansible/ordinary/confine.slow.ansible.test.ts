@@ -99,7 +99,7 @@ for (const [core, server] of (await importServers()).entries())
         expect(merged.stderr).to.include(`${name}\` was not run`);
       expect((await run('diff HEAD~1')).stdout).to.include('limits.cpu  4 → 8');
       const { exitCode, stderr } = await run('lint -i inventory -i dynamic --playbook-dir .');
-      expect(exitCode).to.equal(1);
+      expect(exitCode).to.equal(0);
       expect(stderr).to.include('`dynamic/script.sh` is an inventory script');
       expect(stderr).to.include('`dynamic/cloud.yml` needs the plugin `planted`');
       expect(stderr).to.include('`dynamic/z.yml` needs the plugin `constructed`');

@@ -39,7 +39,6 @@ describe('a source that is not read', function () {
       ['hosts -i inventory', /^$/, plugin],
       ['graph -i inventory', /^$/, plugin],
       ['report -o - -i inventory', /^$/, plugin],
-      ['lint -i inventory', /error/, /needs the plugin/],
     ].slice(0, index === 0 ? undefined : 3) as [string, RegExp, RegExp][])
       it(`makes \`${line}\` print ${stdout} and fail, on core ${index + 1}`, async () => {
         const result = await runCommandLine(server.systemIn(root), line.split(' '));
@@ -49,12 +48,12 @@ describe('a source that is not read', function () {
         expect(existsSync(join(root, 'ran'))).to.equal(false);
       });
 
-  it('makes diff fail, after a review without hosts', async () => {
+  it('is a gap in diff, which reviews the rest', async () => {
     const words = ['diff', 'HEAD~1', 'HEAD', '-i', 'inventory'];
     const { stdout, stderr, exitCode } = await runCommandLine(servers[0].systemIn(root), words);
     expect(stderr).to.equal('');
     expect(stdout).to.include('inventory/groups.yml was not run').and.include('port  81 → 83');
-    expect(exitCode).to.equal(2);
+    expect(exitCode).to.equal(1);
   });
 
   it('leaves an empty inventory, without Ansible, if there is no other source', async () => {

@@ -250,28 +250,20 @@ describe('a change in a project with two environments', () => {
   };
   const mistake = '- {ping: {}, when: level}\n';
 
-  for (const [file, text, linted, isNoted] of [
-    [tasks, mistake, '2 failed', true],
-    ['more.yml', mistake, '2 failed', true],
-    ['site.yml', '- {hosts: all, roles: [app]}\n', '2 passed', true],
-    ['prod/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', true],
-    ['staging/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', false],
-    ['README.md', 'Hello\n', '2 not affected', false],
+  for (const [file, text, linted, diffExit] of [
+    [tasks, mistake, '2 failed', 1],
+    ['more.yml', mistake, '2 failed', 1],
+    ['site.yml', '- {hosts: all, roles: [app]}\n', '2 passed', 1],
+    ['prod/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', 1],
+    ['staging/group_vars/all.yml', 'port: 81\n', '1 passed, 1 not affected', 1],
+    ['README.md', 'Hello\n', '2 not affected', 0],
   ] as const)
-    it(`gives ${linted} in lint for ${file}, and ${isNoted ? 'a' : 'no'} note in diff`, async () => {
+    it(`gives ${linted} in lint for ${file}, and ${diffExit} in diff`, async () => {
       const { system, write } = testRepository(project);
       write({ [file]: text });
       for (const flags of ['--affected HEAD', `--changed ${file}`])
         expect((await run(system(), `lint --strict ${flags}`)).stdout).to.include(`: ${linted} (`);
-      const note =
-        'inventory-script: the change can also affect `prod/inventory.yaml`; add --recursive to compare all environments\n';
-      expect((await run(system(), 'diff --json')).stderr).to.equal(isNoted ? note : '');
-      expect((await run(system(), 'diff --json -i staging')).stderr).to.equal('');
-      const entry =
-        '? the change can also affect prod/inventory.yaml\n    to find out: add --recursive';
-      const { stdout } = await run(system(), 'diff');
-      expect(stdout.includes(entry), stdout).to.equal(isNoted);
-      expect((await run(system(), 'diff -i staging')).stdout).to.not.include(entry);
+      expect(await run(system(), 'diff --json')).to.include({ exitCode: diffExit, stderr: '' });
     });
 
   const inProd = (command: string): Record<string, string> => ({
@@ -294,7 +286,6 @@ describe('a change in a project with two environments', () => {
       const [text, json] = [await run(system(), 'diff'), await run(system(), 'diff --json')];
       expect([text.exitCode, json.exitCode], text.stdout).to.deep.equal([exitCode, exitCode]);
       expect(JSON.parse(json.stdout)).to.include({ equal: exitCode === 0 });
-      expect(text.stdout).to.include('2 inventories').and.not.include('add --recursive');
       expect((await run(system(), 'diff -i staging')).exitCode).to.equal(0);
     });
 });

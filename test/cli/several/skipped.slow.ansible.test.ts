@@ -57,8 +57,8 @@ describe('an environment that is merely encrypted or dynamic', function () {
         expect(stdout).to.include('1 skipped');
       }
       const { exitCode, stdout } = await run('diff -r');
-      expect(exitCode, stdout).to.equal(0);
-      expect(stdout).to.match(/^\? inventories\/live\/.*not compared: /m);
+      expect(stdout).to.match(/inventories\/live\/.*(not compared: |was not run)/);
+      expect(exitCode, stdout).to.equal(stdout.includes('9 → 10') ? 1 : 0);
     });
 
   it('still fails for a variables file that is not valid YAML', async () => {
