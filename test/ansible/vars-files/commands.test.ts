@@ -28,7 +28,7 @@ describe('with group_vars and host_vars,', () => {
     const { exitCode, stdout } = await run('diff');
     expect(exitCode).to.equal(1);
     expect(stdout).to.include(
-      '@@ 1 of 2 hosts, because of host_vars\n    web1\n~ workers  99 → 98  host_vars/web1.yml:1:10\n',
+      'On web1\n~ variable workers  99 → 98  host_vars/web1.yml:1\n',
     );
     expect((await run('diff', '--recursive')).stdout).to.include('99 → 98');
   });
