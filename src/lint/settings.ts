@@ -84,7 +84,8 @@ export function levelUnreadSource(error: Diagnostic, { levelOf }: LintSettings):
   const severity = levelOf(error.code) ?? error.severity;
   if (severity !== 'error') return severity === 'off' ? [] : { ...error, severity };
   const advice = `to let the check pass without it, set \`${error.code} = hint\` below \`[${configSection}]\` in ansible.cfg`;
-  return { ...error, help: error.help === undefined ? advice : `${error.help}; ${advice}` };
+  const help = error.help === undefined ? advice : `${error.help}; ${advice}`;
+  return { ...error, severity, help };
 }
 
 function unknownCode(entry: Entry, code: Code | undefined): Diagnostic {

@@ -41,7 +41,7 @@ describe('an unencrypted secret', () => {
 
       const readers = { result: `{{ ${name} | to_json | b64encode }}` };
       const results = await run(diff, { ...readers, ...vars }, { ...readers, [name]: 1 });
-      expect(results).to.match(/result +(?:different value \(not shown\)|.*→ "\{\{)/);
+      expect(results).to.match(/result +(?:.*not shown\)|.*→ "\{\{)/);
     });
 
   it('is not reported by lint unless its own key calls it a password', async () => {

@@ -174,8 +174,8 @@ import/needs-running:
       plugin: constructed
   command: hosts -i groups.yml
   fix: >-
-    If you trust the project, pass `--run-sources`. Otherwise name only the other sources with `-i`. To let `lint` pass
-    without the source, lower the level of this code in `ansible.cfg`.
+    If you trust the project, pass `--run-sources`. Otherwise name only the other sources with `-i`. In `lint`, it is a
+    hint, unless you set another level in `ansible.cfg`.
 
 import/wrong-folder:
   severity: error
