@@ -133,8 +133,8 @@ function assignRoles(
 
 /** Only a plugin such as `constructed` needs the values. */
 function describeTyped(resolved: ResolvedInventory, withValues: boolean): StandIn {
-  const own = withFixedOrder(buildGroups(resolved));
-  const groups = [...own, groupOfAll(resolved, own)]
+  const typedGroups = withFixedOrder(buildGroups(resolved));
+  const groups = [...typedGroups, groupOfAll(resolved, typedGroups)]
     .sort((left, right) => byCodePoint(left.name, right.name))
     .map(({ name, hosts, children, priority }) => ({ name, hosts, children, priority }));
   if (!withValues) return { groups };

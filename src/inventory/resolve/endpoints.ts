@@ -51,7 +51,7 @@ export function findEndpoint(
   }, fixedText);
   if (connection.plugin !== 'ssh') return undefined;
   const get: Endpoint['get'] = (setting) => connection.get(setting) ?? asNodes(settings)[setting];
-  const args = argumentSettings.flatMap((setting) => get(setting) ?? []);
+  const args = listArguments(get);
   const options = args.map(readSharing);
   const route = options.find(({ route }) => route)?.route ?? direct;
   const controlPath = get('controlPath');
@@ -63,6 +63,11 @@ export function findEndpoint(
     findVariable,
     socket: options.find(({ path }) => path)?.path ?? (controlPath && readPath(controlPath)),
   };
+}
+
+/** The lists of ssh arguments that are set. */
+function listArguments(get: Endpoint['get']): readonly Node[] {
+  return argumentSettings.flatMap((setting) => get(setting) ?? []);
 }
 
 /** Ansible evaluates no template in its configuration. */
@@ -102,7 +107,7 @@ const readSharing = oncePerObject((args: Node) => {
 /** ssh takes the first `ControlMaster`. Any `ssh_args` replace Ansible's own, which turn sharing on. */
 function sharesConnections({ get }: Endpoint): boolean {
   if (get('sshArgs') === undefined) return true;
-  const options = argumentSettings.flatMap((setting) => get(setting) ?? []).map(readSharing);
+  const options = listArguments(get).map(readSharing);
   return /^(?:auto|yes)/i.test(options.find(({ master }) => master)?.master ?? '');
 }
 
@@ -144,8 +149,7 @@ export function listSharedSockets<Sharer extends Endpoint>(
 
 /** A route such as `-J {{ gate }}` differs between hosts whose values of `gate` differ. */
 function identifyRoute({ host, route, get, findVariable }: Endpoint): string {
-  const words = argumentSettings
-    .flatMap((setting) => get(setting) ?? [])
+  const words = listArguments(get)
     .filter((args) => textOf(args) === route.text)
     .flatMap(listWords);
   const values = words.map((word) => {
@@ -162,7 +166,7 @@ export function describeSharing(hosts: string): string {
 
 /** How the hosts get a socket each. `otherwise` is for those whose path is not set in their ssh arguments. */
 export function adviseOnSocket({ get }: Endpoint, otherwise: string): string {
-  const args = argumentSettings.flatMap((setting) => get(setting) ?? []);
+  const args = listArguments(get);
   const withPath = args.find((value) => readSharing(value).path !== undefined);
   if (withPath === undefined) return otherwise;
   const place = isNowhere(withPath) ? '`ssh_args` in `ansible.cfg`' : 'their ssh arguments';

@@ -83,10 +83,10 @@ export function searchEnvironments(
 
 /** An editor may have opened only a part of a project, such as one role. */
 function listAround(analysis: Analysis, folder: string): readonly Environment[] {
-  const own = analysis.listEnvironments(folder);
+  const inFolder = analysis.listEnvironments(folder);
   const config =
-    own.length > 0 ? undefined : findNearestConfig(analysis.files.system, join(folder, 'any'));
-  return config === undefined ? own : analysis.listEnvironments(dirname(config));
+    inFolder.length > 0 ? undefined : findNearestConfig(analysis.files.system, join(folder, 'any'));
+  return config === undefined ? inFolder : analysis.listEnvironments(dirname(config));
 }
 
 function mayBeOfInventory(files: Files, path: string): boolean {
