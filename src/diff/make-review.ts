@@ -12,58 +12,35 @@ import {
   type WordedComparison,
   mapResult,
 } from './model/comparison.js';
-import { publish, type ChangesFor, publishSeveral } from './publish/publish.js';
-import type { Review, SeveralReviews } from './model/review.js';
-import { withGate, withGates } from './model/gate.js';
+import { publish, type ChangesFor } from './publish/publish.js';
+import type { Review } from './model/review.js';
 import type { ComparedInventory, Findings } from './compare/compare-sides.js';
 import { openStandInFilter } from './compare/needless-stand-ins.js';
 import { openWording } from './publish/word-comparisons.js';
 import { doubtOtherHosts } from './account/assumptions.js';
 import { oncePerObject } from '../base/data/memo.js';
 
-export function review<Reader extends Audience>(
-  system: System,
-  compared: ComparedInventory,
-  { failOn }: DiffPlayOptions,
-  audience: Reader,
-): Review<ChangesFor<Reader>> {
-  const comparison = openEntries([compared])(compared);
-  const { doubts, idleEdits } = accountForChange(
-    system,
-    [{ ...compared, comparison }],
-    comparison.comparesTasks,
-    compared.hosts,
-  );
-  const shown = publish(
-    { ...comparison, doubts: [...comparison.doubts, ...doubts], idleEdits },
-    audience,
-  );
-  return failOn ? withGate(shown, failOn) : shown;
-}
-
-export interface SeveralComparisons extends Pick<Remainder, 'comparesTasks' | 'doubts'> {
+export interface Comparisons extends Pick<Remainder, 'comparesTasks' | 'doubts'> {
   readonly inventories: readonly InventoryEntry<ComparedInventory>[];
   /** The results of the `inventories`, and what those without a result make of the changed files. */
   readonly claimants: readonly (ComparedInventory | Claimant<never>)[];
 }
 
-export function reviewSeveral<Reader extends Audience>(
+export function makeReview<Reader extends Audience>(
   system: System,
-  { inventories, claimants, comparesTasks, doubts }: SeveralComparisons,
+  { inventories, claimants, comparesTasks, doubts }: Comparisons,
   { failOn }: DiffPlayOptions,
   audience: Reader,
-): SeveralReviews<ChangesFor<Reader>> {
-  const word = openEntries(claimants.filter((claimant) => 'hosts' in claimant));
+): Review<ChangesFor<Reader>> {
+  const compared = claimants.filter((claimant) => 'hosts' in claimant);
+  const word = openEntries(compared);
   const worded = claimants.map((claimant) =>
     'hosts' in claimant ? { ...claimant, comparison: word(claimant) } : claimant,
   );
-  const rest = accountForChange(system, worded, comparesTasks, []);
-  const shown = publishSeveral(
-    inventories.map((entry) => mapResult(entry, word)),
-    { ...rest, doubts: [...rest.doubts, ...doubts] },
-    audience,
-  );
-  return failOn ? withGates(shown, failOn) : shown;
+  const hosts = [...new Set(compared.flatMap((inventory) => inventory.hosts))];
+  const rest = accountForChange(system, worded, comparesTasks, hosts);
+  const entries = inventories.map((entry) => mapResult(entry, word));
+  return publish(entries, { ...rest, doubts: [...rest.doubts, ...doubts] }, audience, failOn);
 }
 
 /** Returns a function that gives one of `all` its entries, and the doubts about the hosts that these do not name. */

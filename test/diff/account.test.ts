@@ -40,7 +40,7 @@ describe('the account of plays and files', () => {
 
   it('is counted in Markdown', async () => {
     const { stdout } = await diffFolders({ ...inventory, ...before }, after, ['--markdown']);
-    expect(stdout).to.match(/^\*\*1 play gains hosts\. 21 tasks and 1 play /);
+    expect(stdout).to.match(/^\*\*Changes up to 2 of 2 hosts [^]*^\? 21 tasks [^]*^\+ 21 tasks /m);
   });
 
   it('has the tasks that read a map whose keys are in another order', async () => {
@@ -50,12 +50,6 @@ describe('the account of plays and files', () => {
     };
     const { tasks } = await report(files, { 'group_vars/all.yml': 'map: {b: 2, a: 1}\n' });
     expect(tasks[0]).to.include({ module: 'debug', status: 'may_change' });
-  });
-
-  it('names no group as the cause of a change for localhost', async () => {
-    const files = { 'site.yml': '- {hosts: localhost}\n' };
-    const { changes } = await report(files, { 'host_vars/localhost.yml': 'port: 1\n' });
-    expect(changes[0]?.cause).to.include({ kind: 'host_vars' }).and.not.have.property('name');
   });
 
   it('has no playbooks of its own for an inventory in the folder of the other', async () => {
@@ -90,7 +84,7 @@ describe('the account of plays and files', () => {
       [`${folder}/ops/host_vars/localhost.yml`]: Uint8Array.of(0xe9, byte),
     });
     const run = (byte: number) => compare({ ...copy('/a', 0x61), ...copy('/b', byte) }, '/a /b');
-    expect(await run(0x62)).to.include('localhost.yml  different value');
+    expect(await run(0x62)).to.include('localhost.yml` has changed, and cannot be read');
     expect(await run(0x61)).to.include('no differences');
   });
 

@@ -97,13 +97,13 @@ describe('diff, with names of templates that take long to evaluate', function ()
     [file]: project[file]?.replace(from, to) ?? '',
   });
 
-  it('counts that work, and past the limit shows the values of roles that change', async () => {
+  it('counts that work, and past the limit still shows the changed variables', async () => {
     const edit = {
       ...editOf('group_vars/all.yml', 'port: 1', 'port: 2'),
       ...editOf('other.yml', 'first', 'second'),
     };
     const { stdout, exitCode } = await diffFolders(project, edit, []);
-    expect(stdout).to.include(limit).and.include('~ url  "http://app:1" → "http://app:2"');
+    expect(stdout).to.include(limit).and.include('~ variable port  1 → 2');
     expect(stdout).to.not.match(/hidden|hunter2/);
     expect(exitCode).to.equal(1);
   });

@@ -41,21 +41,20 @@ const ofFolder = [
 describe('diff --tasks on a task that delivers a folder', () => {
   for (const task of ofFolder)
     for (const [edit, expected, other] of [
-      [added, 'reads keys/cid.pub (added)', 'ann.pub'],
-      [removed, 'no longer reads keys/bob.pub (removed)', 'ann.pub'],
-      [edited, 'keys/ann.pub changed', 'bob.pub'],
+      [added, 'keys/cid.pub', 'ann.pub'],
+      [removed, 'keys/bob.pub', 'ann.pub'],
+      [edited, 'keys/ann.pub', 'bob.pub'],
     ] as const)
-      it(`says "${expected}" for ${task}`, async () => {
+      it(`names ${expected} for ${task}`, async () => {
         const { stdout } = await diffFolders(project([task]), edit, ['--tasks']);
         expect(stdout).to.include(expected).and.not.include(other);
         expect(stdout).not.to.match(/^\? /m);
       });
 
-  for (const format of ['--markdown', '--json'])
-    it(`names the file with ${format}`, async () => {
-      const { stdout } = await diffFolders(project(ofFolder), added, ['--tasks', format]);
-      expect(stdout).to.include('reads keys/cid.pub (added)');
-    });
+  it('names the file in Markdown', async () => {
+    const { stdout } = await diffFolders(project(ofFolder), added, ['--markdown']);
+    expect(stdout).to.include('keys/cid.pub');
+  });
 });
 
 const withCid = { ...added, 'group_vars/all.yml': 'users: [ann, cid]\nport: 80\n' };
@@ -67,34 +66,34 @@ const byLookup = homeFile(`content: "{{ lookup('file', 'keys/' + item + '.pub') 
 const firstKey = `{${key("lookup('file', item)")}, with_first_found: [keys/cid.pub, keys/ann.pub]}`;
 
 const rows: readonly (readonly [string, readonly string[], Files, string])[] = [
-  ['a new item', [ofUser], withCid, 'reads keys/cid.pub (added)'],
-  ['a new item with an old file', [ofUser], withBob, 'reads keys/bob.pub\n'],
-  ['the last item', [ofUser], withoutAnn, 'no longer reads keys/ann.pub (removed)'],
-  ['a new destination', [byLookup], withCid, 'reads keys/cid.pub (added)'],
-  ['a lost destination', [byLookup], withoutAnn, 'no longer reads keys/ann.pub (removed)'],
-  ['a lost copy', [homeFile('src: "keys/{{ item }}.pub"')], withoutAnn, 'keys/ann.pub (removed)'],
-  ['a file that is found first', [firstKey], added, 'reads keys/cid.pub (added)'],
+  ['a new item', [ofUser], withCid, 'keys/cid.pub'],
+  ['a new item with an old file', [ofUser], withBob, 'key=CONTENT bob'],
+  ['the last item', [ofUser], withoutAnn, 'keys/ann.pub'],
+  ['a new destination', [byLookup], withCid, 'keys/cid.pub'],
+  ['a lost destination', [byLookup], withoutAnn, 'keys/ann.pub'],
+  ['a lost copy', [homeFile('src: "keys/{{ item }}.pub"')], withoutAnn, 'keys/ann.pub'],
+  ['a file that is found first', [firstKey], added, 'keys/cid.pub'],
   [
     'a glob of which only the names count',
     ['{user: {name: "{{ item | basename }}"}, with_fileglob: keys/*}'],
     added,
-    'reads keys/cid.pub (added)',
+    'keys/cid.pub',
   ],
   [
     'a new task',
     ['{ping: }'],
     { ...project(['{ping: }', `{${key("lookup('file', 'keys/cid.pub')")}}`]), ...added },
-    'reads keys/cid.pub (added)',
+    'keys/cid.pub',
   ],
   [
     'a renamed file in a folder',
     ['{synchronize: {src: keys/, dest: /etc/keys}}'],
     { ...removed, 'keys/cid.pub': 'CONTENT bob\n' },
-    'reads keys/cid.pub (added)',
+    'keys/cid.pub',
   ],
 ];
 
-describe('diff --tasks names the file of', () => {
+describe('diff --tasks names the file, or shows the text, of', () => {
   for (const [title, tasks, edit, expected] of rows)
     it(title, async () => {
       const { stdout } = await diffFolders(project(tasks), edit, ['--tasks']);

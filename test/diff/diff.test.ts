@@ -39,7 +39,7 @@ describe('diff of two files or folders', () => {
     expect(await run(files, 'a', 'b/inventory.yml')).to.deep.equal({
       exitCode: 1,
       stdout:
-        '1 variable changes on 2 of 2 hosts.\n\nVariables\n@@ 2 of 2 hosts, because of tag web (order 0)\n    web[1:2]\n~ x  1 → "1"  a/inventory.yaml:1:24 → b/inventory.yml:1:24\n\nCompared a/inventory.yaml with b/inventory.yml.\n',
+        '1 variable changes on 2 of 2 hosts (web[1:2]).\n\n~ variable x  1 → "1"  b/inventory.yml:1\n\nCompared a/inventory.yaml with b/inventory.yml.\n',
       stderr: '',
     });
   });
@@ -62,9 +62,7 @@ describe('diff of two files or folders', () => {
 
   it('colors the signs, and makes the changed value bright', async () => {
     const { stdout } = await run(files, 'a', 'b', '--color');
-    expect(stdout)
-      .to.contain('\u001b[36m@@\u001b[39m 2 of 2 hosts')
-      .and.to.contain('\u001b[33m~\u001b[39m x  \u001b[1m1 → "1"\u001b[22m');
+    expect(stdout).to.contain('\u001b[33m~\u001b[39m variable x  \u001b[1m1 → "1"\u001b[22m');
   });
 
   it('reports that there is no inventory, or that there are two', async () => {
@@ -109,11 +107,11 @@ describe('diff', () => {
   ],
   "assumptions": [],
   "not_compared": [],
-  "other_files": [],
   "host_sets": [
     ["db2"],
-    ["web1","web2"]
-  ]
+    ["web1", "web2"]
+  ],
+  "other_files": []
 }
 `);
   });
@@ -126,14 +124,10 @@ describe('diff', () => {
       'b.yaml',
       '--markdown',
     );
-    expect(stdout).to.equal(`**1 variable is added on 1 of 1 host.**
-
-**Variables**
+    expect(stdout).to.equal(`**1 variable changes on 1 of 1 host (\`web1\`).**
 
 \`\`\`\`\`diff
-@@ 1 of 1 host, because of the host's own vars
-    web1
-+ a  "\`\`\`\\n</details> @everyone <!-- | \`\`\`\`"  b.yaml:1:32
++ variable a  "\`\`\`\\n</details> @everyone <!-- | \`\`\`\`"  b.yaml:1
 \`\`\`\`\`
 
 Compared \`\`a\`b.yaml\`\` with \`b.yaml\`.
@@ -147,11 +141,11 @@ Compared \`\`a\`b.yaml\`\` with \`b.yaml\`.
     for (const limit of [maxMarkdownLength, 5000, 1200]) {
       const text = renderMarkdown(composePage(review), { limit });
       expect(text.length).to.be.lessThanOrEqual(limit);
-      const printedCount = [...text.matchAll(/^(?:@@| {4}h|! v)/gm)].length;
-      expect(printedCount).to.be.greaterThan(limit / 60);
+      const printedCount = [...text.matchAll(/^! variable v/gm)].length;
+      expect(printedCount).to.be.greaterThan(limit / 100);
       expect(text).to.match(
         new RegExp(
-          `\n {2}… ${9000 - printedCount} more lines\n[^]*\n… and ${9000 - printedCount} more lines, too many for a comment. To see all changes, run \`inventory-script diff\`\\.\n\nCompared .*\n$`,
+          `\n {2}… ${3000 - printedCount} more lines\n[^]*\n… and ${3000 - printedCount} more lines, too many for a comment. To see all changes, run \`inventory-script diff\`\\.\n\nCompared .*\n$`,
         ),
       );
       expect([...text.matchAll(/<details/g)].length).to.equal(
@@ -168,7 +162,7 @@ it('diff --markdown shows part of every section, however long the others are', (
   expect(text.length).to.be.within(maxMarkdownLength - 1000, maxMarkdownLength);
   for (const [pattern, minCount] of [
     [/^[-+] tag t/gm, 300],
-    [/^! v\d/gm, 100],
+    [/^! variable v\d/gm, 100],
   ] as const)
     expect([...text.matchAll(pattern)].length).to.be.greaterThan(minCount);
 });
@@ -281,7 +275,7 @@ it('diff reports a changed value that still waits for the same reference', async
     '/fleet/net/inventory.yaml': 'hosts: []\nexports: {id: {type: string}}\n',
   };
   expect((await run(files, 'a', 'b')).stdout).to.contain(
-    '\n~ url  different value, still shown as (known after upstream apply: net.id)  a/inventory.yaml:2:34 → b/inventory.yaml:2:34\n',
+    '\n~ variable url  different value, still shown as (known after upstream apply: net.id)  b/inventory.yaml:2\n',
   );
 });
 
@@ -292,12 +286,9 @@ describe('diff: difficult changes', () => {
       'vars: {seed: &v {x: 1}}\ntags: {a: {order: 1, vars: *v}, b: {order: 2, vars: *v}}\nhosts: [{name: h1, tags: [a]}, {name: h2, tags: [b]}]\n',
       'vars: {seed: &v {x: 2}}\ntags: {a: {order: 1, vars: *v}, b: {order: 2, vars: *v}}\nhosts: [{name: h1, tags: [a]}, {name: h2, tags: [b]}]\n',
       [
-        "@@ 2 of 2 hosts, because of the inventory's vars",
-        '~ seed.x  1 → 2  inventory.yaml:1:21',
-        '@@ 1 of 2 hosts, because of tag a (order 1)',
-        '~ x  1 → 2  inventory.yaml:1:21',
-        '@@ 1 of 2 hosts, because of tag b (order 2)',
-        '~ x  1 → 2  inventory.yaml:1:21',
+        '~ variable seed.x  1 → 2  inventory.yaml:1',
+        '~ variable x  1 → 2  inventory.yaml:1',
+        '~ variable x  1 → 2  inventory.yaml:1',
       ],
     ],
     [
@@ -310,19 +301,15 @@ describe('diff: difficult changes', () => {
       'a renamed variable whose Ansible name stays the same',
       'vars: {my-app: {a: 1}}\nhosts: [{name: web1}]\n',
       'vars: {my_app: {a: 2}}\nhosts: [{name: web1}]\n',
-      [
-        "@@ 1 of 1 host, because of the inventory's vars",
-        '~ my_app.a (was my-app.a)  1 → 2  inventory.yaml:1:20',
-      ],
+      ['~ variable my_app.a (was my-app.a)  1 → 2  inventory.yaml:1'],
     ],
     [
       'a map that replaces a scalar, and one that is replaced',
       'vars: {a: 1, b: {c: {d: 1}}}\nhosts: [{name: web1}]\n',
       'vars: {a: {x: 1}, b: {c: 2}}\nhosts: [{name: web1}]\n',
       [
-        "@@ 1 of 1 host, because of the inventory's vars",
-        '~ a  1 → {"x": 1}  inventory.yaml:1:11 → inventory.yaml:1:15',
-        '~ b.c  {"d": 1} → 2  inventory.yaml:1:25 → inventory.yaml:1:26',
+        '~ variable a  1 → {"x": 1}  inventory.yaml:1',
+        '~ variable b.c  {"d": 1} → 2  inventory.yaml:1',
       ],
     ],
     [
@@ -332,8 +319,7 @@ describe('diff: difficult changes', () => {
       [
         '~ web1 → shop1  same address 192.0.2.1  inventory.yaml:2:16',
         '~ tag web → shop  on 2 hosts: shop1, web2  inventory.yaml:1:8',
-        '@@ 2 of 2 hosts, because of tag shop (order 1)',
-        '~ y  2 → 3  inventory.yaml:1:40 → inventory.yaml:1:41',
+        '~ variable y  2 → 3  inventory.yaml:1',
       ],
     ],
     [
@@ -342,8 +328,7 @@ describe('diff: difficult changes', () => {
       'hosts: [{name: b, vars: {ansible_host: 192.0.2.1}}]\n',
       [
         '- a  no tags  inventory.yaml:1:16',
-        "@@ 1 of 1 host, because of the host's own vars",
-        '~ ansible_host  "192.0.2.2" → "192.0.2.1"  inventory.yaml:1:84 → inventory.yaml:1:40',
+        '~ variable ansible_host  "192.0.2.2" → "192.0.2.1"  inventory.yaml:1',
       ],
     ],
     [

@@ -1,7 +1,7 @@
 /** A value that is encrypted on one side of a diff is redacted on both. */
 import { expect } from 'chai';
 import { publishDiff } from '../../src/diff/publish/publish.js';
-import { diffOf, linesOf, reviewOf } from '../support/diff-sides.js';
+import { diffOf, linesOf, someSide } from '../support/diff-sides.js';
 
 const vault = '!vault "6162"';
 const withVariable = (value: string): string => `hosts: [{name: a}]\nvars: {db: ${value}}\n`;
@@ -9,7 +9,7 @@ const withExport = (value: string): string => `hosts: []\nexports: {db: {value: 
 
 function expectRedacted(plain: string, encrypted: string): void {
   for (const diff of [diffOf(plain, encrypted), diffOf(encrypted, plain)]) {
-    const values = publishDiff(diff, reviewOf(diff).names, 'programs').changes;
+    const values = publishDiff(diff, { old: someSide, new: someSide }, 'programs');
     expect(JSON.stringify([linesOf(diff), values]))
       .to.include('<redacted>')
       .and.not.include('hunter');

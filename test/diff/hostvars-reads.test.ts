@@ -107,7 +107,7 @@ describe('diff --tasks with `hostvars`', () => {
   ];
   for (const [title, task, templates] of changes)
     it(`follows ${title}`, async () => {
-      expect(await review(task, templates)).to.match(/On web1\n[^]*6543/);
+      expect(await review(task, templates)).to.match(/^Changes 1 of 2 hosts \(web1\)[^]*6543/);
     });
 
   it('has no doubt about a task that reads another attribute', async () => {

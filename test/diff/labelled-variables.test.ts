@@ -118,7 +118,7 @@ describe('a variable that a template writes after the label of a secret', () => 
       for (const flags of ['', '--files', '-r --all-playbooks --markdown']) {
         const text = await diff(flags);
         expect(text, text)
-          .to.match(/link\S* +different value/)
+          .to.match(/from link\b|link\S* +different value/)
           .and.not.match(/zebra/i);
       }
       expect(await diff('--json'))
@@ -131,7 +131,7 @@ describe('a variable that a template writes after the label of a secret', () => 
       [template]: '{{ label }} = {{ link }}\nnote {{ link }}\n',
     });
     expect(await diff('--files'))
-      .to.include('link  different value')
+      .to.include('link changed (not shown)')
       .and.not.include('zebra');
   });
 

@@ -78,7 +78,7 @@ describe('the variables beside an inventory are compared for localhost', () => {
       [`${root}/host_vars/localhost.yml`]: `x: ${root}`,
     });
     expect(await diff('/a /b', own('/a'), own('/b'), { '/new/site.yml': local })).to.include(
-      '~ x  "/a" → "/b"',
+      'x  edited, but no effect was found',
     );
   });
 
@@ -94,6 +94,6 @@ describe('the variables beside an inventory are compared for localhost', () => {
     };
     expect(
       await diff('/a/inventory.yaml /b/inventory.yaml', own('/a'), own('/b'), project),
-    ).to.include('~ x  "/a" → "/b"');
+    ).to.include('x  edited, but no effect was found');
   });
 });

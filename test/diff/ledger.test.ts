@@ -4,7 +4,7 @@ import { openAnalysis } from '../../src/analysis/questions/analysis.js';
 import { findSides } from '../../src/cli/diff/find-sides.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
 import { compare } from '../../src/diff/compare/compare-sides.js';
-import { review } from '../../src/diff/make-review.js';
+import { makeReview } from '../../src/diff/make-review.js';
 import { comparisonOf } from '../../src/diff/sides/operands.js';
 import { diffFolders, diffWorkingTree } from '../support/diff-edits.js';
 import { testRepository } from '../support/repository.js';
@@ -24,7 +24,7 @@ describe('the ledger of diff --tasks', () => {
     const added = { 'roles/app/vars/main.yml': 'app_prot: 81\n' };
     const { exitCode, stdout } = await diffWorkingTree(project, added, ['--tasks']);
     expect(stdout).to.match(
-      /app_prot .* roles\/app\/vars\/main\.yml:1\n +no task that runs reads it/,
+      /app_prot .* no task that runs reads it {2}roles\/app\/vars\/main\.yml:1/,
     );
     expect(exitCode).to.equal(1);
   });
@@ -48,7 +48,7 @@ hosts: [{name: web1, tags: [web]}]
     for (const [title, edit] of Object.entries(edits))
       it(`has no line for ${title}`, async () => {
         const { stdout } = await diffWorkingTree(withService, edit, ['--tasks']);
-        expect(stdout).to.match(/^1 (?:task|file) and 1 \w+ change on 1 of 1 host\.\n/);
+        expect(stdout).to.match(/^Changes 1 of 1 host \(web1\)\.\n/);
         expect(stdout).to.not.include('no effect was found');
       });
   });
@@ -127,11 +127,17 @@ describe('a review', () => {
           standIns: 'offered',
           openOrdinaryKeyring: flags.openKeyring,
         },
-        Promise.resolve({ ok: true, value: changed.map((path) => `${system.cwd}/${path}`) }),
+        changed.map((path) => `${system.cwd}/${path}`),
       );
       if (!result?.ok || !result.value.compared) throw new Error('The sides were not compared');
 
-      const published = review(system, result.value.compared, play, audience);
+      const { compared } = result.value;
+      const outcome = { status: 'compared', result: compared } as const;
+      const inventories = [
+        { file: 'inventory.yaml', causes: [], isReached: false, isMain: true, outcome },
+      ];
+      const comparisons = { inventories, claimants: [compared], comparesTasks: true, doubts: [] };
+      const published = makeReview(system, comparisons, play, audience);
       expect(structuredClone(published)).to.deep.equal(published);
       const text = JSON.stringify(published);
       expect(text).to.include('app_prot').and.include('db_password').and.not.include('a comment');

@@ -23,24 +23,14 @@ const rows: readonly (readonly [string, unknown, unknown, readonly string[]])[] 
     'keys are changed, added and removed',
     [user('a'), user('b', { shell: 'sh' }), user('c')],
     [user('a', { uid: 2 }), user('b'), user('c', { keys: { ssh: 'k' } })],
-    [
-      '    ~ [name=a].uid  1 → 2',
-      '    - [name=b].shell  "sh"',
-      '    + [name=c].keys.ssh  "k"',
-      '    of 3 items',
-    ],
+    ['    ~ [name=a].uid  1 → 2', '    - [name=b].shell  "sh"', '    + [name=c].keys.ssh  "k"'],
   ],
-  [
-    'the only item changes',
-    [user('a')],
-    [user('a', { uid: 2 })],
-    ['    ~ [name=a].uid  1 → 2', '    of 1 item'],
-  ],
+  ['the only item changes', [user('a')], [user('a', { uid: 2 })], ['    ~ [name=a].uid  1 → 2']],
   [
     'an item is renamed',
     [user('a'), user('b')],
     [user('a'), user('c')],
-    ['    ~ [name=c].name  "b" → "c"', '    of 2 items'],
+    ['    ~ [name=c].name  "b" → "c"'],
   ],
   [
     'items move, come and go',
@@ -50,46 +40,38 @@ const rows: readonly (readonly [string, unknown, unknown, readonly string[]])[] 
       '    - [name=gone]  {"name": "gone"}',
       '    + [name=new]  {"name": "new", "x": 1}',
       '    ~ [name=b].uid  1 → 2',
-      '    of 3 items, in a different order',
+      '    in a different order',
     ],
   ],
   [
     'items have no names',
     [rule(1), rule(2), rule(3)],
     [rule(1), rule(3, { from: 'lan' })],
-    [
-      `    - [1]  {"kind": "tcp", "note": "${'x'.repeat(94)}…`,
-      '    + [1].from  "lan"',
-      '    3 → 2 items',
-    ],
+    [`    - [1]  {"kind": "tcp", "note": "${'x'.repeat(94)}…`, '    + [1].from  "lan"'],
   ],
   [
     'an item has a list of maps',
     [user('a', { jobs: [user('x'), user('y')] })],
     [user('a', { jobs: [user('x'), user('y', { uid: 2 })] })],
-    ['    ~ [name=a].jobs[name=y].uid  1 → 2', '    of 1 item'],
+    ['    ~ [name=a].jobs[name=y].uid  1 → 2'],
   ],
   [
     'a password changes beside another key',
     [user('a', { password: 'hunter2' }), user('b')],
     [user('a', { password: 'hunter3' }), user('b', { uid: 2 })],
-    [
-      '    ~ [name=a].password  different value (not shown)',
-      '    ~ [name=b].uid  1 → 2',
-      '    of 2 items',
-    ],
+    ['    ~ [name=a].password  different value (not shown)', '    ~ [name=b].uid  1 → 2'],
   ],
   [
     'a line changes in a text that has a password',
     `# ${long}\nDB_PASSWORD=hunter2\nPORT=1\n`,
     `# ${long}\nDB_PASSWORD=hunter2\nPORT=2\n`,
-    ['    - PORT=1', '    + PORT=2', '    of 3 lines'],
+    ['    - PORT=1', '    + PORT=2'],
   ],
   [
     'long strings differ at their ends',
     ['a', 'b', `${long}-old`],
     ['a', 'b', `${long}-new`],
-    [`    - …${'x'.repeat(29)}-old"`, `    + …${'x'.repeat(29)}-new"`, '    of 3 items'],
+    [`    - …${'x'.repeat(29)}-old"`, `    + …${'x'.repeat(29)}-new"`],
   ],
 ];
 
@@ -99,7 +81,7 @@ describe('diff of a long list shows what differs if', () => {
       const lines = withoutSides(await diff(before, after))
         .trimEnd()
         .split('\n');
-      const start = lines.findIndex((line) => line.startsWith('~ list'));
+      const start = lines.findIndex((line) => line.startsWith('~ variable list'));
       expect(lines.slice(start + 1)).to.deep.equal(expected);
     });
 

@@ -20,7 +20,7 @@ function open(template: string, old: Record<string, unknown>, changed: Record<st
   return (...args: string[]) => runCommandLine(memorySystem(files, { cwd: '/p' }), args);
 }
 
-const may = /may change .* on 1 host: web1$/;
+const may = /may change [^]*\)$/;
 const mayOnAll = /may change .* on 2 hosts/;
 
 /** A template, what `diff` says about it if `port_live` changes, and whether `explain` counts it as a reader. */
@@ -116,9 +116,7 @@ describe('a template with a lookup', () => {
     };
     const { stdout } = await diffFolders(files, edit, []);
     expect(stdout).to.not.include('reader');
-    expect(stdout).to.include(
-      "\nNot known\n? the project's lookup plugin role_var may read what changed\n\n",
-    );
+    expect(stdout).to.include('Not read: 1 lookup plugin.');
     const json = await diffFolders(files, edit, ['--json']);
     expect(JSON.parse(json.stdout)).to.have.deep.property('own_lookups', ['role_var']);
     expect((await diffFolders(files, {}, [])).stdout).to.not.include('role_var');

@@ -30,7 +30,10 @@ const project = (hosts: string, folder: string): Files => ({
 
 async function review(old: Files, current: Files): Promise<string> {
   const gone = Object.fromEntries(Object.keys(old).map((path) => [path, undefined]));
-  const { stdout, stderr, exitCode } = await diffFolders(old, { ...gone, ...current }, ['--tasks']);
+  const { stdout, stderr, exitCode } = await diffFolders(old, { ...gone, ...current }, [
+    '--tasks',
+    '-v',
+  ]);
   expect(exitCode, stderr).to.equal(1);
   return stdout;
 }

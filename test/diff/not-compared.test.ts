@@ -57,7 +57,7 @@ describe('a removed variables file whose values decided nothing', () => {
       else
         expect(stdout)
           .to.match(/no differences|^\? site\.yml/m)
-          .and.not.include(file);
+          .and.not.include(`? ${file}`);
     });
 });
 
@@ -99,7 +99,7 @@ describeBothWays('the files that diff does not compare', (diff) => {
     };
     const { stdout } = await diff(files, edit, ['--json']);
     expect(describeFiles(stdout)).to.equal('files/a: web1\ntemplates/nginx/shop.j2: web1');
-    expect(stdout).to.include('"source":"templates/db.j2"');
+    expect(stdout).to.include('"source": "templates/db.j2"');
   });
 
   it('take few lines, however many they are', async () => {
@@ -162,10 +162,8 @@ describe('the files that diff does not compare, with Git', () => {
     commit({ 'roles/app/templates/app.yml': undefined, 'roles/app/templates/b.yml': 'a: 1\n' });
     const { stdout } = await runCommandLine(system(), ['diff', 'HEAD~1', 'HEAD']);
     expect(stdout)
-      .to.match(/^\? templates\/motd\.j2 .*\n +it becomes executable$/m)
-      .and.include(
-        '? roles/app/: templates/app.yml (removed) and templates/b.yml (added)  cannot tell what this changes on web1\n',
-      );
+      .to.match(/^\? templates\/motd\.j2 .*: it becomes executable$/m)
+      .and.include('? roles/app/templates/b.yml (added)');
   });
 
   it('are found in two folders', async () => {

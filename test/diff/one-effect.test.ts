@@ -26,7 +26,9 @@ describe('diff without a flag', () => {
   });
 
   it('shows the file of a host that reads the changed variable of another', async () => {
-    expect((await review(pool(1, 80), pool(1, 81))).stdout).to.match(/On lb, app1\n~ \/etc\/pool/);
+    expect((await review(pool(1, 80), pool(1, 81))).stdout).to.match(
+      /\(lb, app1\)\.\n\n~ \/etc\/pool/,
+    );
   });
 
   it('counts all hosts of a variable whose tasks are too many, and offers --tasks', async () => {
@@ -36,7 +38,7 @@ describe('diff without a flag', () => {
       { 'group_vars/ci.yml': 'port: 81\n' },
     );
     expect(stdout)
-      .to.match(/^1 variable changes on 400 of 401 hosts\.\n/)
+      .to.match(/^1 variable changes on 400 of 401 hosts \(app\[1:400\]\)\.\n/)
       .and.include('only with --tasks');
   });
 
@@ -102,10 +104,10 @@ describe('a review', () => {
       'takes `.items` for a method',
       count("['items']"),
       count('.items'),
-      /may change/,
+      /^May change/,
       /no differences/,
     ],
-    ['takes `.kind` for a key', count("['kind']"), count('.kind'), /no differences/, /may change/],
+    ['takes `.kind` for a key', count("['kind']"), count('.kind'), /no differences/, /^May change/],
     [
       'shows a role that enters Git',
       { 'site.yml': '- {hosts: web, roles: [clock]}' },

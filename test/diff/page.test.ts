@@ -22,7 +22,7 @@ describe('a long review', () => {
     expect(stdout.match(/old \d+ → new \d+/g)).to.have.length(100);
   });
 
-  it('folds additions after 60 lines, and still names them', async () => {
+  it('folds additions after 30 lines, and still names them', async () => {
     const review = (...flags: string[]) =>
       diffFolders(playbook('run', 0), playbook('run'), ['--tasks', ...flags]);
     const { stdout } = await review();
@@ -36,7 +36,7 @@ describe('a long review', () => {
       section(title, [numbers.map((n) => row('~', [`line ${n} of ${title}`]))]),
     );
     const comment = renderMarkdown(
-      { verdict: () => 'Fails.', sections, closing: [] },
+      { verdict: () => 'Fails.', sections, closing: () => '' },
       { limit: 5000 },
     );
     expect(comment.length).to.be.at.most(5000);
@@ -56,7 +56,11 @@ describe('a review in a terminal', () => {
     detail('+', [value(line)]),
     detail(' ', ['these words are ours, and so they wrap']),
   ];
-  const page = { verdict: () => 'It changes.', sections: section('On web1', [entry]), closing: [] };
+  const page = {
+    verdict: () => 'It changes.',
+    sections: section('On web1', [entry]),
+    closing: () => '',
+  };
 
   it('wraps prose, but no value', () => {
     expect(

@@ -43,11 +43,11 @@ describe('a condition that gives no boolean', () => {
     it(`is a change when it is repaired for the ${name} list`, async () => {
       const { stdout } = await run(diff, `{command: go, when: ${name}«→ | length > 0»}`);
       expect(stdout)
-        .to.include('1 task changes')
+        .to.include('Changes 1 of 1 host')
         .and.include(`\`${name}\` gave a list`)
         .and.not.include('no effect was found');
       // With the empty list, the task no longer fails, and is now skipped.
-      expect(stdout.includes('skipped in this inventory')).to.equal(name === 'empty');
+      expect(stdout.includes('every host skips it')).to.equal(name === 'empty');
     });
 
   const harmless = {
@@ -65,7 +65,7 @@ describe('a condition that gives no boolean', () => {
 
   it('leaves a task that both sides refuse to the usual comparison', async () => {
     const { stdout } = await run(diff, '{name: Go, command: go, when: «empty→full»}');
-    expect(stdout).to.include('1 task is added');
+    expect(stdout).to.include('+ Go  command');
   });
 
   it('fails in `tasks`, but only with a version that refuses it', async () => {

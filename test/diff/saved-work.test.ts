@@ -46,7 +46,7 @@ describe('a file of variables that one side cannot read', () => {
 
   it('has one entry for the tasks that read its values', async () => {
     const { stdout, exitCode } = await diffFolders(files, encrypted, ['--tasks']);
-    expect(stdout).to.match(/^\? .*web1\.yml.*cannot be read.* on web1$/m);
+    expect(stdout).to.match(/^\? .*web1\.yml.*cannot be read.* on web1 /m);
     expect(stdout).to.not.match(/listen|change no task/);
     expect(exitCode).to.equal(1);
   });

@@ -9,7 +9,7 @@ async function review(hosts: string, target: string): Promise<string> {
     'inventory.yaml': 'hosts: [{name: web1}]\n',
     'site.yml': `- {hosts: ${hosts}, tasks: [{command: go, delegate_to: "{{ ${code} }}", when: false}]}\n`,
   });
-  const system = systemWithSides(side('groups.managers[0]'), side(target));
+  const system = systemWithSides(side('edited, but every host skips it'), side(target));
   return (await runCommandLine(system, ['diff', '/old', '/new', '--tasks'])).stdout;
 }
 
@@ -20,7 +20,7 @@ describe('a skipped task whose `delegate_to` failed', () => {
 
   it('is not said to work on a host that does not exist yet', async () => {
     expect(await review('swarm', 'groups.managers | intersect(ansible_play_hosts) | first'))
-      .to.include('groups.managers[0]')
+      .to.include('edited, but every host skips it')
       .and.not.include('no longer fails');
   });
 });

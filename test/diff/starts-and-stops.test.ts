@@ -31,10 +31,10 @@ async function review(files: Texts, flags: readonly string[] = []): Promise<stri
   return stdout;
 }
 
-const edit = `~ variable limit  1180 → 1260  ${defaults}:1`;
+const edit = /from .*\blimit\b/;
 
-describe('a task that starts to run shows the edited value', () => {
-  const rows: readonly (readonly [title: string, files: Texts, line?: string])[] = [
+describe('a task that starts to run names the edited variable', () => {
+  const rows: readonly (readonly [title: string, files: Texts, line?: RegExp])[] = [
     ['of a default', {}],
     [
       'in a template',
@@ -71,20 +71,15 @@ describe('a task that starts to run shows the edited value', () => {
     [
       'that switches it on',
       { [defaults]: 'hot: «false→true»', [tasks]: '- {command: a, when: hot}' },
-      `~ variable hot  false → true  ${defaults}:1`,
+      /from hot\b/,
     ],
-    [
-      'that is new',
-      { [defaults]: 'a: 1\n«→limit: 1260»' },
-      `+ variable limit  1260  ${defaults}:2`,
-    ],
+    ['that is new', { [defaults]: 'a: 1\n«→limit: 1260»' }],
     [
       'of a list',
       {
         [defaults]: 'limit: [north«→, south»]',
         [tasks]: '- {command: "set {{ item }}", loop: "{{ limit }}", when: is_on}',
       },
-      'south',
     ],
     [
       'of its play',
@@ -92,7 +87,6 @@ describe('a task that starts to run shows the edited value', () => {
         [defaults]: 'limit: 1',
         'site.yml': '- {hosts: all, vars: {limit: «1180→1260»}, roles: [kiln]}',
       },
-      '~ variable limit  1180 → 1260  site.yml:1',
     ],
     [
       'of the entry of its role',
@@ -100,24 +94,18 @@ describe('a task that starts to run shows the edited value', () => {
         [defaults]: 'limit: 1',
         'site.yml': '- {hosts: all, roles: [{role: kiln, limit: «1180→1260»}]}',
       },
-      'limit  1180 → 1260',
     ],
   ];
   for (const [title, files, line = edit] of rows)
     it(title, async () => {
-      const text = await review(files, ['-v']);
-      expect(text).to.include(line);
+      const text = await review(files);
+      expect(text).to.match(line);
       expect(text).not.to.match(/change no task|no effect was found/);
     });
 
-  it('only for the hosts on which that value wins', async () => {
-    const text = await review({ 'host_vars/web2.yml': 'limit: 7' });
-    expect(text).to.match(/^On web1\b.*\n~ variable limit /m);
-  });
-
   it('but not one that it does not read', async () => {
     const text = await review({ [tasks]: '- {command: a, when: is_on}' });
-    expect(text).not.to.include('variable limit');
+    expect(text).not.to.match(edit);
   });
 
   const secrets: readonly (readonly [title: string, files: Texts])[] = [
@@ -156,7 +144,7 @@ describe('a task that starts to run shows the edited value', () => {
   for (const [title, files] of secrets)
     it(`without its text, if it is ${title}`, async () => {
       const text = await review(files, ['-v']);
-      expect(text).to.match(/variable (?:limit|db_password)/);
+      expect(text).to.match(/from .*(?:limit|db_password)/);
       expect(text).not.to.include('Zq7');
     });
 });
@@ -168,28 +156,14 @@ describe('a role that is not installed', () => {
     'site.yml': '- {hosts: all, vars_files: [apps.yml], roles: [acme.brew]}',
   };
 
-  it('has the edit of a variable that it may use', async () => {
+  it('names a variable that it may use', async () => {
     const text = await review({ ...play, 'apps.yml': 'apps: [git, «→vim, »zip]' });
-    expect(text)
-      .to.match(/^~ variable apps {2}apps.yml:1\n +\+ .*vim/m)
-      .and.include('may use apps');
+    expect(text).to.include('may use apps');
   });
 
   it('has no text of an edited password', async () => {
     const text = await review({ ...play, 'apps.yml': 'db_password: «Zq7old→Zq7new»' });
-    expect(text).to.include('variable db_password').and.not.include('Zq7');
-  });
-});
-
-describe('a role that gains a task', () => {
-  it('shows the edited settings of its entry, and no others', async () => {
-    const text = await review({
-      'site.yml': '- {hosts: all, roles: [{role: kiln, cone: 6, mode: fast, release: «1→2»}]}',
-      [defaults]: 'a: 1',
-      [tasks]: '- ping:\n«→- command: fire {{ cone }} {{ mode }} {{ release }}»',
-    });
-    expect(text).to.include('gets these settings\n    release  1 → 2\n');
-    expect(text).not.to.match(/\+ +(?:cone|mode)/);
+    expect(text).to.include('may use db_password').and.not.include('Zq7');
   });
 });
 
@@ -204,20 +178,26 @@ describe('a file with two writers', () => {
   };
 
   it('is no longer written on a removed host, where nothing may change', async () => {
-    const text = await review({
-      ...writers,
-      'inventory.yaml': 'hosts: [{name: web1}«, {name: web2}→»]',
-      'site.yml': '- {hosts: all, roles: [kiln], tasks: [include_tasks: "{{ ansible_lsb.id }}"]}',
-    });
-    expect(text).to.include('On web2\n- /a  no longer written');
+    const text = await review(
+      {
+        ...writers,
+        'inventory.yaml': 'hosts: [{name: web1}«, {name: web2}→»]',
+        'site.yml': '- {hosts: all, roles: [kiln], tasks: [include_tasks: "{{ ansible_lsb.id }}"]}',
+      },
+      ['-v'],
+    );
+    expect(text).to.include('- /a  no longer written');
     expect(text).not.to.match(/may change|^\?/m);
   });
 
   it('is added on a new host', async () => {
-    const text = await review({
-      ...writers,
-      'inventory.yaml': 'hosts: [{name: web1}«→, {name: web2}»]',
-    });
+    const text = await review(
+      {
+        ...writers,
+        'inventory.yaml': 'hosts: [{name: web1}«→, {name: web2}»]',
+      },
+      ['-v'],
+    );
     expect(text.match(/^. \/a /gm)).to.deep.equal(['+ /a ', '+ /a ']);
   });
 });

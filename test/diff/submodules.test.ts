@@ -33,7 +33,7 @@ describe('a role in a submodule', () => {
     expect((await run('diff', '--tasks')).stdout).to.include('mode  0700 → 0755');
     repository.commit({});
     const { stdout, exitCode } = await run('diff', 'HEAD~1', 'HEAD', '--tasks');
-    expect(stdout).to.include('1 task changes on 1 of 1 host.\n').and.include('mode  0700 → 0755');
+    expect(stdout).to.include('Changes 1 of 1 host (web1).\n').and.include('mode  0700 → 0755');
     expect(exitCode).to.equal(1);
   });
 
@@ -64,7 +64,7 @@ describe('a role in a submodule', () => {
           `the role \`shop\` ${verb} in the submodule \`${folder}\`, which is not checked out (run \`git submodule update --init\`)`,
         );
       expect((await run('diff', '--tasks')).stdout).to.match(
-        /^\? the role shop .*checked out.*\n +to find out: git submodule update --init$/m,
+        /^\? the role shop .*checked out.* to find out: git submodule update --init$/m,
       );
     });
 });

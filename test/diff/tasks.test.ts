@@ -187,9 +187,7 @@ describeBothWays('diff, task by task', (diff) => {
   it('follows a change into the templates of a loaded file', async () => {
     const tasks = '{include_vars: reading.yml}, ping: {data: "{{ url }}"}';
     const text = await compare(diff, tasks, ['group_vars/all.yml', '1', '3'], []);
-    expect(text)
-      .to.include('~ ping  site.yml:1')
-      .and.match(/^ {4}data /m);
+    expect(text).to.include('~ ping  data  x:1 → x:3');
   });
 });
 
@@ -210,7 +208,7 @@ describeBothWays('diff, with a value that wins only in some versions of Ansible'
       };
       const edit = { [path]: text.replace('2', '3') };
       const { stdout } = await diff(files, edit, ['--playbook=site.yml']);
-      expect(stdout).to.include('? inner : debug').and.include('because level changed');
+      expect(stdout).to.include('? inner : debug').and.include('may change  from level');
     });
 });
 
@@ -232,7 +230,7 @@ describeBothWays('diff, with a value that is read through hostvars', (diff) => {
         'site.yml': playbook,
       };
       const edit = { 'host_vars/a.yml': 'port: 2\n' };
-      const { stdout, exitCode } = await diff(files, edit, ['--playbook=site.yml']);
+      const { stdout, exitCode } = await diff(files, edit, ['--playbook=site.yml', '-v']);
       expect(exitCode).to.equal(1);
       expect(stdout.replace('~ variable', '~').match(/^ *~ (?:port|url) .*?→ \S+/gm)).to.deep.equal(
         ['~ port  1 → 2', '    ~ url  "x:1" → "x:2"'],

@@ -21,7 +21,9 @@ describe('diff -r with parts that it cannot read', () => {
   for (const format of ['text', 'markdown'])
     it(`names the vaults of all inventories in one note, in ${format}`, async () => {
       const flags = ['-r', '--tasks', `--format=${format}`];
-      expect((await diffWorkingTree(project, ofTask, flags)).stdout).to.match(/adds \d assumption/);
+      expect((await diffWorkingTree(project, ofTask, flags)).stdout).to.match(
+        /Not read: 2 vaults\./,
+      );
       const { stdout } = await diffWorkingTree(project, ofTask, [...flags, '-v']);
       const notes = stdout.split(/^\? /m).filter((entry) => /encrypted/i.test(entry));
       expect(notes, stdout).to.have.length(1);

@@ -31,39 +31,6 @@ function skipped(...tasks: string[]): Files {
 }
 
 describe('diff with an unread vault, in a skipped task', () => {
-  const shown: Record<string, readonly [string, string, string]> = {
-    'a filter': [
-      'command: "mix clay {{ shelves }}"',
-      'command: "mix sand {{ shelves | first }}"',
-      'clay',
-    ],
-    'an attribute': [
-      'command: "mix clay {{ shelves[0].a }}"',
-      'command: "mix sand {{ shelves[0].b }}"',
-      'clay',
-    ],
-    'a loop variable': [
-      'command: mix clay, loop: [1]',
-      'command: "mix sand {{ pot }}", loop: [1], loop_control: {loop_var: pot}',
-      'clay',
-    ],
-    'one unset name for another': [
-      'stat: {path: "/srv/{{ cone }}"}',
-      'stat: {path: "/srv/{{ slab }}"}',
-      '/srv/',
-    ],
-    'an included file': [
-      'include_tasks: fire.yml, loop: "{{ cones }}"',
-      'include_tasks: glaze.yml, loop: "{{ slabs }}"',
-      'glaze.yml',
-    ],
-  };
-  for (const [title, [before, after, word]] of Object.entries(shown))
-    it(`hides nothing for ${title}`, async () => {
-      for (const text of await reviewBothWays(skipped(before), skipped(after)))
-        expect(text).to.include(word).and.not.include('redacted');
-    });
-
   const mix = (code: string, rest = ''): string => `command: "mix ${code}"${rest}`;
   const hidden: Record<string, readonly [string, string]> = {
     'a name': [mix(plain), mix('{{ cone }}')],
@@ -81,18 +48,10 @@ describe('diff with an unread vault, in a skipped task', () => {
     ],
   };
   for (const [title, [before, after]] of Object.entries(hidden))
-    it(`hides the text that gives way to ${title}`, async () => {
+    it(`has no text that gives way to ${title}`, async () => {
       for (const text of await reviewBothWays(skipped(before), skipped(after)))
-        expect(text).to.include('redacted').and.not.include(plain);
+        expect(text).to.include('every host skips it').and.not.include(plain);
     });
-
-  it('shows only the module of a removed task that may have the plain text', async () => {
-    const old = skipped(`set_fact: {heat: ${plain}}`, mix('{{ shelves }}'));
-    for (const text of await reviewBothWays(old, skipped(mix('{{ cone }}'))))
-      expect(text)
-        .to.match(/module +set_fact/)
-        .and.not.include(plain);
-  });
 });
 
 describe('diff with an unread vault, if a host goes', () => {

@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import { compareInventories } from '../../src/diff/compare/compare.js';
 import { publishDiff } from '../../src/diff/publish/publish.js';
-import type { Review } from '../../src/diff/model/review.js';
+import type { InventoryReview, Review } from '../../src/diff/model/review.js';
 import type { Diff, Side } from '../../src/diff/model/model.js';
 import { composePage } from '../../src/diff/output/compose-page.js';
 import { renderRow } from '../../src/diff/output/render-text.js';
@@ -44,11 +44,17 @@ export function diffOf(
   return compareInventories(sideOf(before), sideOf(after));
 }
 
-const someSide = { kind: 'path', name: 'x', commit: undefined, path: 'x', exists: true } as const;
+export const someSide = {
+  kind: 'path',
+  name: 'x',
+  commit: undefined,
+  path: 'x',
+  exists: true,
+} as const;
 
 export function reviewOf(
   diff: Diff,
-  names: Review['names'] = { old: someSide, new: someSide },
+  names: InventoryReview['names'] = { old: someSide, new: someSide },
 ): Review {
   return publishDiff(diff, names, 'people');
 }

@@ -4,9 +4,8 @@ import type { System } from '../../src/base/platform/system.js';
 import type { DiffOptions, DiffRequest } from '../../src/cli/diff/choice.js';
 import { chooseSides } from '../../src/cli/diff/choose-sides.js';
 import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
-import { askGitForChanges } from '../../src/diff/plays/changed-files.js';
-import { compare } from '../../src/diff/compare/compare-sides.js';
-import { review } from '../../src/diff/make-review.js';
+import { compareChosen } from '../../src/cli/diff/compare-inventories.js';
+import { makeReview } from '../../src/diff/make-review.js';
 import type { Review } from '../../src/diff/model/review.js';
 import { memorySystem } from './memory-system.js';
 
@@ -46,13 +45,12 @@ export async function reviewEdit(files: Readonly<Record<string, string>>): Promi
   const { system, command, options } = requestReview(files);
   const machine = { system, analysis: openAnalysis(system) };
   const choice = await chooseSides(machine, { command, options });
-  if (choice.kind !== 'one') throw new Error('the project must have one inventory');
-  const result = await compare(
-    machine,
-    choice.origins,
-    options,
-    askGitForChanges(system, choice.origins),
-  );
-  if (!result?.ok || !result.value.compared) throw new Error('the sides cannot be compared');
-  return review(system, result.value.compared, options.play, 'people');
+  if (choice.kind !== 'inventories') throw new Error('the project has no inventory');
+  const compared = await compareChosen(machine, choice.pairs, {
+    ...options,
+    ...choice,
+    colour: false,
+  });
+  if (!compared.ok) throw new Error('the sides cannot be compared');
+  return makeReview(system, { ...compared.value, doubts: [] }, options.play, 'people');
 }

@@ -1,9 +1,10 @@
 /** Prints what `apply` changed in each inventory, or would change, for people and for programs. */
+import { changeData } from '../../diff/output/change-json.js';
+import { jsonLine } from '../../diff/output/json-text.js';
 import type { Applied, ApplyResult } from '../../tools/apply/applied.js';
 import { publishChanges } from '../../diff/publish/publish.js';
 import { describeChange } from '../../diff/output/inventory-sections.js';
 import type { Change } from '../../diff/model/model.js';
-import { changeJson } from '../../diff/output/change-json.js';
 import { renderRow, type DiffPaint } from '../../diff/output/render-text.js';
 import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
 import type { System } from '../../base/platform/system.js';
@@ -103,7 +104,9 @@ export function appliedJson(results: readonly Applied[], isDryRun: boolean): str
         [
           'changes',
           jsonList(
-            publishChanges(applied.changes, 'programs').changes.map((change) => changeJson(change)),
+            publishChanges(applied.changes, 'programs').changes.map((change) =>
+              jsonLine(changeData(change)),
+            ),
             style,
             inner,
           ),

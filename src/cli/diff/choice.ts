@@ -1,9 +1,10 @@
 /** What the user asks of `diff`, and the inventories that are chosen for it. */
-import type { Environment } from '../../ansible/environments/environment.js';
+import { ordinaryMember } from '../../analysis/discover/member.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
+import { askGitForChanges } from '../../diff/plays/changed-files.js';
 import type { ShownLines } from '../../diff/publish/select-lines.js';
 import type { CompareSettings } from '../../diff/compare/compare-sides.js';
 import type { InventoryPair, PairOptions } from '../../diff/sides/pair-inventories.js';
@@ -29,26 +30,40 @@ export interface DiffRequest {
   readonly isGuessed?: boolean;
 }
 
-export interface OneInventory {
-  readonly kind: 'one';
-  readonly origins: Origins;
-  /** Set if it is the default inventory of this machine. */
-  readonly onDisk: Environment | undefined;
-}
-
-export interface SeveralInventories {
-  readonly kind: 'several';
+export interface ChosenInventories {
+  readonly kind: 'inventories';
   readonly pairs: readonly InventoryPair[];
   /** The sources that the command line or the settings in use name. With `--recursive`, only if none is typed. */
   readonly mainSources: readonly string[] | undefined;
-  /** True if the user has not asked for several. Each must then be read, and an entry that they share is printed once. */
-  readonly isImplied: boolean;
+  /** True if the command fails unless it can read each of them. */
+  readonly areRequired: boolean;
+  /** True for the one inventory that the user means. Its sides are complete, and JSON has no list of inventories. */
+  readonly isSole?: true;
+}
+
+/** The choice of one inventory, which is compared whatever the change edits. */
+export async function chooseSole(system: System, origins: Origins): Promise<Choice> {
+  const changed = await askGitForChanges(system, origins);
+  if (!changed.ok) return { kind: 'refusal', cause: changed.error };
+  const environment = origins.new.environment ?? origins.old.environment;
+  if (environment === undefined) throw new Error('neither side has the chosen inventory');
+  const member = { ...ordinaryMember(system, environment), isRequired: true };
+  const pair = {
+    ...origins,
+    file: member.name,
+    member,
+    expected: { old: environment, new: environment },
+    causes: [],
+    changed: changed.value,
+  };
+  const mainSources = environment.sources;
+  return { kind: 'inventories', pairs: [pair], mainSources, areRequired: true, isSole: true };
 }
 
 /** Whether it is the inventory that a command reads without `--recursive`. */
 export function isMain(
   { member: { environment } }: InventoryPair,
-  { mainSources = [] }: Pick<SeveralInventories, 'mainSources'>,
+  { mainSources = [] }: Pick<ChosenInventories, 'mainSources'>,
 ): boolean {
   return (
     environment.borrower === undefined &&
@@ -62,8 +77,7 @@ export interface FailedChoice {
 }
 
 export type Choice =
-  | OneInventory
-  | SeveralInventories
+  | ChosenInventories
   | FailedChoice
   /** The choice starts again, in another project or with a name for the inventory. */
   | { readonly kind: 'again'; readonly system: System; readonly request: DiffRequest };

@@ -18,7 +18,6 @@ import {
 } from '../../diff/sides/pair-inventories.js';
 import { mapBoth } from '../../diff/model/both.js';
 import { askGitForChanges } from '../../diff/plays/changed-files.js';
-import { explainUnfetched } from '../../diff/sides/absent-submodules.js';
 import { withPrivateSources } from '../../diff/sides/private-sources.js';
 import { followFolders, isAbsent } from '../../diff/sides/side-environments.js';
 import type { Machine } from '../../diff/sides/snapshots.js';
@@ -31,8 +30,8 @@ import {
 import { findProject, type FoundProject } from '../../ansible/environments/find-project.js';
 import { useMeant } from '../inventory/use-environment.js';
 import { assumeInventory, hasPlaybooks } from '../../diff/stand-ins/no-inventory.js';
-import { isMain, isPublished, type Choice, type DiffRequest } from './choice.js';
-import { completePair, dropEmptyFolders, withMissingSources } from './complete-pair.js';
+import { isMain, isPublished, chooseSole, type Choice, type DiffRequest } from './choice.js';
+import { dropEmptyFolders, withMissingSources, settlePrivateSources } from './complete-pair.js';
 import { findLostInventory } from './lost-inventory.js';
 import { findProjectSides, nameSide, startInProject } from './project-sides.js';
 import { markUnasked } from '../../analysis/discover/member.js';
@@ -63,7 +62,7 @@ export async function chooseSides(machine: Machine, request: DiffRequest): Promi
   const pairs = await findPairs(machine, request, sorted);
   if ('kind' in pairs) return pairs;
   const mainSources = main?.filter(isAbsolute).map((path) => followFolders(machine.system, path));
-  return { kind: 'several', pairs, mainSources, isImplied: false };
+  return { kind: 'inventories', pairs, mainSources, areRequired: false };
 }
 
 /** All environments of the project. Undefined if the user names an inventory, or the project has no default one, or only that. */
@@ -87,7 +86,7 @@ async function chooseAll(
     .filter(isAbsolute)
     .map((path) => followFolders(system, path));
   const marked = pairs.map((pair) => ({ ...pair, member: markUnasked(pair.member, mainSources) }));
-  const choice = { kind: 'several', pairs: marked, mainSources, isImplied: false } as const;
+  const choice = { kind: 'inventories', pairs: marked, mainSources, areRequired: false } as const;
   const main = pairs.find((pair) => isMain(pair, choice));
   // If the change moves the only inventory, each side follows its own `ansible.cfg`.
   const isMoved = (['old', 'new'] as const).every(
@@ -105,7 +104,7 @@ async function chooseProjects(
   const [old = '', current = ''] = sorted.paths;
   const words = { old, new: current };
   const origins = findProjectSides(machine, words, request);
-  if (origins !== undefined) return { kind: 'one', origins, onDisk: undefined };
+  if (origins !== undefined) return await chooseSole(machine.system, origins);
   if (forbidsSearch(request)) return await chooseOne(machine, request, request.options);
   const recursive = {
     ...request,
@@ -122,8 +121,8 @@ async function chooseProjects(
   }));
   const [only, other] = pairs;
   return only !== undefined && other === undefined
-    ? { kind: 'one', origins: withMissingSources(only), onDisk: undefined }
-    : { kind: 'several', pairs, mainSources: undefined, isImplied: true };
+    ? await chooseSole(machine.system, withMissingSources(only))
+    : { kind: 'inventories', pairs, mainSources: undefined, areRequired: true };
 }
 
 /** Ordinary sources are merged, except folders that are searched, and operands in different folders. */
@@ -149,7 +148,7 @@ async function chooseOne(
 ): Promise<Choice> {
   const usual = await findUsualSides(machine, request, words);
   if ('kind' in usual) return usual;
-  const { origins, located, onDisk } = usual;
+  const { origins, located } = usual;
   const environment = 'code' in located ? undefined : located;
   const isNamed = environment?.origin !== 'found' && request.isGuessed !== true;
   // What the sides lack is fetched from this machine only if somebody has named it.
@@ -157,8 +156,8 @@ async function chooseOne(
   const completed = mayComplete(request, usual, isNamed)
     ? withPrivateSources(machine, origins, environment, areRead)
     : undefined;
-  if (completed !== undefined) return { kind: 'one', origins: completed, onDisk: environment };
-  if (!isAbsent(origins)) return { kind: 'one', origins, onDisk };
+  if (completed !== undefined || !isAbsent(origins))
+    return await chooseSole(machine.system, completed ?? origins);
   return (await search(machine, request, usual)) ?? refuseAbsent(machine.system, request, usual);
 }
 
@@ -198,26 +197,25 @@ async function search(
   if (guessed !== undefined && ('kind' in listed || !listed.some(findLostInventory)))
     return guessed;
   if ('kind' in listed) return listed.kind === 'again' ? listed : undefined;
-  return chooseAmong(machine, request, listed.map(dropEmptyFolders));
+  return await chooseAmong(machine, request, listed.map(dropEmptyFolders));
 }
 
 /** Undefined if none of the inventories that a search has found is worth comparing. */
-function chooseAmong(
+async function chooseAmong(
   machine: Machine,
   request: DiffRequest,
   pairs: readonly InventoryPair[],
-): Choice | undefined {
+): Promise<Choice | undefined> {
   const { system } = machine;
   const { options } = request;
   const [only, other] = pairs;
   if (only === undefined || (forbidsSearch(request) && !pairs.every(isAbsent))) return undefined;
   if (other !== undefined)
-    return { kind: 'several', pairs, mainSources: undefined, isImplied: true };
-  const unfetched = explainUnfetched(system, only);
-  if (unfetched !== undefined) return { kind: 'refusal', cause: unfetched };
+    return { kind: 'inventories', pairs, mainSources: undefined, areRequired: true };
+
   if (hasOtherSettings(machine, only) || isUnrecognized(only)) return undefined;
   if (!isAbsent(only)) notify(system, `using \`${only.file}\`, the only inventory here`);
-  return { kind: 'one', origins: completePair(machine, only, options), onDisk: undefined };
+  return await chooseSole(system, withMissingSources(settlePrivateSources(machine, only, options)));
 }
 
 async function editsSettings(system: System, origins: UsualSides['origins']): Promise<boolean> {

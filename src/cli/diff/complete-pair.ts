@@ -16,15 +16,6 @@ import { narrowEnvironment } from '../../analysis/discover/member.js';
 import { isPublished, type DiffOptions } from './choice.js';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 
-/** Private sources come from this machine, and those that neither side has are left for stand-ins. */
-export function completePair(
-  machine: Machine,
-  pair: InventoryPair,
-  options: Pick<DiffOptions, 'format'>,
-): InventoryPair {
-  return withMissingSources(settlePrivateSources(machine, pair, options));
-}
-
 /** Gives both sides the private sources of the inventory, or withholds them. */
 export function settlePrivateSources(
   machine: Machine,

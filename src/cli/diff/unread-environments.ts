@@ -6,9 +6,9 @@ import type { Comparison } from '../../diff/model/comparison.js';
 import { listStoppingErrors, type SideOutcome } from '../../diff/sides/load-sides.js';
 import type { InventoryPair } from '../../diff/sides/pair-inventories.js';
 import { isAbsent } from '../../diff/sides/side-environments.js';
-import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
+import { isMain, type DiffOptions, type ChosenInventories } from './choice.js';
 
-type Settings = DiffOptions & Pick<SeveralInventories, 'mainSources' | 'isImplied'>;
+type Settings = DiffOptions & Pick<ChosenInventories, 'mainSources' | 'areRequired'>;
 
 export interface Obstacle {
   /** Why the inventory cannot be read; undefined if a side has errors. */
@@ -34,7 +34,7 @@ export async function explainRefusal(
   const skipReason = findSkipReason(pair.member, diagnostics);
   if (
     skipReason !== undefined &&
-    !settings.isImplied &&
+    !settings.areRequired &&
     (isAlwaysSkippable(pair.member) || (await others.canReadNamed()))
   )
     return { reason: skipReason, isFailure: false };
@@ -66,7 +66,7 @@ function isOldFault(
 export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
   const { path, environment, isBesideTyped, isOptional } = pair.member;
   if (environment.borrower !== undefined) return false;
-  if (settings.isImplied) return true;
+  if (settings.areRequired) return true;
   if (isOptional === true) return false;
   if (path !== undefined || environment.origin === 'named') return true;
   if (settings.play.failOn !== undefined && isMain(pair, settings)) return true;

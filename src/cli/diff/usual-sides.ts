@@ -24,8 +24,7 @@ export interface UsualSides {
   readonly origins: Origins;
   /** What this machine has in the place of the inventory. */
   readonly located: Environment | Diagnostic;
-  /** The same, if it exists and no word names it. */
-  readonly onDisk: Environment | undefined;
+
   /** True if an operand has a path, as in `diff PATH` and `diff REV:PATH`. */
   readonly hasPaths: boolean;
   /** True if an operand is a `REV:PATH`, or both are paths. The sides then have just what these name. */
@@ -76,7 +75,7 @@ export async function findUsualSides(
   const unfetched = explainUnfetched(system, origins);
   if (unfetched !== undefined) return { kind: 'refusal', cause: unfetched };
   const isDefault = !hasPaths && listNamed(system, files).length === 0;
-  return { origins, located, onDisk, hasPaths, areSidesNamed, isDefault };
+  return { origins, located, hasPaths, areSidesNamed, isDefault };
 }
 
 /** For an inventory that neither side has. */

@@ -4,8 +4,8 @@
  */
 import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { renderJson } from '../../base/diagnostics/render-json.js';
-import { renderDiffJson } from '../../diff/output/render-json.js';
 import { composePage } from '../../diff/output/compose-page.js';
+import { renderReviewJson } from '../../diff/output/render-json.js';
 import { renderText } from '../../diff/output/render-text.js';
 import { publishDiff } from '../../diff/publish/publish.js';
 import { resolvePath } from '../../inventory/pipeline.js';
@@ -92,7 +92,7 @@ function print(
     const document = renderJson(diagnostics, { written: isWritten, sources: data, diff: null });
     // The diff is inserted as text, so that its numbers keep all their digits.
     const inserted = diff
-      ? renderDiffJson(publishDiff(diff, names, 'programs'))
+      ? renderReviewJson(publishDiff(diff, names, 'programs'), false)
           .trimEnd()
           .replaceAll('\n', '\n  ')
       : 'null';

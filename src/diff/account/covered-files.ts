@@ -4,8 +4,8 @@ import { isOurs } from '../../analysis/questions/catalog/unknown.js';
 import { wordOfPath } from '../../analysis/questions/catalog/words.js';
 import { writesFiles } from '../../analysis/questions/host-files/task-files.js';
 import { once } from '../../base/data/memo.js';
+import { inputsOfArguments } from '../files/call-parts.js';
 import type { UncomparedFile } from '../model/model.js';
-import { inputsOfArguments } from '../tasks/context/call-inputs.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
 import { listLoadedPaths, listReads } from '../../analysis/questions/catalog/flows.js';
 import { resolve } from 'node:path';
@@ -22,7 +22,7 @@ export function withoutCovered(
   const uses = once(() => listUses(compared));
   return listed.flatMap((one) => {
     const file = byName.get(one.file);
-    if (one.reordered !== undefined) return [];
+
     if (
       file === undefined ||
       one.reason !== undefined ||

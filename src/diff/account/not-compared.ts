@@ -13,11 +13,9 @@ import { findReaches, listReachedHosts, sortHosts, type SideUsers } from '../pla
 import { listStillNamed } from './still-named.js';
 import { explainNamesake } from './unfound-roles.js';
 
-/** `compared` has the real paths of the files of variables that were compared as a whole. */
 export function listNotCompared(
   sides: Both<PlaySide>,
   files: readonly ChangedFile[],
-  compared: ReadonlySet<string> = new Set(),
 ): readonly UncomparedFile[] {
   const { system } = sides.new.inventory.files;
   const stillNamed = once(() => listStillNamed(sides));
@@ -41,11 +39,10 @@ export function listNotCompared(
         key === 'old' &&
         first.kind === 'variables' &&
         stillNamed().has(sides.old.inventory.files.system.realPath(file.old));
-      const isCovered = ({ key: own, kind }: SideUsers, user: FileUser): boolean => {
+      const isCovered = ({ key: own }: SideUsers, user: FileUser): boolean => {
         const path = sides[own].inventory.files.system.realPath(file[own]);
         const isOfInventory = !isPlay(user) || user.service !== undefined;
-        if (isOfInventory && listServiceFiles(sides[own]).has(path)) return !isStillNamed;
-        return kind === 'variables' && compared.has(path) && !isStillNamed;
+        return isOfInventory && listServiceFiles(sides[own]).has(path) && !isStillNamed;
       };
       const open = reaches.flatMap((reach) =>
         reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),

@@ -4,7 +4,8 @@ import { isPlay } from '../../analysis/questions/file-users.js';
 import type { Both } from '../model/both.js';
 import type { Evidence } from '../model/evidence.js';
 import type { OwnerFiles } from '../plays/changed-folders.js';
-import { readInventory, type PlaySide } from '../plays/play-side.js';
+import { mayExist } from '../plays/created-owners.js';
+import type { PlaySide } from '../plays/play-side.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { findReaches } from '../plays/side-users.js';
 
@@ -25,11 +26,9 @@ export interface ChangedFiles {
   readonly reachable: readonly ChangedFile[];
 }
 
-/** `compared` has the real paths of the files of variables that were compared as a whole. */
 export function findClaims(
   sides: Both<PlaySide>,
   { all, owners, differing, reachable }: ChangedFiles,
-  compared: ReadonlySet<string> = new Set(),
 ): Claims {
   const listUsers = (file: ChangedFile): ReturnType<typeof findReaches> =>
     findReaches(sides, file, sides.new.inventory.files.system.kindOf(file.new) ? 'new' : 'old');
@@ -38,8 +37,6 @@ export function findClaims(
   const reached = new Set(reachable.filter((file) => isSource(file) || listUsers(file).length > 0));
   const unloaded = listUnloaded(sides, owners);
   const isNamedByPlay = (file: ChangedFile): boolean =>
-    compared.has(file.old) ||
-    compared.has(file.new) ||
     listUsers(file).some(({ users }) => users.some(isPlay));
   const unclaimed = new Set([
     ...differing.filter((file) => !reached.has(file)),
@@ -91,14 +88,13 @@ function listUnloaded(sides: Both<PlaySide>, owners: readonly OwnerFiles[]): Rea
   return new Set(owners.flatMap(listTargets).filter((path) => !loaded.has(path)));
 }
 
-/** Whether a side has the group or host, and reads the folder of its files. */
+/** Whether a side has the group or host, or a play may create it, and the side reads the folder of its files. */
 function isLoaded(
   sides: Both<PlaySide>,
   { kind, owner, parent, side: finder }: OwnerFiles,
 ): boolean {
   const identity = finder.identify(join(parent, kind, owner));
   return [sides.new, sides.old].some((side) => {
-    const { groups, hosts } = readInventory(side);
     const { project } = side.plays();
     const { system } = side.inventory.files;
     const folders = [
@@ -106,7 +102,7 @@ function isLoaded(
       ...project.plays.map(({ folder }) => folder.path),
     ];
     return (
-      (kind === 'group_vars' ? groups : hosts).has(owner) &&
+      mayExist(side, { kind, owner }) &&
       [...new Set(folders)].some(
         (folder) => side.identify(join(system.realPath(folder), kind, owner)) === identity,
       )

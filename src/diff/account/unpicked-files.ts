@@ -1,6 +1,6 @@
 /**
- * Finds the changed files that fit a computed name, and that no host picks. `keys/{{ item }}.pub` fits every key in
- * that folder, but the evaluated tasks read only those of the users in their list.
+ * Finds the changed files that no host gets. Either no task names such a file, or it only fits a computed name:
+ * `keys/{{ item }}.pub` fits every key in that folder, but the evaluated tasks read only those of the users in their list.
  */
 import { isOpaque } from '../../analysis/questions/catalog/compared-calls.js';
 import type { Call } from '../../analysis/questions/catalog/model.js';
@@ -9,10 +9,11 @@ import { mayReadFile } from '../../analysis/questions/catalog/open-sources.js';
 import type { Namer } from '../../analysis/questions/file-namers.js';
 import { listLeaves } from '../../analysis/questions/host-files/arguments.js';
 import { knownText } from '../../analysis/questions/host-files/model.js';
+import { liesIn } from '../../ansible/files/path-kind.js';
 import { listInputs } from '../../formats/jinja/template-files.js';
+import { inputsOfArguments } from '../files/call-parts.js';
 import type { SideKey, UncomparedFile } from '../model/model.js';
 import { commonOf, noCauses, type Causes } from '../tasks/reach/causes.js';
-import { inputsOfArguments } from '../tasks/context/call-inputs.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
 
@@ -41,25 +42,29 @@ function listUnpicked(
   { origins }: Edits,
   compared: CatalogDiff,
 ): readonly EditedFile[] {
-  const { catalogs, leftOut, lookupReaders, dormant } = compared;
+  const { catalogs, leftOut, lookupReaders } = compared;
   const { inventory, project } = catalogs.new.plays;
   const isComplete =
     leftOut.size + lookupReaders.size === 0 &&
     inventory.unknownHosts === undefined &&
     !project.isNamed;
   return (isComplete ? candidates : []).filter((file) => {
-    if (file.kind !== 'content' || !file.computedNamers?.length) return false;
+    if (file.kind !== 'content') return false;
     const causes = origins.select(({ kind, name }) => kind.endsWith('file') && name === file.name);
-    if (dormant.some((difference) => commonOf(difference.causes, causes) !== noCauses))
-      return false;
+
     const visits = listVisits(compared, causes);
-    return (
-      !visits.some((visit) => mayReadUnseen(visit, file)) &&
-      file.computedNamers.every((namer) => {
-        const calls = visits.filter(({ call }) => evaluatesName(call, namer));
-        return calls.length > 0 && calls.every(({ call }) => hasFoundSources(call));
-      })
-    );
+    if (visits.some((visit) => mayReadUnseen(visit, file))) return false;
+    // Ansible loads the other parts of a role by itself, such as its plugins.
+    if (!file.computedNamers?.length)
+      return (
+        file.role !== undefined &&
+        liesIn(project, file.paths.new, 'files', 'templates') &&
+        visits.every(({ call }) => hasFoundSources(call))
+      );
+    return file.computedNamers.every((namer) => {
+      const calls = visits.filter(({ call }) => evaluatesName(call, namer));
+      return calls.length > 0 && calls.every(({ call }) => hasFoundSources(call));
+    });
   });
 }
 
@@ -81,10 +86,16 @@ function listVisits({ reached, causes: ofSteps }: CatalogDiff, causes: Causes): 
 
 /**
  * Whether a call may read the file in a part that was not evaluated. A missing role does not count: it is taken to read
- * only the files that a variable names.
- */
+ * only the files that a variable names. Neither does a template that is merely unreadable. */
 function mayReadUnseen({ key, host, call }: Visit, { paths }: EditedFile): boolean {
-  return call.gap?.kind !== 'missing-role' && isOpaque(call) && mayReadFile(call, host, paths[key]);
+  const hasSources =
+    call.files.length > 0 && call.files.every(({ source }) => source !== undefined);
+  return (
+    call.gap?.kind !== 'missing-role' &&
+    !hasSources &&
+    isOpaque(call) &&
+    mayReadFile(call, host, paths[key])
+  );
 }
 
 /** Whether a call evaluates a computed name: the name is written in its task, or in a template that it has rendered. */

@@ -13,7 +13,6 @@ import type { Diff, UncomparedFile } from '../model/model.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { compareCatalogs, type WorkRequest } from '../tasks/compare-catalogs.js';
-import { findEditedValues, type EditedValue } from '../tasks/context/edited-values.js';
 import { findEdits, type EditedFile, type EditRequest, type Edits } from '../tasks/reach/edits.js';
 import { gatherEvidence } from '../tasks/evidence/gather-evidence.js';
 import { listRefusedChanges, type RefusedChanges } from '../failures/refused-changes.js';
@@ -27,12 +26,6 @@ import { listUnparsableFiles } from '../warnings/unparsable-files.js';
 import { pairChangedWrites } from '../tasks/context/pair-writes.js';
 import type { WritePair } from '../files/pair-files.js';
 import type { CatalogDiff } from '../tasks/differences.js';
-import {
-  type PlayVariables,
-  findPlayVariables,
-  selectMissingRoles,
-} from '../tasks/context/play-variables.js';
-import { type AddedRoles, findAddedRoles } from '../tasks/context/role-settings.js';
 import { type SkippedTask, findSkippedTasks } from '../tasks/context/skipped-tasks.js';
 
 export interface CallRequest extends EditRequest, WorkRequest {
@@ -58,11 +51,7 @@ export interface ComparedCalls {
   readonly edits: Edits;
   readonly compared: CatalogDiff;
   readonly writes: readonly WritePair[];
-  readonly editedValues: readonly EditedValue[];
-  /** The changed variables of the plays that gain a role which is not installed. */
-  readonly playVariables: PlayVariables;
-  /** Undefined for programs, which do not get the settings of roles. */
-  readonly addedRoles: AddedRoles | undefined;
+
   readonly skipped: readonly SkippedTask[];
   readonly refused: RefusedChanges;
 }
@@ -103,7 +92,7 @@ export function compareCalls(sides: Both<PlaySide>, request: CallRequest): CallF
 }
 
 function findCalls(sides: Both<PlaySide>, request: CallRequest): ComparedCalls {
-  const { diff, isForPeople, findsWarnings } = request;
+  const { findsWarnings } = request;
   const edits = findEdits(sides, request);
   const compared = addFailures(sides, compareCatalogs(sides, edits, request), findsWarnings);
   return {
@@ -112,9 +101,6 @@ function findCalls(sides: Both<PlaySide>, request: CallRequest): ComparedCalls {
     edits,
     compared,
     writes: pairChangedWrites(sides, compared, edits),
-    editedValues: findEditedValues(sides, edits, compared, diff.changes),
-    playVariables: findPlayVariables(compared, edits, diff.changes, selectMissingRoles(compared)),
-    addedRoles: isForPeople ? findAddedRoles(compared, edits, diff.changes) : undefined,
     skipped: findSkippedTasks(sides, compared),
     refused: listRefusedChanges(sides, edits, compared),
   };

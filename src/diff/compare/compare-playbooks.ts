@@ -6,6 +6,7 @@ import type { PlaybookOptions } from '../../analysis/questions/plays/named-plays
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { listFilesOfCreatedHosts } from '../account/created-hosts.js';
 import {
   differs,
   listCandidates,
@@ -14,11 +15,8 @@ import {
   type ChangedFile,
 } from '../plays/changed-files.js';
 import { listLonePlaybooks } from '../account/lone-playbooks.js';
-import { findLostDefinitions, listRemovedNames } from '../account/lost-definitions.js';
-import { findLostReaders } from '../account/lost-readers.js';
 import { listNotCompared } from '../account/not-compared.js';
 import { comparePlayHosts } from '../account/play-hosts.js';
-import { addReorderedFiles } from '../account/reordered-files.js';
 import { findClaims, type ChangedFiles, type Claims } from '../account/unclaimed-files.js';
 import {
   listUnreadable,
@@ -30,12 +28,11 @@ import type { Audience } from '../model/comparison.js';
 import type { Change, Diff } from '../model/model.js';
 import { findChangedOwners } from '../plays/changed-folders.js';
 import { findDirectUse, listLoadedPaths } from '../../analysis/questions/loaded-places.js';
-import { listEditedTags } from '../plays/inline-variables.js';
+import { listEditedGroups } from '../plays/inline-variables.js';
 import { fitsLimit } from '../plays/task-estimate.js';
 import { comparePlays, type PlayChanges } from '../plays/compare-plays.js';
 import type { PlaySide } from '../plays/play-side.js';
 import type { GateLevel } from '../model/verdict.js';
-import { listSourcesOfFilledGroups } from '../account/filled-groups.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--tasks`, `--files` and a gate. Otherwise, the change decides whether tasks are compared. */
@@ -61,7 +58,7 @@ export interface InventoryChange {
   readonly listed: Diff;
   /** The paths that Git shows as changed. */
   readonly inGit: readonly string[];
-  /** False for two different inventories, such as staging and production. */
+  /** False for two inventories of one project, such as staging and production. */
   readonly isOneInventory: boolean;
 }
 
@@ -83,36 +80,29 @@ export async function comparePlaybooks(
     sides.new,
     listUnreadable(sides, differing),
   );
-  const claims = findClaims(sides, changed, inPlays?.files);
-  const open = [
-    ...listLonePlaybooks(system, sides),
-    ...(diff.reordered.length === 0
-      ? uncompared
-      : addReorderedFiles(sides.new, diff.reordered, uncompared)),
-  ];
-  const filled = listSourcesOfFilledGroups(sides);
-  // An edit of the inventory counts too if only the tasks can show its effect, as with another order of keys.
+  const claims = findClaims(sides, changed);
+  const open = [...listLonePlaybooks(system, sides), ...uncompared];
   const needsTasks =
-    options.asksForTasks ||
-    open.length > 0 ||
-    filled.isAny ||
-    mayBeReadByPlays(sides, changed, claims);
-  const touched = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
+    options.asksForTasks || open.length > 0 || mayBeReadByPlays(sides, changed, claims);
+  const touched = new Set([...diff.changes, ...diff.reordered].flatMap(({ hosts }) => hosts ?? []));
+  // A variable that no host of the inventory gets may reach a play through `localhost`, `group_by` or `vars_files`.
+  const editsVariables = touched.size + owners.length > 0 || listEditedGroups(sides).length > 0;
   const mayReachTasks =
     !needsTasks &&
-    isOneInventory &&
-    touched.size > 0 &&
+    (isOneInventory || diff.changes.length === 0) &&
+    editsVariables &&
     sides.new.plays().project.plays.some(({ service }) => service === undefined);
+  const changedHosts = new Set(diff.changes.flatMap(({ hosts }) => hosts ?? []));
   const comparesTasks = needsTasks || (mayReachTasks && fitsLimit(sides.new, [...touched]));
   const hosts = {
     ...diff.hosts,
-    touched: sides.new.inventory.listHosts().filter((host) => touched.has(host)).length,
+    touched: sides.new.inventory.listHosts().filter((host) => changedHosts.has(host)).length,
   };
   return {
     value: {
       diff: { ...diff, hosts },
       notices,
-      uncompared: [...open, ...filled.uncompared],
+      uncompared: [...open, ...(comparesTasks ? listFilesOfCreatedHosts(sides, owners) : [])],
       changed,
       claims,
       comparesTasks,
@@ -163,10 +153,9 @@ async function compareWithPlays(
   listed: Diff,
   { openKeyring }: DiffPlayOptions,
 ): Promise<PlaybookFindings & { readonly inPlays?: PlayChanges | undefined }> {
-  const comparesValues = owners.length > 0 || listEditedTags(sides).length > 0;
+  const comparesValues = owners.length > 0;
   const movesHosts = listed.changes.some(changesGroups);
-  const isNeeded = comparesValues || movesHosts || files.length > 0;
-  if (!isNeeded && listRemovedNames(sides, listed, []).length === 0)
+  if (!comparesValues && !movesHosts && files.length === 0)
     return { diff: listed, notices: [], uncompared: [] };
   const compare = (): Promise<PlayChanges> =>
     sides.new.plays().withDecrypted(openKeyring, () => comparePlays(sides, owners));
@@ -174,23 +163,12 @@ async function compareWithPlays(
     ? await sides.old.plays().withDecrypted(openKeyring, compare)
     : undefined;
   const amended = inPlays?.amend(listed) ?? listed;
-  const uncompared = files.length === 0 ? [] : listNotCompared(sides, files, inPlays?.files);
+  const uncompared = files.length === 0 ? [] : listNotCompared(sides, files);
   const mayMove =
     movesHosts ||
     uncompared.some(({ kind }) => kind === 'playbook') ||
     files.some((file) => createsGroups(sides, file));
-  const ofPlays = mayMove ? comparePlayHosts(sides) : [];
-  const ofOwners = owners.flatMap(({ paths }) =>
-    paths.old.map((old) => ({ old, new: paths.new.includes(old) ? old : '' })),
-  );
-  const lost = findLost(sides, listRemovedNames(sides, amended, [...files, ...ofOwners]));
-  const unread = findLostReaders(sides, files);
-  return {
-    diff: amended,
-    notices: [...ofPlays, ...lost, ...unread],
-    uncompared,
-    inPlays,
-  };
+  return { diff: amended, notices: mayMove ? comparePlayHosts(sides) : [], uncompared, inPlays };
 }
 
 function changesGroups({ subject }: Change): boolean {
@@ -202,10 +180,4 @@ function createsGroups(sides: Both<PlaySide>, file: ChangedFile): boolean {
     const source = sides[key].inventory.files.read(file[key]);
     return source.ok && /\b(?:group_by|add_host)\b/.test(source.value.text);
   });
-}
-
-/** This searches every file of the project. */
-function findLost(sides: Both<PlaySide>, names: readonly string[]): readonly Change[] {
-  const isNeeded = names.length > 0 && sides.new.plays().project.plays.length > 0;
-  return isNeeded ? findLostDefinitions(sides, names) : [];
 }

@@ -8,6 +8,7 @@ import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { isNowhere } from '../../base/source/source.js';
 import { anyHost } from '../../base/text/stand-in-names.js';
+import { mayReachCreatedHosts } from '../account/created-hosts.js';
 import { withoutUnpicked } from '../account/unclaimed-files.js';
 import type { Claimant } from './account-for-change.js';
 import { listLockedFiles } from '../account/locked-files.js';
@@ -47,7 +48,6 @@ import { mayStopGate } from '../warnings/may-stop-gate.js';
 import { isRepair, judgeRepair } from './judge-repair.js';
 import { listWarnings, type WarningRequest, type FoundWarnings } from '../lint/list-warnings.js';
 import type { OpenLinter } from '../lint/side-linter.js';
-import { mayReachCreatedHosts } from '../plays/possible-changes.js';
 import { listNewMistakes } from '../failures/new-mistakes.js';
 
 export interface CompareSettings extends LoadOptions, StandInSettings {
@@ -82,41 +82,40 @@ export interface Findings extends Pick<Claimant, 'claims' | 'evidence'> {
   readonly warnings?: FoundWarnings | undefined;
 }
 
-/** Undefined if the inventory does not exist on either side. `changed` is what Git says, as soon as it knows. */
+/** Undefined if the inventory does not exist on either side. `inGit` has the paths that Git shows as changed. */
 export async function compare(
   { system, analysis }: Machine,
   origins: Origins,
   given: CompareSettings,
-  changed: Promise<Result<readonly string[], GitFailure>>,
+  inGit: readonly string[],
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) return undefined;
   const settings = withoutRunning(origins, chooseKeyring(origins, given));
-  const withStandIns = await loadWithStandIns(system, origins, settings, changed);
+  const withStandIns = await loadWithStandIns(system, origins, settings, inGit);
   const loaded = withStandIns?.loaded ?? (await loadSides(system, origins, settings));
   if (!loaded.old.valid || !loaded.new.valid)
-    return await judgeInvalid(system, { origins, loaded }, settings, changed);
+    return ok(await judgeInvalid(system, { origins, loaded }, settings, inGit));
   const { consumers: folders } = settings;
   const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
   const uses =
     folders &&
     findUses(analysis.files, { folders, tree }, environment.typed[0] ?? origins.new.target);
   if (uses?.ok === false) return uses;
-  const inGit = await changed;
-  if (!inGit.ok) return inGit;
+
   const diff = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
   const { play, work = startReviewWork(play.asksForTasks) } = settings;
-  const playOptions = { ...play, inGit: inGit.value };
+  const playOptions = { ...play, inGit };
   const projects = openLoadedSides(system, loaded, origins, playOptions);
-  const completed = addUntrackedFiles(system, projects, origins, inGit.value);
-  if (completed) return await compare({ system, analysis }, completed, given, changed);
+  const completed = addUntrackedFiles(system, projects, origins, inGit);
+  if (completed) return await compare({ system, analysis }, completed, given, inGit);
   const openLinter = chooseLinterOfWarnings(settings);
   const forWarnings = openLinter && { openLinter, machine: analysis.files, origins, loaded };
   const isUnreadable = createOriginTest(system, origins, { loaded, projects }, play.isPublished);
-  const change = { listed: diff, names, inGit: inGit.value, forWarnings, work, isUnreadable };
+  const change = { listed: diff, names, inGit, forWarnings, work, isUnreadable };
   const compareAlone = (): Findings =>
-    compareLoneInventory(toComparison(diff, names), loaded, inGit.value, play.asksForTasks);
+    compareLoneInventory(toComparison(diff, names), loaded, inGit, play.asksForTasks);
   const { value, diagnostics } = projects
     ? await compareProjects(system, projects, change, play)
     : { value: compareAlone(), diagnostics: [] };
@@ -129,7 +128,7 @@ export async function compare(
     outcomeOf(loaded.new),
     { name: loaded.new.name, valid: true, diagnostics: warnings, unreadSources: [] },
   ];
-  const unread = listUnread(system, { origins, projects }, sides, value.comparison);
+  const unread = listUnread(system, { origins, projects }, sides);
   const doubts = [...value.comparison.doubts, ...unread, ...(withStandIns?.doubts ?? [])];
   const loadFailures = [...listNewMistakes(loaded), ...value.comparison.loadFailures];
   const { comparison, hosts } = listHosts(
@@ -148,14 +147,13 @@ async function judgeInvalid(
   system: System,
   given: Pick<WarningRequest, 'origins' | 'loaded'>,
   { openLinter, play: { playbooks } }: CompareSettings,
-  changed: Promise<Result<readonly string[], GitFailure>>,
-): Promise<Result<ComparedSides, GitFailure>> {
+  inGit: readonly string[],
+): Promise<ComparedSides> {
   const sides = [given.loaded.old, given.loaded.new].map(outcomeOf);
-  if (!openLinter || !isRepair(given.loaded)) return ok({ compared: undefined, sides });
-  const inGit = await changed;
-  if (!inGit.ok) return inGit;
-  const judged = await judgeRepair(system, { ...given, inGit: inGit.value, playbooks, openLinter });
-  return ok({ compared: { ...judged, hosts: [] }, sides });
+  if (!openLinter || !isRepair(given.loaded)) return { compared: undefined, sides };
+
+  const judged = await judgeRepair(system, { ...given, inGit, playbooks, openLinter });
+  return { compared: { ...judged, hosts: [] }, sides };
 }
 
 /** Adds the hosts of the new side. Stand-ins are shortened to what they say about the unknown ones. */
@@ -169,7 +167,7 @@ function listHosts(
   return { comparison: foldStandIns(comparison, unknownHosts, hosts), hosts: [anyHost] };
 }
 
-/** The warnings of the sides as doubts. If tasks are compared, an encrypted file is an assumption. */
+/** The warnings of the sides as doubts. A locked vault is an assumption. */
 function listUnread(
   system: System,
   {
@@ -177,10 +175,9 @@ function listUnread(
     projects,
   }: { readonly origins: Origins; readonly projects: Both<PlaySide> | undefined },
   all: readonly SideOutcome[],
-  { comparesTasks }: Comparison,
 ): readonly Doubt[] {
   const listLocked = (warning: Diagnostic): readonly Doubt[] =>
-    comparesTasks ? listLockedFiles(origins.new.analysis.files.system, warning, projects) : [];
+    listLockedFiles(origins.new.analysis.files.system, warning, projects);
   const ofSources = new Set(
     all.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
   );
@@ -217,7 +214,10 @@ async function compareProjects(
   { listed, names, inGit, forWarnings, work, isUnreadable }: ProjectChange,
   options: DiffPlayOptions,
 ): Promise<Outcome<Findings>> {
-  const isOneInventory = names.old.kind !== 'path' && names.old.path === names.new.path;
+  const isOneInventory =
+    names.old.kind === 'path'
+      ? sides.old.root !== sides.new.root
+      : names.old.path === names.new.path;
   const change = { listed, inGit, isOneInventory };
   const { value, diagnostics } = await comparePlaybooks(system, sides, change, options);
   const { diff, notices, changed, claims } = value;
@@ -296,6 +296,6 @@ function doubtValues(warning: Diagnostic): Doubt {
         ? message
         : `${span.source.name}: ${message}`,
     help,
-    encryptedFile: isOfEncryptedFile(warning) ? span.source.name : undefined,
+    isEncrypted: isOfEncryptedFile(warning),
   };
 }

@@ -17,7 +17,6 @@ export function openStandInFilter(all: readonly Findings[]): (findings: Findings
     const compared = {
       ...calls.compared,
       differences: calls.compared.differences.filter(isKept),
-      dormant: calls.compared.dormant.filter(isKept),
     };
     return { ...findings, calls: { ...calls, compared } };
   };

@@ -5,13 +5,18 @@
 import { gathersOnlyIfAsked } from '../../analysis/questions/catalog/implicit-calls.js';
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import type { Digests } from '../../analysis/questions/host-files/digests.js';
-import type { Argument } from '../../analysis/questions/host-files/model.js';
+import type { Argument, Inputs } from '../../analysis/questions/host-files/model.js';
 import { asMode } from '../../analysis/questions/host-files/task-files.js';
 import { spellingOf } from '../../analysis/questions/host-files/trace-writers.js';
 import { takesCommand, findModule } from '../../analysis/playbooks/written-call.js';
 import { oncePerObject } from '../../base/data/memo.js';
-import type { Segment } from '../../formats/jinja/template-files.js';
-import { segmentsOf, isOn, textArgument } from '../../analysis/questions/host-files/arguments.js';
+import { inputsOf, type Segment } from '../../formats/jinja/template-files.js';
+import {
+  segmentsOf,
+  isOn,
+  textArgument,
+  listLeaves,
+} from '../../analysis/questions/host-files/arguments.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { pairBy } from '../plays/pair-plays.js';
 import { isBooleanKeyword, isBooleanOption } from '../model/boolean-options.js';
@@ -259,4 +264,8 @@ export function hasNeverTag({ conditions }: Call): boolean {
 /** Whether the newest versions of Ansible refuse a condition of both calls, or of neither. */
 export function areRefusedAlike({ old, new: current }: Both<Call | undefined>): boolean {
   return (old?.refusal === undefined) === (current?.refusal === undefined);
+}
+
+export function inputsOfArguments({ args, keywords }: Call): Inputs {
+  return [...args.values(), ...keywords.values()].flatMap(listLeaves).map(inputsOf);
 }

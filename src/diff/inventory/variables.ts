@@ -122,7 +122,7 @@ function keyOf(
   ].join('\n');
 }
 
-export function causeKey(cause: Cause<unknown> | undefined): string {
+export function causeKey(cause: Cause | undefined): string {
   return cause === undefined
     ? ''
     : [
@@ -130,7 +130,7 @@ export function causeKey(cause: Cause<unknown> | undefined): string {
         cause.reason,
         cause.name,
         cause.over,
-        JSON.stringify(cause.where),
+
         cause.plays,
       ].join(' ');
 }

@@ -40,7 +40,6 @@ import {
   withoutHosts,
 } from './without-hosts.js';
 import { haveSameSettings } from '../model/settings-text.js';
-import { classifyPath } from '../../ansible/files/path-kind.js';
 
 export interface LedgerRequest {
   readonly files: Both<Files>;
@@ -110,8 +109,8 @@ export function accountForEdits(request: LedgerRequest): Ledger {
     ? judged
     : tightenWithoutHosts(files, [...inUnits.keys()], judged, evidence);
   return {
-    unexplained: listEdits(files.new, fates, 'unexplained', newPathOf),
-    idle: listEdits(files.new, fates, 'idle', newPathOf),
+    unexplained: listEdits(fates, 'unexplained', newPathOf),
+    idle: listEdits(fates, 'idle', newPathOf),
   };
 }
 
@@ -278,7 +277,6 @@ function judgeOrder(
 
 /** A key that is listed on the new side of a file is not listed again for the old one. */
 function listEdits(
-  files: Files,
   judged: readonly Judged[],
   kind: 'idle' | 'unexplained',
   newPathOf: (path: string) => string,
@@ -290,11 +288,7 @@ function listEdits(
   return [...byKey.values()]
     .flatMap((same) => {
       const ofSide = same.filter(({ span }) => span.source === same[0].span.source);
-      const role = classifyPath({ files }, same[0].span.source.path).role;
-      return [...new Map(ofSide.map((edit) => [edit.span.start, edit])).values()].map((edit) => ({
-        ...edit,
-        role: role && displayName(files.system, role),
-      }));
+      return [...new Map(ofSide.map((edit) => [edit.span.start, edit])).values()];
     })
     .sort(
       (left, right) =>

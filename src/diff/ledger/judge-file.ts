@@ -39,25 +39,24 @@ export function judgeUnreached(
     plays.some(({ folder }) => folder.path === home),
   );
   if (role !== undefined && !isBesidePlaybook) {
-    return isTest || !projects.some(hasOpenRoles)
+    return isTest || !projects.some(computesRoles)
       ? unreached('no-play-uses')
       : unexplained('open-roles');
   }
   if (!isBesidePlaybook) return outside;
-  return projects.every(({ isNamed }) => isNamed)
-    ? unreached('no-named-playbook')
-    : unexplained('no-known-task');
+  if (projects.every(({ isNamed }) => isNamed)) return unreached('no-named-playbook');
+  // A missing role may read the `files/`, `templates/` and `vars/` beside its playbook.
+  return projects.some((project) => listMissing(project).length > 0)
+    ? unexplained('no-known-task')
+    : strayTemplate;
 }
 
-/** Whether a play may reach a role that we do not see it reach. */
-function hasOpenRoles(project: Project): boolean {
-  return (
-    listMissing(project).length > 0 ||
-    project.plays.some((play) =>
-      contentsOf(project, play).gaps.some(
-        ({ kind, isRole }) => kind === 'templated' && isRole === true,
-      ),
-    )
+/** Whether a play includes a role by a name that only a run knows. */
+function computesRoles(project: Project): boolean {
+  return project.plays.some((play) =>
+    contentsOf(project, play).gaps.some(
+      ({ kind, isRole }) => kind === 'templated' && isRole === true,
+    ),
   );
 }
 

@@ -12,7 +12,7 @@ import type { EditReason, FailureReason, Needs, SourceReason } from './reasons.j
 /** Text and Markdown are for people, and tend to be published. JSON is for programs, and has unencrypted secrets. */
 export type Audience = 'people' | 'programs';
 
-/** What is left to say beside the differences. With `-r`, the files that no inventory uses have their own. */
+/** What is left to say beside the differences. The files that no inventory uses have their own. */
 export interface Remainder {
   /** False if only the inventories and their variables were compared. */
   readonly comparesTasks: boolean;
@@ -23,7 +23,7 @@ export interface Remainder {
 
 export interface Comparison extends Diff, Remainder {
   readonly names: Both<SideName>;
-  /** What a reviewer should know about plays and definitions, but does not count as a difference. */
+  /** The plays that gain or lose hosts, which is no difference by itself. */
   readonly notices: readonly Change[];
   /** True if a host that `add_host` creates may get a changed variable. Its tasks are compared without its values. */
   readonly mayReachCreatedHosts?: boolean;
@@ -123,7 +123,7 @@ export type Doubt =
       readonly kind: 'unread-values';
       readonly warning: string;
       readonly help: string | undefined;
-      readonly encryptedFile?: string | undefined;
+      readonly isEncrypted: boolean;
     }
   /** A lookup plugin of the project, which may read what changed. */
   | { readonly kind: 'own-lookup'; readonly name: string }
@@ -165,8 +165,6 @@ export interface Edit {
   readonly guard?: string | undefined;
   /** True if the reason only says that no effect was found. */
   readonly isBare?: boolean | undefined;
-  /** The display name of the folder of its role. */
-  readonly role: string | undefined;
 }
 
 export function doubtUncompared(files: readonly UncomparedFile[]): readonly Doubt[] {
@@ -179,14 +177,13 @@ export function toComparison(diff: Diff, names: Both<SideName>): Comparison {
   return { ...diff, ...nothing, names, comparesTasks: false, isSecret: () => false };
 }
 
-/** One of several inventories. `Result` is its comparison, or its review. */
+/** One of the chosen inventories. `Result` is its comparison, or its review. */
 export interface InventoryEntry<Result> {
   /** The display name of the inventory. */
   readonly file: string;
   /** The changed files that the inventory depends on, with their roles. */
   readonly causes: readonly { readonly file: string; readonly role: string }[];
-  /** Those of `causes` that lie in `host_vars` of a host which neither side has. */
-  readonly filesOfOtherHosts?: readonly string[];
+
   /** True if a changed file reaches it only through its plays, or through a variable that names the file. */
   readonly isReached: boolean;
   /** True if JSON has the fields of its review at the top level too. */
@@ -197,8 +194,6 @@ export interface InventoryEntry<Result> {
     | {
         readonly status: 'errors' | 'not_compared';
         readonly reason: string | undefined;
-        /** Set if it was compared with stand-ins instead. */
-        readonly result?: Result | undefined;
       }
     | { readonly status: 'compared'; readonly result: Result };
 }
@@ -207,11 +202,26 @@ export function mapResult<From, To>(
   { outcome, ...entry }: InventoryEntry<From>,
   convert: (result: From) => To,
 ): InventoryEntry<To> {
-  if (outcome.status === 'unaffected') return { ...entry, outcome };
-  if (outcome.status === 'compared')
-    return { ...entry, outcome: { ...outcome, result: convert(outcome.result) } };
-  const result = outcome.result === undefined ? undefined : convert(outcome.result);
-  return { ...entry, outcome: { ...outcome, result } };
+  if (outcome.status !== 'compared') return { ...entry, outcome };
+  return { ...entry, outcome: { ...outcome, result: convert(outcome.result) } };
+}
+
+export function resultOf<Result>({ outcome }: InventoryEntry<Result>): Result | undefined {
+  return outcome.status === 'compared' ? outcome.result : undefined;
+}
+
+export function listResults<Result>(entries: readonly InventoryEntry<Result>[]): readonly Result[] {
+  return entries.flatMap((entry) => resultOf(entry) ?? []);
+}
+
+export function isAffected({ causes, isReached }: InventoryEntry<unknown>): boolean {
+  return causes.length > 0 || isReached;
+}
+
+/** Whether an inventory was not compared, although the change affects it or the command fails without it. */
+export function isLacking(entry: InventoryEntry<unknown>): boolean {
+  const { status } = entry.outcome;
+  return status === 'errors' || (status === 'not_compared' && isAffected(entry));
 }
 
 /** A script or plugin that is not run is a gap in a sound project. Any other unread source may be a mistake. */

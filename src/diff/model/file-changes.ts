@@ -1,7 +1,7 @@
 /** What a change does to the files on hosts. All text in it may be published. */
 import type { Span } from '../../base/source/source.js';
 import type { ChangeLine } from './change-line.js';
-import type { MissingName, Setting } from './task-changes.js';
+import type { MissingName } from './task-changes.js';
 
 /** One destination that changes alike on some hosts. */
 export interface FileChange {
@@ -11,18 +11,15 @@ export interface FileChange {
   /** The task or config, and the display name of its source, on the newer side if that has it. */
   readonly span: Span;
   readonly source: string | undefined;
-  /** True if its content is that of its source, which Git shows. */
-  readonly isCopy: boolean;
+
   /** What only a run decides about whether it is written. */
   readonly conditions: readonly string[];
   /** Of these, the ones that the project has written as `when`. */
   readonly guards: readonly string[];
   /** Short names for some of the others, such as `rescue`. */
   readonly labels: readonly string[];
-  /** The `when`s that the change gives its task, also those that are known to hold. */
-  readonly newGuards?: readonly string[] | undefined;
-  /** If a task that starts to run writes it: the values that the change gives that task. */
-  readonly settings?: readonly Setting[] | undefined;
+  /** The changed variables and files that it reads. */
+  readonly causes: readonly string[];
   /** Set if it fails because a name is not defined. */
   readonly missingName?: MissingName | undefined;
   /** With the status `fails`: true if it does so newly and certainly, or has lost a name. */
@@ -30,8 +27,7 @@ export interface FileChange {
   readonly notifies: readonly string[];
   /** Such as "mode 0644 → 0600". */
   readonly remarks: readonly string[];
-  /** True if all that its remarks say is that it changes, and is not shown. */
-  readonly isHidden?: boolean | undefined;
+
   /** The role or collection of which both sides have read one version, although they require different ones. */
   readonly bumped?: string | undefined;
   /** A heading has a space as its sign, and a line that changes in a hidden part has `~`. */

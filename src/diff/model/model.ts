@@ -17,7 +17,7 @@ import type { Evaluator } from '../../analysis/templates/evaluator.js';
 import type { TemplateScope } from '../../analysis/templates/scopes.js';
 import type { Obstacle } from '../../analysis/templates/template-inventory.js';
 import type { Data } from '../../inventory/model/component-data.js';
-import type { FileReason, Route } from './reasons.js';
+import type { FileReason } from './reasons.js';
 
 /** One of the two inventories. */
 export interface Side {
@@ -70,7 +70,6 @@ export type Subject =
   | 'upstream'
   | 'file'
   | 'play'
-  | 'definition'
   | 'variable';
 
 /**
@@ -124,9 +123,9 @@ export interface Aspect<Value = ComparedValue> {
 }
 
 /** The reason why a value changed for some hosts. */
-export interface Cause<Why = Route> {
+export interface Cause {
   /** The kind of layer that sets the value. For `upstream`, `name` lists the changed references. */
-  readonly kind: Exclude<Layer['kind'], 'tool'> | 'upstream' | 'include_vars' | 'lookup';
+  readonly kind: Exclude<Layer['kind'], 'tool'> | 'upstream';
   readonly name: string | undefined;
   readonly order: number | undefined;
   /**
@@ -136,8 +135,7 @@ export interface Cause<Why = Route> {
    */
   readonly reason: 'edited' | 'joined' | 'left' | 'silent' | 'wins';
   readonly over: string | undefined;
-  /** How a file reaches a play, if the hosts do not simply have it. */
-  readonly where?: Why | undefined;
+
   /** The plays and roles that see the change, if the inventory alone does not show it. */
   readonly plays?: readonly string[];
 }
@@ -188,9 +186,9 @@ export interface Change<Value = ComparedValue> {
   readonly effects?: Readonly<Record<'restarts' | 'reloads', readonly string[]>> | undefined;
   /** For a value of an upstream: where the newer value comes from. */
   readonly origins?: readonly ExportOrigin[] | undefined;
-  /** For a play or a definition: true if only a run decides it, or a file that cannot be read. */
+  /** For a play: true if only a run decides it. */
   readonly isUncertain?: boolean | undefined;
-  /** For an export that existed before: the references to it, if they were looked up. For a definition: its reads. */
+  /** For an export that existed before: the references to it, if they were looked up.  */
   readonly consumers?: readonly ConsumerReference[] | undefined;
   /** The values that it changes through templates, those of connection variables first. */
   readonly derived?: readonly DerivedValue[] | undefined;
@@ -319,8 +317,7 @@ export interface UncomparedFile<Why = FileReason> {
   readonly hasOnlyBumps?: boolean;
   /** True for a removed variables file that a play still names, without an alternative. */
   readonly isStillNamed?: boolean;
-  /** Set if all that is not compared is the order of the keys in these values. */
-  readonly reordered?: readonly string[];
+
   /** True if no play is known to load it. Its hosts are then all that it may reach. */
   readonly isUncertain?: boolean;
   readonly reason?: Why | undefined;

@@ -4,7 +4,7 @@ import type { Fault } from '../../analysis/questions/catalog/faults/model.js';
 import type { UnseenSetter } from '../../analysis/questions/names/unseen-setters.js';
 import type { Code } from '../../base/diagnostics/codes.js';
 
-export type Reason = FileReason | FailureReason | Loss | Route | NameReason | SourceReason;
+export type Reason = FileReason | FailureReason | Loss | NameReason | SourceReason;
 
 /** Fields such as `at` and `tasks` have places, as in `site.yml:3`. */
 type Of<Kind extends string, Fields = unknown> = Readonly<{ kind: Kind } & Fields>;
@@ -18,7 +18,7 @@ export type Needs = Omit<NeededSetting, 'folder'>;
 export type FileReason =
   | UnfoundRole
   | Of<'unnamed-role', { roles: readonly string[]; needs: Needs }>
-  | Of<'filled-group', { group: string }>
+  | Of<'created-host', { owner: string }>
   | Of<'open-name', { variable: string; at: string }>
   | Of<'retagged', { tasks: readonly string[] }>
   | Of<'unread-project', { folder: string }>
@@ -44,15 +44,6 @@ export type Loss =
   | Of<'dropped-file'>
   | Of<'moved-playbook', { varsFolder: string }>
   | Of<'left-groups', { groups: readonly string[] }>;
-
-/** How a file of variables reaches a play, if the hosts do not simply have it. */
-export type Route =
-  | Of<'added-hosts', { isSingle: boolean }>
-  | Of<'localhost', { play: string }>
-  | Of<'beside-unread', { file: string }>
-  /** A task with the module `how` creates the `host`, or else puts hosts into the group. */
-  | Of<'created', { how: string; at: string; host: string | undefined }>
-  | Of<'loaded', { at: string }>;
 
 /** What may still set a name that has no visible definition. `isOfSomeHosts` is true if other hosts keep one. */
 export type NameReason = Of<

@@ -8,7 +8,7 @@ import type { Doubt, Edit, InventoryEntry, LoadFailure } from './comparison.js';
 import type { FileChange } from './file-changes.js';
 import type { DescribedWarning } from './gate-warning.js';
 import type {
-  Cause as FoundCause,
+  Cause,
   Change,
   Diff,
   SideKey,
@@ -26,16 +26,16 @@ export {
   nameModule,
   startsOrStops,
   type MissingName,
-  type Setting,
 } from './task-changes.js';
-export { areNotRun } from './comparison.js';
+export { areNotRun, isAffected, isLacking, listResults, resultOf } from './comparison.js';
 export { isFailingDoubt, isNewFailure } from './verdict.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';
 export type { Action, SideName, Subject } from './model.js';
 
+export type { Cause };
+
 /** A review has a sentence in the place of each reason. */
-export type Cause = FoundCause<string>;
 export type UncomparedFile = FoundFile<string>;
 
 export interface Place {
@@ -59,7 +59,7 @@ export type ShownNotice = Placed<TaskNotice>;
 export type ShownWarning = Placed<DescribedWarning>;
 export type ShownDoubt = WordedDoubt & { readonly weight: Weight };
 
-export interface ShownEdit extends Pick<Edit, 'key' | 'role' | 'isBare'> {
+export interface ShownEdit extends Pick<Edit, 'key' | 'isBare'> {
   readonly place: Place;
   readonly reason: string;
 }
@@ -81,7 +81,7 @@ export interface ShownRemainder {
 }
 
 /** `Changes` is `ChangesForPeople` or `ChangesForPrograms`. */
-export interface Review<Changes = ChangesForPeople>
+export interface InventoryReview<Changes = ChangesForPeople>
   extends ShownRemainder, Pick<Diff, 'hosts' | 'isOrdinary'> {
   readonly names: Both<SideName>;
   readonly changes: Changes;
@@ -136,16 +136,14 @@ export interface ChangesForPeople {
   readonly hosts: readonly {
     readonly changes: readonly [ChangeHead, ...ChangeHead[]];
     readonly derived: ShownDerived | undefined;
+    /** The plays that the hosts join or leave, if they come or go, and the page has no entries for these plays. */
+    readonly plays?: readonly string[];
   }[];
   readonly variables: readonly HostGroup<ShownChange>[];
   readonly others: readonly ShownChange[];
   readonly notices: readonly ChangeHead[];
-  /** How many values change through templates, and which of them decide a connection. */
-  readonly derived: {
-    readonly count: number;
-    readonly connections: readonly string[];
-    readonly note: string | undefined;
-  };
+  /** What holds for all results of templates. */
+  readonly note: string | undefined;
 }
 
 /** Changes of variables with the same hosts and the same cause. */
@@ -170,7 +168,6 @@ export interface ShownChange extends ChangeHead {
 /** The difference of two lists of maps. */
 export interface ItemChanges {
   readonly unit: 'keys';
-  readonly counts: readonly [number, number];
   readonly changes: readonly ItemChange[];
   /** True if the items that both lists have are in another order. */
   readonly isReordered: boolean;
@@ -193,7 +190,7 @@ export interface PartDifference {
 /** The values that a change alters through templates. */
 export interface ShownDerived {
   readonly isInPlays: boolean;
-  readonly movesConnection: boolean;
+
   readonly results: readonly ShownResult[];
   readonly notes: readonly string[];
 }
@@ -230,11 +227,9 @@ export type ListedResult =
   | { readonly kind: 'unknown'; readonly reason: string }
   | { readonly kind: 'too-large' | 'omit' | 'secret' };
 
-/** The reviews of several inventories, and what is left of the change. */
-export interface SeveralReviews<Changes = ChangesForPeople> {
-  readonly inventories: readonly InventoryEntry<Review<Changes>>[];
+/** The review of a change: that of each inventory, and what is left of the change. */
+export interface Review<Changes = ChangesForPeople> {
+  readonly inventories: readonly InventoryEntry<InventoryReview<Changes>>[];
   readonly rest: ShownRemainder;
-  readonly exitCode: 0 | 1 | 2;
-  readonly gate?: Verdict['gate'];
-  readonly failOn?: Verdict['failOn'];
+  readonly verdict: Verdict;
 }

@@ -50,8 +50,8 @@ export interface StartOrStop {
   readonly isRepeat: boolean;
   /** True if only some items of its loop start or stop. */
   readonly isOfItems: boolean;
-  /** A number that is equal for tasks with the same text, by which a page finds those that have moved. */
-  readonly textNumber: number | undefined;
+  /** Equal for tasks with the same text, so that a page finds those that have moved. */
+  readonly textDigest: string | undefined;
 }
 
 export interface Failing {
@@ -73,10 +73,9 @@ export interface PossibleChange {
 export type Uncertainty =
   /** The `lines` or the `reason` of the entry say it. */
   | { readonly kind: 'as worded' }
-  /** It looks the same, but an unknown part depends on something else. `names` has what has changed. */
-  | { readonly kind: 'changed inputs'; readonly names: readonly string[] }
-  /** It is edited, but no host is known to run it, or only a run knows its value. `edit` has the edit as it is written. */
-  | { readonly kind: 'edited'; readonly edit: readonly ChangeLine[] }
+
+  /** It looks the same, but an unknown part reads something that has changed. */
+  | { readonly kind: 'changed inputs' }
   /** It stands for the hosts that a limit on the work has left out. For a gate, `gate` says whether it has seen them. */
   | { readonly kind: 'over limit'; readonly gate?: 'checked' | 'gave up' | undefined }
   | UnreadPart;
@@ -86,8 +85,7 @@ export interface UnreadPart {
   readonly kind: 'unread part';
   /** The changed variables and files that this part may read. */
   readonly mayRead: readonly string[];
-  /** The variables that name the files among these. */
-  readonly handedBy: readonly string[];
+
   /** Why the part was not read, if it is a role. A role in a submodule is `not checked out`. */
   readonly absence: 'not installed' | 'not checked out' | undefined;
   /** If only a run chooses its source: whether that could `be` one of the files in `mayRead`, or `read` a variable there. */
@@ -104,8 +102,6 @@ interface Written {
   /** True if the change edits, adds or removes its text. */
   readonly isEdited: boolean;
   readonly notifies: readonly string[];
-  /** Empty unless it starts to run, or has a part that was not read. */
-  readonly settings: readonly Setting[];
 }
 
 /** When it runs. */
@@ -116,8 +112,7 @@ interface Conditions {
   readonly guards: readonly string[];
   /** Short names for some of the others, such as `rescue`. */
   readonly labels: readonly string[];
-  /** The `when`s that the change gives the task, also those that are known to hold. Empty if its lines or its file have them. */
-  readonly newGuards: readonly string[];
+
   /** The tags that select it, if it has the tag `never`. */
   readonly onlyWith: readonly string[] | undefined;
 }
@@ -129,30 +124,10 @@ interface Recipients {
   readonly hosts: readonly string[];
   /** The pattern of a play without hosts, for which a host stood in. */
   readonly standIn: string | undefined;
+  /** The changed variables and files that it reads. */
+  readonly causes: readonly string[];
   /** The tasks that read its result, and so may change too. */
   readonly readers: readonly string[];
-}
-
-/** A value that the change gives a task or file, and that no pair of calls shows. A page shows it once for all that read it. */
-export type Setting = RoleSettings | EditedSetting;
-
-/** An edited variable of a role or play. */
-export interface EditedSetting {
-  readonly kind: 'edited value';
-  readonly name: string;
-  readonly isAdded: boolean;
-  /** Such as `roles/app/defaults/main.yml:2`. */
-  readonly at: string;
-  readonly lines: readonly ChangeLine[];
-}
-
-/** The parameters and `vars` of a role's entry, and the changed variables of its play. */
-export interface RoleSettings {
-  readonly kind: 'role';
-  readonly role: string;
-  /** False if the play had the role before, and only runs more of its tasks. */
-  readonly isAdded: boolean;
-  readonly lines: readonly ChangeLine[];
 }
 
 /** A variable that a task or template needs, and that nothing defines for it. */
@@ -168,10 +143,8 @@ export interface MissingName<Why = string> {
 
 /** An edit that changes no call. */
 export interface TaskNotice {
-  /** Set for an edited task that every host skips: its edit, as it is written. Empty if only its name or spelling changes. */
-  readonly edit?: readonly ChangeLine[] | undefined;
-  /** True if that task is not edited. `edit` then has what a changed variable or file would change in it. */
-  readonly isDormant?: boolean | undefined;
+  /** True for an edited task that every host skips. */
+  readonly isSkipped?: true;
   readonly name: string;
   readonly span: Span;
   readonly reason: string;
@@ -192,15 +165,16 @@ export function toEntry(
     isHandler: false,
     isEdited: false,
     notifies: [],
-    settings: [],
+
     lines: [],
     conditions: [],
     guards: [],
     labels: [],
-    newGuards: [],
+
     onlyWith: undefined,
     playbooks: [],
     standIn: undefined,
+    causes: [],
     readers: [],
   };
 }

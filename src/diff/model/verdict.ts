@@ -2,6 +2,9 @@
 import { oncePerObject } from '../../base/data/memo.js';
 import {
   areNotRun,
+  listResults,
+  isLacking,
+  isAffected,
   type Doubt,
   type InventoryEntry,
   type Remainder,
@@ -72,10 +75,17 @@ export function weigh(doubt: Doubt, { comparesTasks, doubts }: Remainder): Weigh
 
 type Findings = Pick<
   WordedComparison,
-  'changes' | 'notices' | 'files' | 'tasks' | 'taskNotices' | 'mayReachCreatedHosts'
+  | 'changes'
+  | 'notices'
+  | 'files'
+  | 'tasks'
+  | 'taskNotices'
+  | 'mayReachCreatedHosts'
+  | 'loadFailures'
+  | 'warnings'
 >;
 
-export function judge(comparison: Remainder & Findings): Verdict {
+export function judge(comparison: Remainder & Findings, failOn?: GateLevel): Verdict {
   const { comparesTasks, doubts, changes, notices, files, tasks, taskNotices } = comparison;
   const weights = new Set(doubts.map((doubt) => weigh(doubt, comparison)));
   const isDifferent = weights.has('difference') || changes.length + files.length + tasks.length > 0;
@@ -95,8 +105,14 @@ export function judge(comparison: Remainder & Findings): Verdict {
   const lacksSource = unknownHosts?.isAccepted === false && !areNotRun(unknownHosts.sources);
   const ofDifferences = isDifferent ? 1 : 0;
   const givesUp = tasks.some((task) => findUncertainty(task, 'over limit')?.gate === 'gave up');
+  const fails =
+    [...tasks, ...files].some(isNewFailure) ||
+    doubts.some(isFailingDoubt) ||
+    comparison.loadFailures.length + (comparison.warnings?.length ?? 0) > 0;
   return {
     outcome: isDifferent ? 'different' : quiet,
+    failOn,
+    gate: failOn && (fails ? 'fails' : 'passes'),
     exitCode: givesUp || lacksSource ? 2 : ofDifferences,
     areHostsKnown: areHostsKnown(comparison),
     restsOnAssumption: weights.has('assumption'),
@@ -114,7 +130,15 @@ const findUnknownHosts = oncePerObject((doubts: readonly Doubt[]) =>
 
 /** For the files that no inventory uses. */
 export function judgeRemainder(remainder: Remainder): Verdict {
-  return judge({ ...remainder, changes: [], notices: [], files: [], tasks: [], taskNotices: [] });
+  return judge({
+    ...remainder,
+    changes: [],
+    notices: [],
+    files: [],
+    tasks: [],
+    taskNotices: [],
+    loadFailures: [],
+  });
 }
 
 const documentation = /\.(?:md|rst|adoc)$|(?:^|\/)(?:README|LICENSE|CHANGELOG)[^/]*$|(?:^|\/)\.git/;
@@ -130,18 +154,32 @@ export const hasUnclaimedContent = oncePerObject((doubts: readonly Doubt[]): boo
   }),
 );
 
-/** 2 if an inventory that has to be read cannot be compared, otherwise 1 if one has changes, or may have. */
-export function judgeSeveral(
-  entries: readonly InventoryEntry<WordedComparison>[],
-  rest: Remainder,
-): 0 | 1 | 2 {
-  const codes = entries.map(({ outcome, causes, isReached }) => {
-    if (outcome.status === 'compared') return judge(outcome.result).exitCode;
-    if (outcome.status === 'errors') return 2;
-    const mayChange = isReached || (rest.comparesTasks && causes.length > 0);
-    return outcome.status === 'not_compared' && mayChange ? 1 : 0;
-  });
-  return ([2, 1] as const).find((code) => codes.includes(code)) ?? judgeRemainder(rest).exitCode;
+/** The verdict on the whole change. It says no more than holds for each inventory. */
+export function joinVerdicts(
+  entries: readonly InventoryEntry<{ readonly verdict: Verdict }>[],
+  rest: { readonly verdict: Verdict; readonly comparesTasks: boolean },
+  failOn: GateLevel | undefined,
+): Verdict {
+  const verdicts = [...listResults(entries), rest].map(({ verdict }) => verdict);
+  const lacking = entries.filter(isLacking);
+  const isDifferent =
+    verdicts.some(({ outcome }) => outcome === 'different') ||
+    lacking.some((entry) => entry.isReached || (rest.comparesTasks && isAffected(entry)));
+  const isEqual = lacking.length === 0 && verdicts.every(({ outcome }) => outcome === 'equal');
+  const hasErrors =
+    lacking.some(({ outcome }) => outcome.status === 'errors') ||
+    verdicts.some(({ exitCode }) => exitCode === 2);
+  const quiet = isEqual ? 'equal' : 'noteworthy';
+  const ofDifferences = isDifferent ? 1 : 0;
+  return {
+    outcome: isDifferent ? 'different' : quiet,
+    exitCode: hasErrors ? 2 : ofDifferences,
+    failOn,
+    gate: failOn && (verdicts.some(({ gate }) => gate === 'fails') ? 'fails' : 'passes'),
+    areHostsKnown: verdicts.every((verdict) => verdict.areHostsKnown),
+    restsOnAssumption: verdicts.some(({ restsOnAssumption }) => restsOnAssumption),
+    isExhaustive: lacking.length === 0 && verdicts.every(({ isExhaustive }) => isExhaustive),
+  };
 }
 
 /** Whether a task or file fails the gate of `--fail-on failure`. So does each of the `loadFailures` of a review. */
@@ -158,7 +196,7 @@ export function isFailingDoubt<Shown extends Pick<Doubt, 'kind'>>(
   return doubt.kind === 'lost-role';
 }
 
-/** The exit code of the process, for one inventory or several. */
+/** The exit code of the process. */
 export function exitCodeOf({ exitCode, gate }: Pick<Verdict, 'exitCode' | 'gate'>): 0 | 1 | 2 {
   if (gate === undefined || exitCode === 2) return exitCode;
   return gate === 'fails' ? 1 : 0;

@@ -4,11 +4,12 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { listSome } from '../model/change-line.js';
 import type { RoleOffPath, ShownDoubt, ShownRemainder, UnreadSource } from '../model/review.js';
 import type { Quote } from '../model/host-words.js';
-import { selectDoubts } from './pool.js';
+import { selectDoubts, unite } from './pool.js';
 
 type Kind = ShownDoubt['kind'];
 type Wording<Wanted extends Kind> = (
   doubts: readonly Extract<ShownDoubt, { readonly kind: Wanted }>[],
+  quote: Quote,
 ) => string | undefined;
 
 /** A sentence that ends with some of the names. */
@@ -17,13 +18,13 @@ function naming(sentence: string): (doubts: readonly { readonly name: string }[]
 }
 
 /** A sentence about roles outside the search path, which ends with the settings that they need. */
-function describeGuess(doubts: readonly RoleOffPath[]): string {
+function describeGuess(doubts: readonly RoleOffPath[], quote: Quote): string {
   const names = [...new Set(doubts.map(({ name }) => name))];
   const advice = adviseOnSettings(
     doubts.map(({ needs }) => needs),
-    String,
+    quote,
   );
-  const roles = `the ${names.length === 1 ? 'role' : 'roles'} ${listSome(names)}`;
+  const roles = `the ${names.length === 1 ? 'role' : 'roles'} ${listSome(names.map(quote))}`;
   return `Ansible does not find ${roles}, so this review reads a guess: ${advice}`;
 }
 
@@ -34,8 +35,10 @@ export function describeUnreadSources(
 ): string {
   const clauses = Array.from(
     groupedBy(sources, ({ cause }) => cause),
-    ([cause, alike]) =>
-      `${listSome(alike.map(({ file }) => quote(file)))} ${causeWords[cause][alike.length === 1 ? 0 : 1]}`,
+    ([cause, alike]) => {
+      const files = unite(alike, ({ file }) => [quote(file)]);
+      return `${listSome(files)} ${causeWords[cause][files.length === 1 ? 0 : 1]}`;
+    },
   );
   return clauses.length === 0 ? 'The project has no inventory' : clauses.join(', and ');
 }
@@ -55,11 +58,11 @@ const causeWords: Readonly<Record<UnreadSource['cause'], readonly [string, strin
 const wordings: { readonly [Each in Kind]?: Wording<Each> } = {
   'unknown-hosts': (doubts) =>
     `${describeUnreadSources(doubts.flatMap(({ sources }) => sources))}, so this compares any host of each group, with the variables in Git`,
-  'private-source': (doubts) =>
-    `Both sides read ${listSome(doubts.map(({ name }) => name))} from outside Git, so ${doubts.length === 1 ? 'its' : 'their'} own changes are not compared`,
-  'other-repository': (doubts) =>
-    `The revisions are those of the Git repository ${listSome(doubts.map(({ name }) => name))}, so edits outside it are not compared`,
-  'lost-role': (doubts) => `After this change, ${describeGuess(doubts)}`,
+  'private-source': (doubts, quote) =>
+    `Both sides read ${listSome(doubts.map(({ name }) => quote(name)))} from outside Git, so ${doubts.length === 1 ? 'its' : 'their'} own changes are not compared`,
+  'other-repository': (doubts, quote) =>
+    `The revisions are those of the Git repository ${listSome(doubts.map(({ name }) => quote(name)))}, so edits outside it are not compared`,
+  'lost-role': (doubts, quote) => `After this change, ${describeGuess(doubts, quote)}`,
   'regained-role': naming(
     'Ansible now finds what was outside its search path, and was only guessed',
   ),
@@ -90,9 +93,10 @@ const wordings: { readonly [Each in Kind]?: Wording<Each> } = {
 export function wordAssumption(
   review: Pick<ShownRemainder, 'doubts'>,
   kind: Kind,
+  quote: Quote = String,
 ): string | undefined {
   const doubts = selectDoubts(review, kind);
-  return doubts.length === 0 ? undefined : wordingOf(kind)?.(doubts);
+  return doubts.length === 0 ? undefined : wordingOf(kind)?.(doubts, quote);
 }
 
 function wordingOf<Each extends Kind>(kind: Each): Wording<Each> | undefined {

@@ -3,10 +3,9 @@ import { describeLayer } from '../../ansible/layers/host-layers.js';
 import type { Cause } from '../model/review.js';
 
 /** Of many plays only one is named, to keep the heading short. */
-export function reachText({ where, plays = [] }: Cause): string {
+export function reachText({ plays = [] }: Cause): string {
   const named = plays.length > 2 ? [plays[0], `${plays.length - 1} more`] : plays;
-  const inPlays = plays.length === 0 ? '' : `, in ${named.join(' and ')}`;
-  return `${where === undefined ? '' : ` ${where}`}${inPlays}`;
+  return plays.length === 0 ? '' : `, in ${named.join(' and ')}`;
 }
 
 /** The reason in words: "tag web (order 20), which they now have". */
@@ -38,12 +37,10 @@ function causeSubject(
   switch (kind) {
     case 'host':
       return "the host's own vars";
-    case 'include_vars':
-      return kind;
+
     case 'extra_vars':
       return '-e';
-    case 'lookup':
-      return 'a lookup';
+
     case 'upstream':
       return `the upstream value${name?.includes(', ') === true ? 's' : ''} ${name ?? ''}`;
     case 'groups':

@@ -1,8 +1,7 @@
-/** Formats one change as JSON on one line. Numbers keep all digits. Secrets are `"<redacted>"`, and marked with `redacted`. */
+/** One change as the data of its JSON. Secrets are `"<redacted>"`, and marked with `redacted`. */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
-import { jsonObject, type JsonStyle } from '../../inventory/model/json.js';
 import type {
   Cause,
   ListedChange,
@@ -11,128 +10,96 @@ import type {
   Place,
   ShownAspect,
 } from '../model/review.js';
-
-/** The fields of an object, each with its value as finished JSON text. */
-export type Pairs = readonly (readonly [string, string])[];
+import { written } from './json-text.js';
 
 /** Returns the index of a set of hosts. */
 export type SetNumbers = (hosts: readonly string[]) => number;
 
-const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
-
 /** Stand-ins do not count. */
-export const countHosts = oncePerObject(
+const countHosts = oncePerObject(
   (hosts: readonly string[]): number => hosts.filter((host) => !isStandInName(host)).length,
 );
 
+/** The fields by which an entry refers to its hosts. */
+export function hostFields(hosts: readonly string[], numberOf: SetNumbers): object {
+  return { host_count: countHosts(hosts), host_set: numberOf(hosts) };
+}
+
 /** Changes of exports have no hosts, and need no `numberOf`. */
-export function changeJson(change: ListedChange, numberOf: SetNumbers = () => 0): string {
-  const { subject, action, name, keys, old, new: current, hosts, cause } = change;
-  const { tags, effects, origins, consumers, derived, isUncertain } = change;
-  return object([
-    ['subject', string(subject)],
-    ['action', string(action)],
-    ['name', string(name)],
-    ...optional('disabled', change.switched, ({ to }) => String(to === 'disabled')),
-    ...optional('reason', change.switched?.reason, string),
-    ...(keys.length === 0 ? [] : [['keys', JSON.stringify(keys)] as const]),
-    ...optional('old', old, aspectJson),
-    ...optional('new', current, aspectJson),
-    ...(isUncertain === true ? [['uncertain', 'true'] as const] : []),
-    ...optional('cause', cause, causeJson),
-    ...optional('tags', tags, JSON.stringify),
-    ...optional('restarts', effects?.restarts, JSON.stringify),
-    ...optional('reloads', effects?.reloads, JSON.stringify),
-    ...optional('upstreams', origins, JSON.stringify),
-    ...optional(
-      'consumers',
-      consumers,
-      (references) =>
-        `[${references
-          .map(({ reference, place }) =>
-            object([
-              ['reference', string(reference)],
-              ['place', placeJson(place)],
-            ]),
-          )
-          .join(', ')}]`,
-    ),
-    ...optional('host_count', hosts, (names) => String(countHosts(names))),
-    ...optional('host_set', hosts, (names) => String(numberOf(names))),
-    ...optional(
-      'derived',
-      derived,
-      (values) => `[${values.map((value) => derivedJson(value, numberOf)).join(', ')}]`,
-    ),
-  ]);
+export function changeData(change: ListedChange, numberOf: SetNumbers = () => 0): object {
+  const { subject, action, name, keys, old, new: current, hosts, cause, switched } = change;
+  return {
+    subject,
+    action,
+    name,
+    disabled: switched === undefined ? undefined : switched.to === 'disabled',
+    reason: switched?.reason,
+    keys: keys.length === 0 ? undefined : keys,
+    old: old && aspectData(old),
+    new: current && aspectData(current),
+    uncertain: change.isUncertain === true ? true : undefined,
+    cause: cause && causeData(cause),
+    tags: change.tags,
+    ...change.effects,
+    upstreams: change.origins,
+    consumers: change.consumers?.map(({ reference, place }) => ({
+      reference,
+      place: placeData(place),
+    })),
+    ...(hosts && hostFields(hosts, numberOf)),
+    derived: change.derived?.map((value) => derivedData(value, numberOf)),
+  };
 }
 
-function aspectJson({ name, type, value, isSecret, place }: ShownAspect): string {
-  return object([
-    ...optional('name', name, string),
-    ...optional('type', type, String),
-    ...optional('value', value, String),
-    ...(isSecret ? [['redacted', 'true'] as const] : []),
-    ...optional('place', place, placeJson),
-  ]);
+function aspectData({ name, type, value, isSecret, place }: ShownAspect): object {
+  return {
+    name,
+    type: written(type),
+    value: written(value),
+    redacted: isSecret || undefined,
+    place: place && placeData(place),
+  };
 }
 
-function causeJson({ kind, name, order, reason, over, where, plays }: Cause): string {
-  return object([
-    ['kind', string(kind)],
-    ...optional('name', name, string),
-    ...optional('order', order, String),
-    ['how', string(reason)],
-    ...optional('over', over, string),
-    ...optional('where', where, string),
-    ...optional('plays', plays, JSON.stringify),
-  ]);
+function causeData({ kind, name, order, reason, over, plays }: Cause): object {
+  return { kind, name, order, how: reason, over, plays };
 }
 
-function derivedJson(
+function derivedData(
   { name, keys, isConnection, results, notes }: ListedDerived,
   numberOf: SetNumbers,
-): string {
-  const texts = results.map(
-    ({ old, new: current, hosts }) =>
-      `{"old": ${resultJson(old)}, "new": ${resultJson(current)}, "host_count": ${countHosts(hosts)}, "host_set": ${numberOf(hosts)}}`,
-  );
-  return `{"name": ${string(name)}, "keys": ${JSON.stringify(keys)}, "connection": ${String(isConnection)}, "notes": ${JSON.stringify(notes)}, "results": [${texts.join(', ')}]}`;
+): object {
+  return {
+    name,
+    keys,
+    connection: isConnection,
+    notes,
+    results: results.map(({ old, new: current, hosts }) => ({
+      old: resultData(old),
+      new: resultData(current),
+      ...hostFields(hosts, numberOf),
+    })),
+  };
 }
 
-function resultJson(result: ListedResult): string {
+function resultData(result: ListedResult): object {
   switch (result.kind) {
     case 'value':
-      return `{"value": ${result.json}}`;
+      return { value: written(result.json) };
     case 'unknown':
-      return `{"unknown": ${string(result.reason)}}`;
+      return { unknown: result.reason };
     case 'too-large':
-      // `omitted` stands for Ansible's `omit`.
-      return '{"unknown": "omitted, because the results exceed the limit on their size", "too_large": true}';
+      return {
+        unknown: 'omitted, because the results exceed the limit on their size',
+        too_large: true,
+      };
     case 'omit':
-      return '{"omitted": true}';
+      return { omitted: true };
     case 'secret':
-      return `{"value": ${string(redacted)}, "redacted": true}`;
+      return { value: redacted, redacted: true };
   }
 }
 
-export function placeJson({ path, line, column }: Place): string {
-  return object([
-    ['file', string(path)],
-    ['line', String(line)],
-    ['column', String(column)],
-  ]);
-}
-
-/** One field, or none if the value is undefined. */
-export function optional<T>(key: string, value: T | undefined, text: (value: T) => string): Pairs {
-  return value === undefined ? [] : [[key, text(value)]];
-}
-
-export function object(pairs: Pairs): string {
-  return jsonObject(pairs, style, '');
-}
-
-export function string(text: string): string {
-  return JSON.stringify(text);
+export function placeData({ path, line, column }: Place): object {
+  return { file: path, line, column };
 }

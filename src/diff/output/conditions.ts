@@ -11,7 +11,7 @@ import { nameSome } from './page.js';
 import { unite, type Group } from './pool.js';
 
 /** The conditions of a task or file. */
-type Guarded = Pick<ShownFile, 'hosts' | 'conditions' | 'guards' | 'newGuards' | 'labels'> & {
+type Guarded = Pick<ShownFile, 'hosts' | 'conditions' | 'guards' | 'labels'> & {
   readonly isHandler?: boolean;
 };
 
@@ -65,17 +65,14 @@ export function listLabels(ways: readonly Guarded[]): readonly string[] {
 
 /** One of the ways is enough. Empty if it runs in any case. */
 function describeAny(ways: readonly Guarded[], isUnfolded: boolean, edited: string): string {
-  const added = unite(ways, ({ newGuards = [] }) => newGuards);
   const all = joinConditions(ways.map(({ conditions }) => conditions));
   const guards = joinConditions(ways.map((way) => way.guards));
   // A handler always has the condition that it is notified.
   const hasOurs = all.length > guards.length + Number(ways[0]?.isHandler === true);
-  const older = (isUnfolded && hasOurs ? all : guards).filter(
-    (text) => !added.includes(text) && !edited.includes(text),
-  );
+  const older = (isUnfolded && hasOurs ? all : guards).filter((text) => !edited.includes(text));
   let room = isUnfolded ? Infinity : maxLength;
   const short = older.filter(({ length }) => (room -= length) >= 0);
-  const [words] = describeConditions([...short, ...added], Infinity);
+  const [words] = describeConditions(short, Infinity);
   const isCut = short.length < older.length;
   if (words === undefined && isCut) return describeConditions(older, maxLength / 2).join();
   if (words === undefined) return '';

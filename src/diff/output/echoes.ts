@@ -3,21 +3,23 @@ import {
   findMissingName,
   findUncertainty,
   type ChangeHead,
-  type Review,
+  type InventoryReview,
   type ShownTask,
+  type ShownFile,
+  type ShownChange,
 } from '../model/review.js';
-import { listFailing } from './failures.js';
+import { listFailing, isFailing } from './failures.js';
 import type { Pool } from './pool.js';
 import { isUnknown } from './unknowns.js';
 import { listVariables } from './variable-entries.js';
 
-export function withoutEchoes(pool: Pool): Pool {
+export function withoutEchoes(whole: Pool): Pool {
+  const pool = foldMovedHosts(whole);
   const missing = new Set(listFailing(pool).map((failing) => findMissingName(failing)?.name));
   const unloaded = new Set(pool.loadFailures.map(({ name }) => name));
   const unread = new Set(pool.tasks.filter(isUnknown).map(({ name }) => name));
-  const handed = pool.tasks
-    .flatMap((task) => findUncertainty(task, 'unread part') ?? [])
-    .flatMap(({ absence, handedBy, mayRead }) => (absence && handedBy.length > 0 ? mayRead : []));
+  const handed = pool.tasks.flatMap((task) => findUncertainty(task, 'unread part')?.mayRead ?? []);
+  const shownPlaces = new Set([...whole.tasks, ...whole.files].map(({ place }) => place.text));
   const named = new Set([...unloaded, ...handed]);
   const isOfConnection = createConnectionTest(pool);
   return {
@@ -26,13 +28,17 @@ export function withoutEchoes(pool: Pool): Pool {
       ...review,
       changes: {
         ...withoutRemovals(review.changes, missing),
-        others: review.changes.others.filter(
+        others: withoutBareGroups(review.changes.others).filter(
           ({ subject, name }) => subject !== 'file' || !unread.has(name),
         ),
       },
     })),
     tasks: pool.tasks.filter(
       (task) => !isOfConnection(task) && !(isUnknown(task) && unloaded.has(task.name ?? '')),
+    ),
+    // Another inventory may run the task.
+    taskNotices: pool.taskNotices.filter(
+      ({ isSkipped, place }) => !isSkipped || !shownPlaces.has(place.text),
     ),
     doubts: pool.doubts.filter(
       (doubt) => doubt.kind !== 'uncompared-file' || !named.has(doubt.uncompared.file),
@@ -42,15 +48,15 @@ export function withoutEchoes(pool: Pool): Pool {
 
 /** "Fails" says that these names are no longer defined. */
 function withoutRemovals(
-  changes: Review['changes'],
+  changes: InventoryReview['changes'],
   names: ReadonlySet<string | undefined>,
-): Review['changes'] {
+): InventoryReview['changes'] {
   const isNews = ({ action, name, keys: [variable = name] }: ChangeHead): boolean =>
     action !== 'removed' || !names.has(variable);
   const variables = changes.variables
     .map((group) => ({ ...group, changes: group.changes.filter(isNews) }))
     .filter((group) => group.changes.length > 0);
-  return { ...changes, variables, notices: changes.notices.filter(isNews) };
+  return { ...changes, variables };
 }
 
 /** Returns a test for the plays of which only a variable such as `ansible_host` changes, whose own entry says so. */
@@ -72,4 +78,59 @@ function createConnectionTest(pool: Pool): (task: ShownTask) => boolean {
     lines.every(
       ({ key }) => key !== undefined && hosts.every((host) => shown.has(`${host} ${key}`)),
     );
+}
+
+/** An added or removed host is one row with its plays. It leaves all other entries, apart from failures. */
+function foldMovedHosts(pool: Pool): Pool {
+  const heads = pool.reviews.flatMap(({ changes }) =>
+    changes.hosts.flatMap((group) => group.changes),
+  );
+  const moved = new Set(heads.filter(comesOrGoes).map(({ name }) => name));
+  if (moved.size === 0) return pool;
+  const withoutMoved = <Item extends { readonly hosts: readonly string[] | undefined }>(
+    item: Item,
+  ): readonly Item[] => {
+    const hosts = item.hosts?.filter((host) => !moved.has(host));
+    if (hosts?.length === item.hosts?.length) return [item];
+    return hosts?.length === 0 ? [] : [{ ...item, hosts }];
+  };
+  const unlessFailing = <Item extends ShownTask | ShownFile>(item: Item): readonly Item[] =>
+    isFailing(item) ? [item] : withoutMoved(item);
+  const reviews = pool.reviews.map((review) => {
+    const { hosts, notices, variables } = review.changes;
+    const listPlays = (head: ChangeHead): readonly string[] =>
+      notices.flatMap((notice) =>
+        comesOrGoes(head) && notice.hosts?.includes(head.name) ? notice.name : [],
+      );
+    const changes = {
+      ...review.changes,
+      hosts: hosts.map((group) => ({ ...group, plays: listPlays(group.changes[0]) })),
+      notices: notices.flatMap(withoutMoved),
+      // Without plays, the values are all that there is to say of a host.
+      variables: review.comparesTasks ? variables.flatMap(withoutMoved) : variables,
+    };
+    return { ...review, changes };
+  });
+  return {
+    ...pool,
+    reviews,
+    tasks: pool.tasks.flatMap(unlessFailing),
+    files: pool.files.flatMap(unlessFailing),
+  };
+}
+
+/** A group that comes or goes with its hosts has one row, which names them. */
+function withoutBareGroups(changes: readonly ShownChange[]): readonly ShownChange[] {
+  const ofGroups = changes.filter(({ subject, keys }) => subject === 'group' && keys.length === 0);
+  const withHosts = new Set(
+    ofGroups.flatMap(({ action, name }) => (action === 'joined' || action === 'left' ? name : [])),
+  );
+  const bare = new Set(
+    ofGroups.filter((change) => comesOrGoes(change) && withHosts.has(change.name)),
+  );
+  return changes.filter((change) => !bare.has(change));
+}
+
+function comesOrGoes({ action }: ChangeHead): boolean {
+  return action === 'added' || action === 'removed';
 }

@@ -2,13 +2,13 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { ShownEdit } from '../model/review.js';
-import { at, nameSome, remark, row, type Entry } from './page.js';
+import { at, nameSome, row, type Entry } from './page.js';
 import { selectDoubts, unite, type Pool } from './pool.js';
 
-/** The edits of one file share an entry, and so do the files of a role that are edited as a whole. */
+/** The edits of one file share an entry, and so do the whole files with one reason. */
 export function listUnexplainedEdits(pool: Pool): readonly Entry[] {
   const groups = groupedBy(selectDoubts(pool, 'unexplained-edit'), (edit) =>
-    pool.isUnfolded ? edit : ((edit.key === '' ? edit.role : undefined) ?? edit.place.file),
+    pool.isUnfolded ? edit : edit.key === '' ? edit.reason : edit.place.file,
   );
   return Array.from(groups.values(), (group) => {
     const [{ key, place }] = group;
@@ -16,18 +16,20 @@ export function listUnexplainedEdits(pool: Pool): readonly Entry[] {
     return [
       row('?', [
         nameSome(group.map(nameOf), 6),
-        'edited, but no effect was found',
+        ['edited, but no effect was found', ...hints].join('; '),
         key === '' ? '' : at(place),
       ]),
-      ...hints.map(remark),
     ];
   });
 }
 
-export function listIdleEdits({ idleEdits }: Pool): readonly Entry[] {
-  return idleEdits.map((edit) => [
-    row(' ', [nameOf(edit), edit.reason, edit.key === '' ? '' : at(edit.place)]),
-  ]);
+/** The edits of one file with the same reason share an entry. */
+export function listIdleEdits({ isUnfolded }: Pool, edits: readonly ShownEdit[]): readonly Entry[] {
+  const groups = groupedBy(edits, (edit) => (isUnfolded ? edit : edit.place.file + edit.reason));
+  return Array.from(groups.values(), (group) => {
+    const [{ key, reason, place }] = group;
+    return [row(' ', [nameSome(group.map(nameOf)), reason, key === '' ? '' : at(place)])];
+  });
 }
 
 function nameOf({ key, place }: ShownEdit): string {

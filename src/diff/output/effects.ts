@@ -1,8 +1,8 @@
-/** Sorts what changes by the hosts that get it, and folds what would be too long. An edit is never folded. */
+/** An effect is an entry that belongs to some hosts. Too many of them are folded, but never an edit. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
-import { aside, nameSome, row, section, type Entry, type Section, type Sign } from './page.js';
-import { describeScope, joinScopes, unite, type Group, type Pool, type Scope } from './pool.js';
+import { aside, nameSome, row, type Entry, type Sign } from './page.js';
+import { joinScopes, unite, type Group, type Scope } from './pool.js';
 
 /** An entry that belongs under the hosts which get it. */
 export interface Effect extends Scope {
@@ -11,39 +11,22 @@ export interface Effect extends Scope {
   readonly noun: 'task' | 'file' | 'variable' | 'version';
   /** What it is about, for a row that stands for several. */
   readonly names: readonly string[];
-  /** Set for tasks. */
-  readonly playbooks?: readonly string[];
-  /** True if its place names its one playbook already. */
-  readonly liesInPlaybook?: boolean;
+  /** The changed variables and files that it reads. */
+  readonly causes: readonly string[];
   /** True if Git shows it as edited, added or removed. */
   readonly isEdited: boolean;
   /** Equal for the results that one task has on different hosts. */
   readonly origin?: string;
 }
 
-/** So many results of one task are shown. */
-const maxVariants = 4;
+/** So many results of one task are shown. Of a newly written task, which Git shows, one is enough. */
+const maxVariants = 2;
 /** Additions and removals are folded after this many rows, and so are the changes that only follow from an edit. */
-export const maxLoneRows = 60;
+export const maxLoneRows = 30;
 const maxFollowingRows = 300;
 
-export function listHostSections(pool: Pool, all: readonly Effect[]): readonly Section[] {
-  const effects = pool.isUnfolded ? all : foldOverflow(foldVariants(all));
-  return [...groupedBy(effects, keyOfScope).values()].flatMap((ofHosts) => {
-    const namesPlaybooks = ofHosts.some(({ liesInPlaybook }) => liesInPlaybook === false);
-    const playbooksOf = ({ playbooks = [] }: Effect): readonly string[] =>
-      namesPlaybooks ? playbooks : [];
-    const parts = groupedBy(ofHosts, (effect) => playbooksOf(effect).toSorted().join('\n'));
-    return [...parts.values()].flatMap((part) => {
-      const playbooks = playbooksOf(part[0]);
-      return section(
-        (quote) =>
-          `On ${describeScope(pool, ofHosts[0], quote)}` +
-          (playbooks.length === 0 ? '' : `, in ${nameSome(playbooks.map(quote))}`),
-        part.map(({ rows }) => rows),
-      );
-    });
-  });
+export function foldEffects(effects: readonly Effect[]): readonly Effect[] {
+  return foldOverflow(foldVariants(effects));
 }
 
 export function keyOfScope({ hosts, inventories, standIn }: Scope): string {
@@ -54,11 +37,12 @@ export function keyOfScope({ hosts, inventories, standIn }: Scope): string {
 function foldVariants(effects: readonly Effect[]): readonly Effect[] {
   const byOrigin = groupedBy(effects, (effect) => effect.origin ?? effect);
   return [...byOrigin.values()].flatMap((variants) => {
-    const [next, ...others] = variants.slice(maxVariants);
-    if (next === undefined || others.length === 0) return variants;
+    const shown = variants[0].isEdited && variants[0].sign === '+' ? 1 : maxVariants;
+    const [next, ...others] = variants.slice(shown);
+    if (next === undefined || (others.length === 0 && shown > 1)) return variants;
     const rest = join([next, ...others]);
     const cells = [nameSome(rest.names), 'with other values', aside('(-v lists them)')];
-    return [...variants.slice(0, maxVariants), { ...rest, rows: [row(rest.sign, cells)] }];
+    return [...variants.slice(0, shown), { ...rest, rows: [row(rest.sign, cells)] }];
   });
 }
 
@@ -96,6 +80,6 @@ function join(group: Group<Effect>): Effect {
     ...group[0],
     ...joinScopes(group),
     names: group.flatMap(({ names }) => names),
-    playbooks: unite(group, ({ playbooks = [] }) => playbooks),
+    causes: unite(group, ({ causes }) => causes),
   };
 }

@@ -30,6 +30,7 @@ export function listFileEffects(pool: Pool, files: readonly File[]): readonly Ef
         rows: describeFiles(pool, group),
         sign: signs[status],
         noun: 'file',
+        causes: unite(group, ({ causes }) => causes),
         names: unite(group, (file) => [file.path]),
         // Its template may be the edit.
         isEdited: status === 'changed' || status === 'may change',
@@ -56,18 +57,17 @@ function splitOverlapping(group: Group<File>): readonly Group<File>[] {
 }
 
 function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
-  const [{ status, lines, remarks, isHidden, isCopy, missingName }] = group;
+  const [{ status, lines, remarks, missingName }] = group;
   const paths = nameSome(
     group.map(({ path }) => path),
     isUnfolded || group.length <= 8 ? Infinity : 3,
   );
   if (status === 'no longer written')
     return [row('-', [paths, status]), ...unite(group, (file) => file.remarks).map(remark)];
-  const isBrief = status === 'added' || (remarks.length === 1 && isHidden === true);
-  const namesSource =
-    isCopy || isUnfolded || (status === 'may change' && group[0].labels.length > 0);
-  const sources = group.flatMap(({ source, path }) =>
-    namesSource || path.includes('⟦') ? (source ?? []) : [],
+  const isBrief =
+    status === 'added' || (status !== 'fails' && remarks.length === 1 && lines.length === 0);
+  const sources = group.flatMap(({ source, path, causes }) =>
+    source && (isUnfolded || path.includes('⟦')) && !causes.includes(source) ? source : [],
   );
   const below = missingName?.isExpected ? [describeExpected(missingName.name)] : remarks;
   return [
@@ -76,7 +76,7 @@ function describeFiles({ isUnfolded }: Pool, group: Group<File>): Entry {
       isBrief ? remarks.join(', ') : '',
       ...describeWays([group[0]], isUnfolded),
       describeNotified(group),
-      aside(sources.length === 0 ? '' : `from ${nameSome(sources)}`),
+      aside(sources.length === 0 ? '' : `source ${nameSome(sources)}`),
     ]),
     // A line without a sign is a heading of the file, such as `[Service]`.
     ...lines.map((line) =>

@@ -1,81 +1,48 @@
-/** What a review of several inventories says about each of them, and about all together. */
+/** What a review says about each of its inventories. */
 import { counted } from '../../base/text/counted.js';
-import type {
-  InventoryEntry,
-  Review,
-  SeveralReviews,
-  ShownRemainder,
-  Verdict,
-} from '../model/review.js';
+import { resultOf, listResults, isLacking, isAffected } from '../model/review.js';
+import type { InventoryEntry, InventoryReview, Review, ShownRemainder } from '../model/review.js';
+import { wordAssumption } from './assumptions.js';
 import { withoutEchoes } from './echoes.js';
 import { describeVerdict } from './first-line.js';
-import { aside, nameSome, remark, row, section, type Entry, type Section } from './page.js';
+import { aside, nameSome, row, section, type Entry, type Section, type Sign } from './page.js';
 import { openPool, selectDoubts } from './pool.js';
 import { listUnknowns } from './unknowns.js';
 
-type Inventory = InventoryEntry<Review>;
-
-export function reviewOf<Result>({ outcome }: InventoryEntry<Result>): Result | undefined {
-  return outcome.status === 'unaffected' ? undefined : outcome.result;
-}
+type Inventory = InventoryEntry<InventoryReview>;
 
 type Status = 'unaffected' | 'errors' | 'not_compared' | 'equal' | 'changed';
 
+/** One that lacks a source counts as having errors, although it was compared with stand-ins. */
 export function statusOf({ outcome }: InventoryEntry<ShownRemainder>): Status {
   if (outcome.status !== 'compared') return outcome.status;
-  return outcome.result.verdict.exitCode === 0 ? 'equal' : 'changed';
+  const { exitCode, areHostsKnown } = outcome.result.verdict;
+  if (exitCode === 2 && !areHostsKnown) return 'errors';
+  return exitCode === 0 ? 'equal' : 'changed';
 }
 
-/** The verdict on the whole change. It says no more than holds for each inventory. */
-export function joinVerdicts(several: SeveralReviews): Verdict {
-  const { inventories, rest, exitCode, gate, failOn } = several;
-  const verdicts = [...inventories.flatMap((inventory) => reviewOf(inventory) ?? []), rest].map(
-    ({ verdict }) => verdict,
-  );
-  const lacksOne = listUncomparedInventories(several).names.length > 0;
-  const isDifferent = exitCode === 1 || verdicts.some(({ outcome }) => outcome === 'different');
-  const isEqual = !lacksOne && verdicts.every(({ outcome }) => outcome === 'equal');
-  const quiet = isEqual ? 'equal' : 'noteworthy';
-  return {
-    outcome: isDifferent ? 'different' : quiet,
-    exitCode,
-    gate,
-    failOn,
-    areHostsKnown: verdicts.every(({ areHostsKnown }) => areHostsKnown),
-    restsOnAssumption: verdicts.some(({ restsOnAssumption }) => restsOnAssumption),
-    isExhaustive: !lacksOne && verdicts.every(({ isExhaustive }) => isExhaustive),
-  };
+/** Why an inventory was not compared with its real hosts. Undefined if a side has errors. */
+export function explainStatus(entry: InventoryEntry<ShownRemainder>): string | undefined {
+  const { outcome } = entry;
+  if (outcome.status !== 'compared') return 'reason' in outcome ? outcome.reason : undefined;
+  return statusOf(entry) === 'errors' ? wordAssumption(outcome.result, 'unknown-hosts') : undefined;
 }
 
-/** The inventories without a review that the change affects, or that make the command fail. */
-export function listUncomparedInventories({ inventories }: SeveralReviews): {
-  readonly names: readonly string[];
-  readonly entries: readonly Entry[];
-} {
-  const lacking = inventories.filter(isLacking);
-  return {
-    names: lacking.map(({ file }) => file),
-    entries: lacking.map((inventory) => [
-      row('?', [
-        `${inventory.file}: ${describeResult(inventory)}`,
-        aside(describeCauses(inventory)),
-      ]),
+export function describeLacking(inventory: Inventory): Entry {
+  return describeInventory('?', inventory);
+}
+
+function describeInventory(sign: Sign, inventory: Inventory): Entry {
+  return [
+    row(sign, [
+      `${inventory.file}: ${describeResult(inventory)}`,
+      aside(describeCauses(inventory)),
     ]),
-  };
-}
-
-function isLacking(inventory: Inventory): boolean {
-  const status = statusOf(inventory);
-  if (reviewOf(inventory) !== undefined) return false;
-  return status === 'errors' || (status === 'not_compared' && isAffected(inventory));
-}
-
-function isAffected({ causes, isReached }: Inventory): boolean {
-  return causes.length > 0 || isReached;
+  ];
 }
 
 /** Whether the edited inventory has another name in Git, which only the list of inventories would show. */
-export function isEditedLink({ file, causes }: Inventory): boolean {
+function isEditedLink({ file, causes }: Inventory): boolean {
   return causes.some(
     (cause) =>
       cause.role === 'inventory' &&
@@ -84,54 +51,50 @@ export function isEditedLink({ file, causes }: Inventory): boolean {
   );
 }
 
-/** Whether its row says more than the rest of the page: it is not compared, or only one side has it. */
+/** Whether its row says more than the rest of the page: only one side has it, or Git knows it by another name. */
 function hasNews(inventory: Inventory): boolean {
-  const { old, new: current } = reviewOf(inventory)?.names ?? {};
-  return (
-    statusOf(inventory) === 'not_compared' ||
-    old?.exists !== current?.exists ||
-    isEditedLink(inventory)
-  );
+  const { old, new: current } = resultOf(inventory)?.names ?? {};
+  return old?.exists !== current?.exists || isEditedLink(inventory);
 }
 
 /** A row for each inventory, with its own verdict and the changed files that it depends on. Unless `isWhole`, only for those with news. */
-export function describeInventories(several: SeveralReviews, isWhole: boolean): readonly Section[] {
-  const listed = several.inventories.filter(
+export function describeInventories({ inventories }: Review, isWhole: boolean): readonly Section[] {
+  if (
+    inventories.length === 1 &&
+    listResults(inventories).length === 1 &&
+    !inventories.some(isEditedLink)
+  )
+    return [];
+  const listed = inventories.filter(
     (inventory) => !isLacking(inventory) && (isWhole || hasNews(inventory)),
   );
-  const unaffected = listed.filter((inventory) => statusOf(inventory) === 'unaffected');
-  const entries = listed
-    .filter((inventory) => statusOf(inventory) !== 'unaffected')
-    .map((inventory) => [
-      row(reviewOf(inventory)?.verdict.outcome === 'different' ? '~' : ' ', [
-        `${inventory.file}: ${describeResult(inventory)}`,
-      ]),
-      ...[describeCauses(inventory)].filter(Boolean).map(remark),
-    ]);
-  const ofUnaffected = row(' ', [
-    `${nameSome(
-      unaffected.map(({ file }) => file),
-      12,
-    )}: not affected`,
+  const unaffected = listed
+    .filter((inventory) => statusOf(inventory) === 'unaffected')
+    .map(({ file }) => file);
+  return section(counted(inventories.length, 'inventory', 'inventories'), [
+    ...listed
+      .filter((inventory) => statusOf(inventory) !== 'unaffected')
+      .map((inventory) =>
+        describeInventory(
+          resultOf(inventory)?.verdict.outcome === 'different' ? '~' : ' ',
+          inventory,
+        ),
+      ),
+    ...(unaffected.length === 0 ? [] : [[row(' ', [`${nameSome(unaffected, 12)}: not affected`])]]),
   ]);
-  return section(
-    countInventories(several),
-    unaffected.length > 0 ? [...entries, [ofUnaffected]] : entries,
-  );
 }
 
-function describeCauses({ file, causes, filesOfOtherHosts }: Inventory): string {
-  const irrelevant = new Set(filesOfOtherHosts);
-  const names = causes
-    .filter((cause) => !irrelevant.has(cause.file))
-    .map((cause) => (cause.file === file ? 'the file itself' : `${cause.file} (${cause.role})`));
-  return names.length === 0 ? '' : `affected by ${nameSome(names)}`;
+function describeCauses({ file, causes }: Inventory): string {
+  const names = causes.map((cause) =>
+    cause.file === file ? 'the file itself' : `${cause.file} (${cause.role})`,
+  );
+  return names.length === 0 ? '' : `depends on ${nameSome(names)}`;
 }
 
 function describeResult(inventory: Inventory): string {
-  const review = reviewOf(inventory);
+  const review = resultOf(inventory);
   if (review === undefined) {
-    const reason = 'reason' in inventory.outcome ? inventory.outcome.reason : undefined;
+    const reason = explainStatus(inventory);
     return reason === undefined ? 'has errors, not compared' : `not compared: ${reason}`;
   }
   const { names, hosts, verdict } = review;
@@ -139,48 +102,20 @@ function describeResult(inventory: Inventory): string {
   if (verdict.areHostsKnown && !names.new.exists)
     return `removed with ${counted(hosts.old, 'host')}`;
   const pool = withoutEchoes(openPool([{ ...review, inventories: [] }], undefined, false));
-  return describeVerdict(pool, { ...verdict, gate: undefined }, listUnknowns(pool).length);
-}
-
-/** Whether the change reaches an inventory without differences, and not all of its effect is known. */
-function mayChange(inventory: Inventory): boolean {
-  const verdict = reviewOf(inventory)?.verdict;
-  if (verdict === undefined) return false;
-  return (isAffected(inventory) || verdict.outcome !== 'equal') && !verdict.isExhaustive;
-}
-
-function countInventories({ inventories, rest }: SeveralReviews): string {
-  const count = (status: Status): number =>
-    inventories.filter((inventory) => statusOf(inventory) === status).length;
-  const others = inventories.filter((inventory) =>
-    ['equal', 'unaffected'].includes(statusOf(inventory)),
+  return describeVerdict(
+    pool,
+    { ...verdict, gate: undefined },
+    { unknowns: listUnknowns(pool).length, uncompared: [] },
+    String,
   );
-  // A file that no inventory is known to use may be meant for any of them.
-  const open = (rest.verdict.outcome === 'equal' ? others.filter(mayChange) : others).length;
-  const unchanged = others.length - open;
-  const withStandIns = inventories.filter(
-    (inventory) => statusOf(inventory) === 'errors' && reviewOf(inventory),
-  ).length;
-  const counts = [
-    `${count('changed')} changed`,
-    ...(open === 0 ? [] : [`${open} may change`]),
-    ...(open > 0 && unchanged === 0 ? [] : [`${unchanged} unchanged`]),
-    ...(withStandIns === 0 ? [] : [`${withStandIns} without hosts`]),
-    ...(count('errors') === withStandIns ? [] : [`${count('errors') - withStandIns} with errors`]),
-    ...(count('not_compared') === 0 ? [] : [`${count('not_compared')} not compared`]),
-  ];
-  return `${counted(inventories.length, 'inventory', 'inventories')}: ${counts.join(', ')}`;
 }
 
 /**
  * The markers that end a review comment, so that the action posts it although the exit code is 0. `notices`: it has more
  * to say than "no differences". `incomplete`: it lacks an inventory or a source that the change affects.
  */
-export function listMarkers({
-  inventories,
-  rest,
-}: SeveralReviews): readonly ('notices' | 'incomplete')[] {
-  const verdicts = inventories.flatMap((inventory) => reviewOf(inventory)?.verdict ?? []);
+export function listMarkers({ inventories, rest }: Review): readonly ('notices' | 'incomplete')[] {
+  const verdicts = inventories.flatMap((inventory) => resultOf(inventory)?.verdict ?? []);
   const hasNotices =
     rest.verdict.outcome !== 'equal' ||
     verdicts.some(({ outcome, exitCode }) => outcome !== 'equal' && exitCode === 0);

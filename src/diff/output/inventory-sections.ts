@@ -1,17 +1,13 @@
-/**
- * The sections on the inventory's own changes, such as its hosts, tags and services. Unless tasks are compared, its variables
- * stand here too, under rows with the sign `@` that name their hosts and their cause.
- */
+/** The sections on the inventory's own changes, such as its hosts, tags and services. */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { counted } from '../../base/text/counted.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import { pathText } from '../../base/text/path-text.js';
 import { contrast } from '../model/change-line.js';
-import { describeHosts, nameHosts } from '../model/host-words.js';
-import type { ChangeHead, HostGroup, ShownChange, Subject } from '../model/review.js';
-import { causeText, reachText } from './cause-text.js';
+import { describeHosts } from '../model/host-words.js';
+import type { ChangeHead, ShownChange, Subject } from '../model/review.js';
+import { causeText } from './cause-text.js';
 import { derivedRows } from './derived-rows.js';
-import { describeDefinition, listPlayEntries } from './notice-entries.js';
+import { listPlayEntries } from './notice-entries.js';
 import {
   aside,
   detail,
@@ -20,6 +16,7 @@ import {
   remark,
   row,
   section,
+  extendEntry,
   type Cell,
   type Entry,
   type Section,
@@ -27,12 +24,9 @@ import {
 import { gather, type Group, type Pool, type Pooled } from './pool.js';
 import { pairRows } from './part-rows.js';
 import { signs, valueRows, valueText } from './value-rows.js';
-import { titleOfVariable } from './variable-entries.js';
-
-type VariableGroup = HostGroup<ShownChange>;
 
 /** In the order of the output. */
-const titles: Readonly<Record<Subject, string>> = {
+const titles: Readonly<Record<Exclude<Subject, 'variable'>, string>> = {
   option: 'Options',
   host: 'Hosts',
   tag: 'Tags',
@@ -42,18 +36,19 @@ const titles: Readonly<Record<Subject, string>> = {
   export: 'Exports',
   upstream: 'Upstreams',
   file: 'Files that cannot be read',
-  variable: 'Variables',
+
   play: 'Plays',
-  definition: 'Variables that are no longer set or read',
 };
 
 export function listInventorySections(pool: Pool): readonly Section[] {
-  return (Object.keys(titles) as Subject[]).flatMap((subject) => listSectionsOn(pool, subject));
+  return (Object.keys(titles) as (keyof typeof titles)[]).flatMap((subject) =>
+    listSectionsOn(pool, subject),
+  );
 }
 
 function listSectionsOn(
-  { reviews, comparesTasks, isUnfolded }: Pool,
-  subject: Subject,
+  { reviews, isUnfolded }: Pool,
+  subject: keyof typeof titles,
 ): readonly Section[] {
   const title = titles[subject];
   const select = <Change extends ChangeHead>(changes: readonly Change[]): readonly Change[] =>
@@ -63,38 +58,25 @@ function listSectionsOn(
       changes.hosts.map((group) => ({ ...group, noun: isOrdinary ? 'groups' : 'tags' })),
     );
     return byInventories(title, groups, (alike) =>
-      alike.map(({ changes, derived, noun }) => [
-        ...describeHostChanges(changes, noun),
+      alike.map(({ changes, derived, noun, plays = [] }) => [
+        ...extendEntry(
+          describeHostChanges(changes, noun),
+          plays.length === 0 ? '' : `in ${nameSome(plays)}`,
+        ),
         ...derivedRows(derived),
       ]),
     );
   }
-  if (subject === 'variable') {
-    const groups = comparesTasks ? [] : gather(reviews, ({ changes }) => changes.variables);
-    return byInventories(title, groups, (alike) => {
-      const owner = reviews.find(
-        ({ inventories }) => inventories.join() === alike[0].inventories.join(),
-      );
-      const hostCount = owner?.verdict.areHostsKnown ? owner.hosts.new : undefined;
-      const sorted = connectionsFirst(alike, ({ changes }) => changes);
-      return joinHostFiles(sorted).map((joined) => describeVariables(joined, hostCount));
-    });
-  }
-  if (subject === 'play' || subject === 'definition') {
-    const notices = gather(reviews, ({ changes }) =>
-      select([...changes.others, ...changes.notices]),
-    );
+  if (subject === 'play') {
+    const notices = gather(reviews, ({ changes }) => changes.notices);
     return byInventories(title, notices, (alike) =>
-      keepFirst(
-        subject === 'play' ? listPlayEntries(alike) : alike.map(describeDefinition),
-        isUnfolded ? Infinity : 12,
-      ),
+      keepFirst(listPlayEntries(alike), isUnfolded ? Infinity : 12),
     );
   }
   return byInventories(
     title,
     gather(reviews, ({ changes }) => select(changes.others)),
-    (alike) => connectionsFirst(alike, (change) => [change]).map(describeChange),
+    (alike) => alike.map(describeChange),
   );
 }
 
@@ -114,26 +96,6 @@ function byInventories<Item>(
       );
     },
   );
-}
-
-/** Moves what changes a connection variable through a template to the front. */
-function connectionsFirst<T>(
-  items: readonly T[],
-  changesOf: (item: T) => readonly ShownChange[],
-): readonly T[] {
-  const first = new Set(
-    items.filter((item) => changesOf(item).some(({ derived }) => derived?.movesConnection)),
-  );
-  return [...first, ...items.filter((item) => !first.has(item))];
-}
-
-/** Puts the groups together that have the same cause in the own files of their hosts. */
-function joinHostFiles(groups: readonly VariableGroup[]): readonly Group<VariableGroup>[] {
-  const keyOf = (group: VariableGroup): unknown =>
-    group.cause?.kind === 'host_vars' && group.differ === 'nothing'
-      ? causeText(group.cause) + reachText(group.cause)
-      : group;
-  return [...groupedBy(groups, keyOf).values()];
 }
 
 /** Hosts with the same action and the same tags share a row. */
@@ -237,37 +199,6 @@ function consumerRows({ consumers }: ShownChange): Entry {
   return consumers.map(({ reference, place }) =>
     detail(' ', [`used as ${reference}`, aside(place.text)]),
   );
-}
-
-/** The groups have one cause, and share the heading. */
-function describeVariables(groups: Group<VariableGroup>, hostCount: number | undefined): Entry {
-  const [{ cause, changes: first, differ }] = groups;
-  // "A host of web" says whose `group_vars` these are.
-  const isPlain =
-    hostCount === undefined &&
-    cause?.reason === 'edited' &&
-    /^(?:group|host)_vars$/.test(cause.kind) &&
-    cause.plays === undefined;
-  const reason =
-    cause === undefined || isPlain ? '' : `, because of ${causeText(cause)}${reachText(cause)}`;
-  const example =
-    differ === 'nothing'
-      ? ''
-      : `; ${differ} differ by host, shown for ${nameHosts(first[0]?.hosts?.slice(0, 1) ?? [])}`;
-  const all = [...new Set(groups.flatMap(({ hosts }) => hosts))];
-  const subject =
-    hostCount === undefined ? nameHosts(all) : `${all.length} of ${counted(hostCount, 'host')}`;
-  const isNamed = hostCount === undefined && groups.length === 1;
-  return [
-    row('@', [`${subject}${reason}${example}`]),
-    ...groups.flatMap(({ hosts, changes }) => [
-      ...(hosts.length === 0 || isNamed ? [] : [remark(nameHosts(hosts, 6))]),
-      ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
-        ...valueRows(change, titleOfVariable(change), [placesOf(change)]),
-        ...derivedRows(change.derived),
-      ]),
-    ]),
-  ];
 }
 
 /** With `isExample`, there are more places. */

@@ -3,8 +3,14 @@
  * which is the one that Git shows, so that the joined review has one entry for each edit.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { ChangeHead, Place, Review, SeveralReviews } from '../model/review.js';
-import { reviewOf } from './inventories.js';
+import { mapResult } from '../model/comparison.js';
+import {
+  listResults,
+  type ChangeHead,
+  type InventoryReview,
+  type Place,
+  type Review,
+} from '../model/review.js';
 import { unite } from './pool.js';
 
 /**
@@ -12,27 +18,25 @@ import { unite } from './pool.js';
  * file to which a display name leads.
  */
 export function joinLinkedFiles(
-  several: SeveralReviews,
+  whole: Review,
   follow: (file: string) => Pick<Place, 'file' | 'path'>,
-): SeveralReviews {
-  const reviews = several.inventories.flatMap((inventory) => reviewOf(inventory) ?? []);
-  if (reviews.length < 2) return several;
+): Review {
+  const reviews = listResults(whole.inventories);
+  if (reviews.length < 2) return whole;
   const byTarget = groupedBy(unite(reviews, listFiles), (file) => follow(file).path);
   const targets = new Map(
     [...byTarget.values()]
       .flatMap((names) => (names.length > 1 ? names : []))
       .map((name) => [name, follow(name)]),
   );
-  if (targets.size === 0) return several;
-  const inventories = several.inventories.map((inventory) => {
-    const { outcome } = inventory;
-    if (outcome.status === 'unaffected' || outcome.result === undefined) return inventory;
-    return { ...inventory, outcome: { ...outcome, result: rename(outcome.result, targets) } };
-  });
-  return { ...several, inventories };
+  if (targets.size === 0) return whole;
+  const inventories = whole.inventories.map((entry) =>
+    mapResult(entry, (review) => rename(review, targets)),
+  );
+  return { ...whole, inventories };
 }
 
-function listFiles({ tasks, files, taskNotices, warnings }: Review): readonly string[] {
+function listFiles({ tasks, files, taskNotices, warnings }: InventoryReview): readonly string[] {
   return [
     ...[...tasks, ...files, ...taskNotices, ...warnings].map(({ place }) => place.file),
     ...tasks.flatMap(({ playbooks }) => playbooks),
@@ -40,9 +44,9 @@ function listFiles({ tasks, files, taskNotices, warnings }: Review): readonly st
 }
 
 function rename(
-  review: Review,
+  review: InventoryReview,
   targets: ReadonlyMap<string, Pick<Place, 'file' | 'path'>>,
-): Review {
+): InventoryReview {
   const renamePlace = <Finding extends { readonly place: Place }>(finding: Finding): Finding => {
     const { place } = finding;
     const target = targets.get(place.file);
@@ -54,18 +58,17 @@ function rename(
     side?.place === undefined ? side : renamePlace({ ...side, place: side.place });
   const renamePlay = <Change extends ChangeHead>(change: Change): Change => {
     const file = (change.new ?? change.old)?.place?.file ?? '';
-    const target = change.subject === 'play' ? targets.get(file) : undefined;
+    const target = targets.get(file);
     if (target === undefined) return change;
     const name = change.name.replace(file, () => target.file);
     return { ...change, name, old: renameSide(change.old), new: renameSide(change.new) };
   };
-  const { others, notices } = review.changes;
+
   return {
     ...review,
     changes: {
       ...review.changes,
-      others: others.map(renamePlay),
-      notices: notices.map(renamePlay),
+      notices: review.changes.notices.map(renamePlay),
     },
     tasks: review.tasks.map((task) => ({
       ...renamePlace(task),

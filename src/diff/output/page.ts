@@ -1,14 +1,13 @@
 /**
  * A review as people read it. `compose-page.ts` chooses all words and their order, and text and Markdown only lay them out.
  *
- *     1 file changes on 2 of 3 hosts.                     the verdict
+ *     Changes 2 of 3 hosts (shop[1:2]), and notifies "Restart screen".     the verdict
  *
- *     On shop[1:2]                                        the title of a section
- *     ~ /etc/screen.conf  notifies "Restart screen"       the first row of an entry, with two cells
- *         - dim=30                                        its details
+ *     ~ /etc/screen.conf  dim 30 → 40, group_vars/shop.yml:2               the first row of an entry, with two cells
+ *         - dim=30                                                         its details
  *         + dim=40
  *
- *     Compared HEAD~1 with HEAD in hosts.ini.             the closing lines
+ *     Compared HEAD~1 with HEAD in hosts.ini. Not read: 1 vault.           the closing line
  */
 import { counted } from '../../base/text/counted.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
@@ -19,13 +18,14 @@ import type { Quote } from '../model/host-words.js';
 export interface Page {
   readonly verdict: Prose;
   readonly sections: readonly Section[];
-  readonly closing: readonly Prose[];
+  readonly closing: Prose;
 }
 
 /** Text outside the entries. It passes all that comes from the project through `quote`, so that none of it becomes markup. */
 export type Prose = (quote: Quote) => string;
 
 export interface Section {
+  /** It may be empty. */
   readonly title: Prose;
   readonly entries: readonly Entry[];
 }
@@ -104,6 +104,18 @@ export function keepFirst(entries: readonly Entry[], max: number): readonly Entr
 }
 
 /** What the reader can type to learn what is not known. */
-export function toFindOut(advice: string | undefined): Entry {
-  return advice === undefined ? [] : [remark(`to find out: ${advice}`)];
+export function toFindOut(advice: string | undefined): Cell {
+  return aside(advice ? `to find out: ${advice}` : '');
+}
+
+/** Adds a cell to the first row of an entry, before its asides. */
+export function extendEntry([first, ...details]: Entry, cell: Cell | string): Entry {
+  const { sign = ' ', cells = [] } = first ?? {};
+  const place = cells.filter(({ kind }) => kind !== 'aside').length;
+  return [row(sign, [...cells.slice(0, place), cell, ...cells.slice(place)]), ...details];
+}
+
+/** Each sentence that is not empty, with its full stop. */
+export function joinSentences(sentences: readonly (string | false | undefined)[]): string {
+  return sentences.flatMap((sentence) => (sentence ? `${sentence}.` : [])).join(' ');
 }

@@ -1,9 +1,8 @@
 /** Formats the change of a long list or text as the items, keys or lines that differ. */
-import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { contrast, maxShortChange, maxValueLength } from '../model/change-line.js';
 import type { ItemChange, ItemChanges, PartDifference } from '../model/review.js';
-import { aside, detail, remark, row, value, type Cells, type Entry } from './page.js';
+import { detail, remark, row, value, type Cells, type Entry } from './page.js';
 
 /** The maximum number of items or lines shown for one change. */
 const maxParts = 20;
@@ -11,9 +10,11 @@ const maxParts = 20;
 export function partRows(parts: ItemChanges | PartDifference): Entry {
   if (parts.unit !== 'keys') return wholePartRows(parts);
   const shown = parts.changes.slice(0, 2 * maxParts);
-  const summary = describeRest(parts.changes.length - shown.length, parts.counts, 'items');
-  const order = parts.isReordered ? ', in a different order' : '';
-  return [...shown.flatMap(itemRows), detail(' ', [aside(summary + order)])];
+  return [
+    ...shown.flatMap(itemRows),
+    ...countRest(parts.changes.length - shown.length),
+    ...(parts.isReordered ? [remark('in a different order')] : []),
+  ];
 }
 
 function itemRows({ path, old, new: current }: ItemChange): Entry {
@@ -53,7 +54,7 @@ function wholePartRows({ unit, counts, removed, added }: PartDifference): Entry 
   return [
     ...before.map((text) => detail('-', [value(cutAgainst(text, after))])),
     ...after.map((text) => detail('+', [value(cutAgainst(text, before))])),
-    detail(' ', [aside(describeRest(rest, counts, unit))]),
+    ...countRest(rest),
   ];
 }
 
@@ -64,12 +65,6 @@ function cutAgainst(text: string, others: readonly string[]): string {
   return lookalike === undefined ? start : contrast(text, lookalike)[0];
 }
 
-function describeRest(
-  omitted: number,
-  [before, after]: readonly [number, number],
-  unit: string,
-): string {
-  const size =
-    before === after ? `of ${counted(before, unit.slice(0, -1))}` : `${before} → ${after} ${unit}`;
-  return omitted === 0 ? size : `and ${omitted} more; ${size}`;
+function countRest(omitted: number): Entry {
+  return omitted === 0 ? [] : [remark(`… and ${omitted} more`)];
 }

@@ -2,7 +2,7 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { nameHosts, type Quote } from '../model/host-words.js';
 import type {
-  Review,
+  InventoryReview,
   ShownDoubt,
   ShownFile,
   ShownNotice,
@@ -20,11 +20,11 @@ export type Group<Item> = readonly [Item, ...Item[]];
 export interface Pool extends Pick<ShownRemainder, 'idleEdits'> {
   /** True if those of any inventory were compared. */
   readonly comparesTasks: boolean;
-  readonly reviews: readonly Pooled<Review>[];
+  readonly reviews: readonly Pooled<InventoryReview>[];
   readonly tasks: readonly Pooled<ShownTask>[];
   readonly files: readonly Pooled<ShownFile>[];
   readonly taskNotices: readonly Pooled<ShownNotice>[];
-  readonly loadFailures: readonly Pooled<Review['loadFailures'][number]>[];
+  readonly loadFailures: readonly Pooled<InventoryReview['loadFailures'][number]>[];
   readonly warnings: readonly Pooled<ShownWarning>[];
   readonly doubts: readonly Pooled<ShownDoubt>[];
   readonly areHostsKnown: boolean;
@@ -54,7 +54,7 @@ export function openPool(
   };
 }
 
-/** One list of each part. Findings of several parts that differ only in their hosts become one. */
+/** One list of each part. Findings of several parts that differ only in their hosts and causes become one. */
 export function gather<Part, Finding extends object>(
   parts: readonly Pooled<Part>[],
   list: (part: Pooled<Part>) => readonly Finding[],
@@ -66,7 +66,7 @@ export function gather<Part, Finding extends object>(
   return Array.from(groupedBy(all, keyOf).values(), (copies) => joinCopies(copies));
 }
 
-const unitedLists = new Set(['hosts', 'inventories']);
+const unitedLists = new Set(['hosts', 'inventories', 'causes']);
 
 /** A finding that shows the values of one host as an example stays alone. */
 function keyOf(finding: object): unknown {
@@ -132,19 +132,31 @@ export function joinScopes(scopes: readonly Scope[]): Scope {
 export function describeScope(pool: Pool, scope: Scope, quote: Quote = String): string {
   const { hosts, inventories, standIn } = scope;
   const where = inventories.length === 0 ? '' : ` in ${nameSome(inventories.map(quote))}`;
-  if (areAll(pool, scope)) return `all ${hosts.length} hosts`;
+  if (areAll(pool, scope)) return `all ${hosts.length} hosts${where}`;
   if (hosts.length > 0) return nameHosts(hosts, pool.isUnfolded ? 20 : 4, quote) + where;
   if (standIn === undefined) return `no host${where || ' of the inventory'}`;
   return `a host of ${quote(standIn)}${where}${pool.areHostsKnown ? ' (there is none yet)' : ''}`;
 }
 
-/** Whether these are all hosts of the one inventory, and too many to name. */
+/** Whether these are all hosts of their inventories, and too many to name. */
 function areAll(
-  { reviews: [review], areHostsKnown, isUnfolded }: Pool,
+  { reviews, areHostsKnown, isUnfolded }: Pool,
   { hosts, inventories }: Scope,
 ): boolean {
-  if (review === undefined || inventories.length > 0 || !areHostsKnown || isUnfolded) return false;
-  const others = new Set(['localhost', ...review.outsideHosts]);
-  const isSameFleet = review.changes.hosts.length === 0 && !hosts.some((host) => others.has(host));
-  return isSameFleet && hosts.length === review.hosts.new && hosts.length > 5;
+  const inScope = reviews.filter((review) =>
+    review.inventories.every((name) => inventories.includes(name)),
+  );
+  const isSameFleet = inScope.every(
+    ({ changes, outsideHosts }) =>
+      changes.hosts.length === 0 && !outsideHosts.some((host) => hosts.includes(host)),
+  );
+  const total = inScope.reduce((sum, review) => sum + review.hosts.new, 0);
+  return (
+    areHostsKnown &&
+    !isUnfolded &&
+    isSameFleet &&
+    hosts.length === total &&
+    total > 2 &&
+    !hosts.includes('localhost')
+  );
 }

@@ -31,8 +31,9 @@ export interface MarkdownOptions {
 export function renderMarkdown(page: Page, options: MarkdownOptions = {}): string {
   const { limit = maxMarkdownLength, command = 'inventory-script diff', markers = [] } = options;
   const head = `**${page.verdict(quote)}**\n`;
+  const closing = page.closing(quote);
   const end =
-    page.closing.map((line) => `\n${line(quote)}\n`).join('') +
+    (closing && `\n${closing}\n`) +
     (markers.length === 0 ? '' : '\n') +
     markers.map((marker) => `<!-- inventory-script: ${marker} -->\n`).join('');
   const noteRest = (count: number): string =>
@@ -58,7 +59,7 @@ interface Block {
 function toBlock({ title, entries }: Section): Block {
   const lines = entries.flat().map(toLine);
   return {
-    title: `**${title(quote)}**`,
+    title: title(quote) && `\n**${title(quote)}**\n`,
     lines,
     ticks: ticksAround(lines.join('\n')).padEnd(3, '`'),
   };
@@ -66,7 +67,7 @@ function toBlock({ title, entries }: Section): Block {
 
 /** GitHub colours a line by its first character, and uses `!` for changes. */
 function toLine(row: Row): string {
-  const mark = row.sign.replace('~', '!').replace('@', '@@');
+  const mark = row.sign.replace('~', '!');
   return layOutCells(mark + (row.isDetail ? '   ' : ' '), row, {
     paint: (_style, text) => text,
     width,
@@ -75,8 +76,8 @@ function toLine(row: Row): string {
 
 function fence({ title, ticks }: Block, lines: readonly string[]): string {
   const code = `${ticks}diff\n${lines.join('\n')}\n${ticks}\n`;
-  if (lines.length <= maxOpenLines) return `\n${title}\n\n${code}`;
-  return `\n${title}\n\n<details><summary>${lines.length} lines</summary>\n\n${code}\n</details>\n`;
+  if (lines.length <= maxOpenLines) return `${title}\n${code}`;
+  return `${title}\n<details><summary>${lines.length} lines</summary>\n\n${code}\n</details>\n`;
 }
 
 /** As many lines of a section as fit. */

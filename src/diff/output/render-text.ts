@@ -1,7 +1,7 @@
 /** Lays out the page of a review for a terminal or a pipe. Control characters in the user's text are escaped. */
 import { escapeControls } from '../../base/text/terminal.js';
 import { phrasesOf, wrap, type Phrase } from '../../base/text/wrap.js';
-import type { Cell, Page, Row, Sign } from './page.js';
+import type { Cell, Page, Row, Sign, Prose } from './page.js';
 
 /** Colours a text as a line with that sign, or makes it bright as a `title`. A space makes it dim. */
 export type DiffPaint = (style: Sign | 'title', text: string) => string;
@@ -15,13 +15,15 @@ export interface Screen {
 export function renderText({ verdict, sections, closing }: Page, screen: Screen): string {
   const { paint, width } = screen;
   const fit = (text: string): string => (width === undefined ? text : wrap(text, width));
+  const show = (style: Sign | 'title', prose: Prose): readonly string[] =>
+    [prose(escapeControls)].filter(Boolean).map((text) => fit(paint(style, text)));
   const paragraphs = [
-    [fit(paint('title', verdict(escapeControls)))],
+    show('title', verdict),
     ...sections.map(({ title, entries }) => [
-      fit(paint('@', title(escapeControls))),
+      ...show('@', title),
       ...entries.flat().map((row) => renderRow(row, screen)),
     ]),
-    closing.map((line) => fit(paint(' ', line(escapeControls)))),
+    show(' ', closing),
   ];
   const texts = paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'));
   return `${texts.join(sections.length === 0 ? '\n' : '\n\n')}\n`;
@@ -29,7 +31,7 @@ export function renderText({ verdict, sections, closing }: Page, screen: Screen)
 
 export function renderRow(row: Row, screen: Screen): string {
   const { sign, isDetail } = row;
-  const mark = sign === ' ' ? '' : `${screen.paint(sign, sign === '@' ? '@@' : sign)} `;
+  const mark = sign === ' ' ? '' : `${screen.paint(sign, sign)} `;
   return layOutCells(isDetail ? `    ${mark}` : mark || '  ', row, screen);
 }
 

@@ -12,7 +12,17 @@ import {
 } from '../model/review.js';
 import { listLabels, describeNotified, describeWays } from './conditions.js';
 import { keyOfScope, maxLoneRows, type Effect } from './effects.js';
-import { aside, at, nameSome, remark, row, showLine, type Entry, type Sign } from './page.js';
+import {
+  aside,
+  at,
+  nameSome,
+  remark,
+  row,
+  showLine,
+  value,
+  type Entry,
+  type Sign,
+} from './page.js';
 import { describeScope, joinScopes, unite, type Group, type Pool, type Pooled } from './pool.js';
 import { keepShared } from '../../query/render/describe-conditions.js';
 
@@ -35,8 +45,8 @@ const signs: Readonly<Record<ShownTask['status'], Sign>> = {
   'works again': '+',
 };
 
-/** A task that is not edited shows this many changed values, such as the items of its loop. */
-const maxLines = 20;
+/** A single line of arguments up to this length stands beside the name of its task. */
+const maxInline = 100;
 
 export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Effect[] {
   const byCause = groupedBy(joinTasks(tasks), (task) =>
@@ -54,7 +64,7 @@ export function listTaskEffects(pool: Pool, tasks: readonly Task[]): readonly Ef
 }
 
 /** One for each task and result. A task that has moved stands only where it now runs. */
-export function joinTasks(tasks: readonly Task[]): readonly Joined[] {
+function joinTasks(tasks: readonly Task[]): readonly Joined[] {
   return pairMoves(joinWays(tasks));
 }
 
@@ -80,8 +90,8 @@ function joinWays(tasks: readonly Task[]): readonly Joined[] {
 /** A task that stops on some hosts or in some playbook, and starts alike elsewhere, has moved. */
 function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
   const identify = (task: Joined): string | undefined =>
-    startsOrStops(task) && task.textNumber !== undefined
-      ? JSON.stringify([task.textNumber, task.inventories, task.name, task.role, task.lines])
+    startsOrStops(task) && task.textDigest !== undefined
+      ? JSON.stringify([task.textDigest, task.inventories, task.name, task.role, task.lines])
       : undefined;
   const sources = new Map<Joined, Joined>();
   for (const alike of groupedBy(tasks.filter(startsOrStops), identify).values()) {
@@ -113,13 +123,7 @@ function keyOfCause(task: Joined): unknown {
   const key = (...parts: readonly unknown[]): string =>
     JSON.stringify([status, keyOfScope(task), parts]);
   if (movedFrom) return key(role, keyOfRun(movedFrom), task.playbooks);
-  if (
-    status === 'may change' &&
-    lines.length === 0 &&
-    !task.isEdited &&
-    !findUncertainty(task, 'edited')
-  )
-    return key(explain(task));
+  if (status === 'may change' && lines.length === 0 && !task.isEdited) return key(task.reason);
   if (kind === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
   if (inheritedCondition !== undefined) return key(role, inheritedCondition);
   if (!task.isOfRole || kind === 'play') return task;
@@ -130,7 +134,6 @@ function keyOfCause(task: Joined): unknown {
 
 function toEffect(pool: Pool, group: Group<Joined>): Effect {
   const [first] = group;
-  const playbooks = unite(group, (task) => task.playbooks);
   const isSameRun = first.movedFrom && keyOfScope(first.movedFrom) === keyOfScope(first);
   const sign = isSameRun ? '~' : signs[first.status];
   const isSingle = group.length === 1;
@@ -140,8 +143,10 @@ function toEffect(pool: Pool, group: Group<Joined>): Effect {
     sign,
     noun: 'task',
     names: group.map(titleOf),
-    playbooks,
-    liesInPlaybook: isSingle && playbooks.every((playbook) => playbook === first.place.file),
+    causes: unite(
+      group.flatMap(({ ways }) => ways),
+      ({ causes }) => causes,
+    ),
     isEdited: first.isEdited && !first.isOfRole,
     ...(isSingle && { origin: first.status + first.place.text }),
   };
@@ -158,18 +163,20 @@ export function titleOf(task: ShownTask): string {
 }
 
 /** What an entry counts as. A `play` stands for the keywords and the connection of a play. */
-export function nounOf({ kind }: ShownTask): 'task' | 'play' | 'playbook' | 'role' {
+function nounOf({ kind }: ShownTask): 'task' | 'play' | 'playbook' | 'role' {
   return kind === 'vault' || kind === 'unread' ? 'task' : kind;
 }
 
 function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
-  const { status, name, onlyWith, ways } = task;
-  const lines = [...task.lines, ...(findUncertainty(task, 'edited')?.edit ?? [])];
-  const shown = pool.isUnfolded || task.isEdited ? lines : lines.slice(0, maxLines);
+  const { status, name, onlyWith, ways, lines } = task;
+  const shown = pool.isUnfolded ? lines : lines.slice(0, countShownLines(task));
   const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
   const editedWhen = lines.find(({ key }) => key === 'when')?.text;
   const [label, condition] = describeWays(ways, pool.isUnfolded, editedWhen);
   const namesModule = name !== undefined && nounOf(task) === 'task';
+  const [only, second] = shown;
+  const isBrief =
+    only?.sign === ' ' && !only.isRemark && second === undefined && only.text.length <= maxInline;
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
     explain(task),
@@ -182,6 +189,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
       titleOf(task),
       namesModule ? nameModule(task).replace(/^.*\./, '') : '',
       describeCourse(pool, [task]),
+      isBrief ? value(only.text) : '',
       label,
       // "no longer runs  if x" would say that it still runs otherwise.
       status === 'no longer run' && condition !== '' ? `(it ran ${condition})` : condition,
@@ -189,9 +197,17 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
       status === 'no longer run' ? '' : describeNotified(ways),
       at(task.place),
     ]),
-    ...shown.map(showLine),
+    ...(isBrief ? [] : shown).map(showLine),
     ...remarks.filter(Boolean).map(remark),
   ];
+}
+
+/** An edit is shown whole. Of a new task with a loop, which Git shows, the first items are enough. */
+function countShownLines(task: Joined): number {
+  if (!task.isEdited) return 20;
+  const listsItems =
+    startsOrStops(task) && !task.isOfItems && task.lines.every(({ sign }) => sign === ' ');
+  return listsItems && task.lines.length > 4 ? 3 : Infinity;
 }
 
 function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
@@ -204,20 +220,21 @@ function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
   const shared = startsOrStops(first)
     ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)
     : first.lines;
-  const isShared = (guard: string): boolean =>
-    group.every(({ guards, newGuards }) => [...guards, ...newGuards].includes(guard));
+  const isShared = (guard: string): boolean => group.every(({ guards }) => guards.includes(guard));
   const guards = first.guards.filter(isShared);
   const labels = keepShared(group.map(({ ways }) => listLabels(ways)));
-  const newGuards = first.newGuards.filter(isShared);
+
   return [
     row(sign, [
       roles.length === 0 ? count : `${nameSome(roles)} : ${count}`,
       describeCourse(pool, group),
       ...(first.status === 'added' && shared.length === 0
-        ? describeWays([{ hosts: [], conditions: guards, guards, newGuards, labels }], false)
+        ? describeWays([{ hosts: [], conditions: guards, guards, labels }], false)
         : []),
       aside(nameSome(names)),
-      countPlaces(group) === 1 ? at(first.place) : '',
+      countPlaces(group) === 1
+        ? at(first.place)
+        : aside(startsOrStops(first) ? nameSome(group.flatMap(({ playbooks }) => playbooks)) : ''),
     ]),
     ...shared.map(showLine),
     ...[explain(first)].filter(Boolean).map(remark),
@@ -248,6 +265,7 @@ function describeCourse(pool: Pool, group: Group<Joined>): string {
   if (status === 'no longer run')
     return `no longer ${runs}${group.every((member) => startsOrStops(member) && member.isRepeat) ? ' in this play, but another play has the role' : ''}`;
   if (status === 'moved') return `${isCertain(task) ? runs : 'may run'} in another order`;
+  if (status === 'may change' && explain(task) === '') return status;
   return status === 'works again' ? 'loads again' : '';
 }
 
@@ -255,9 +273,11 @@ function explain(task: ShownTask): string {
   const { status, reason } = task;
   const missingName = findMissingName(task);
   if (missingName?.isExpected) return describeExpected(missingName.name);
-  if (status !== 'may change' || reason === undefined) return reason ?? '';
-  const changed = findUncertainty(task, 'changed inputs');
-  return `may change, because ${changed ? `${nameSome(changed.names)} changed` : reason}`;
+  // Its causes stand beside it.
+  if (findUncertainty(task, 'changed inputs') && task.causes.length > 0) return '';
+  return status === 'may change' && reason !== undefined
+    ? `may change, because ${reason}`
+    : (reason ?? '');
 }
 
 export function describeExpected(name: string): string {

@@ -1,7 +1,7 @@
 /** The entries of the changed files whose effect is not known. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { UncomparedFile } from '../model/review.js';
-import { nameSome, remark, row, type Entry } from './page.js';
+import { nameSome, row, type Entry } from './page.js';
 import {
   describeScope,
   joinScopes,
@@ -42,15 +42,15 @@ function describeFiles(pool: Pool, group: Group<File>, folder: string): Entry {
   const title = start === '' ? names : `${start}: ${names}`;
   const scope = joinScopes(group);
   if (reason !== undefined)
-    return [row('?', [title, 'cannot tell what this changes on hosts']), remark(reason)];
+    return [row('?', [title, `cannot tell what this changes on hosts: ${reason}`])];
   if (isUncertain) return [row('?', [title, 'changed, but no play is known to load it'])];
   if (scope.hosts.length === 0) return [row('?', [title, 'changed, but reaches no host'])];
   return [row('?', [title, `cannot tell what this changes on ${describeScope(pool, scope)}`])];
 }
 
 function remarkOn(file: UncomparedFile): string {
-  const { action, reordered, hasOtherEdits, isStillNamed } = file;
-  if (reordered !== undefined) return ` (the order of keys in ${nameSome(reordered)})`;
+  const { action, hasOtherEdits, isStillNamed } = file;
+
   if (isStillNamed) return ' (removed, but a play may still need it)';
   const { old = [], new: added = [] } = file.loneRequirements ?? {};
   const edits = [

@@ -1,12 +1,11 @@
 /** The section "Not known". Each entry says what is not known, why, and what to type if something helps. */
-import { countEncryptedFiles } from '../../analysis/questions/missing-values.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { counted, plural } from '../../base/text/counted.js';
+import { plural } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { areNotRun, findUncertainty, type ShownDoubt, type ShownTask } from '../model/review.js';
-import { describeUnreadSources, wordAssumption } from './assumptions.js';
+import { wordAssumption } from './assumptions.js';
 import { listUnexplainedEdits } from './edit-entries.js';
-import { at, nameSome, remark, row, showLine, toFindOut, type Entry } from './page.js';
+import { at, nameSome, row, showLine, toFindOut, type Entry } from './page.js';
 import {
   describeScope,
   joinScopes,
@@ -24,7 +23,7 @@ type Task = Pooled<ShownTask>;
 
 /**
  * Where each kind of doubt stands, in the order of the output. A function makes its entries in this section. Those that
- * stand `elsewhere` are under "Fails" or "Roles", or in the closing line.
+ * stand `elsewhere` are under "Fails" or "Roles", or in the first or the closing line.
  */
 const places: Readonly<
   Record<ShownDoubt['kind'], ((pool: Pool) => readonly Entry[]) | 'assumption' | 'elsewhere'>
@@ -32,18 +31,14 @@ const places: Readonly<
   'version-change': listUnreadVersions,
   'uncompared-file': listUncomparedFiles,
   'unexplained-edit': listUnexplainedEdits,
-  'left-out-source': (pool) =>
-    selectDoubts(pool, 'left-out-source').map(({ sentence, help }) => [
-      row('?', [sentence]),
-      ...toFindOut(help),
-    ]),
-  'unread-values': listUnreadValues,
+  'left-out-source': 'elsewhere',
+  'unread-values': (pool) => listUnreadValues(pool, true),
   'left-out-guest': (pool) => state(pool, 'left-out-guest'),
-  'guessed-role': (pool) => state(pool, 'guessed-role'),
-  'private-source': (pool) => state(pool, 'private-source'),
-  'other-repository': (pool) => state(pool, 'other-repository'),
-  'own-lookup': listOwnLookups,
-  'unknown-hosts': listUnknownHosts,
+  'unknown-hosts': listMissingSources,
+  'guessed-role': 'assumption',
+  'private-source': 'assumption',
+  'other-repository': 'assumption',
+  'own-lookup': 'elsewhere',
   'missing-code': 'assumption',
   'unread-reader': 'assumption',
   'assumed-undefined': 'assumption',
@@ -57,7 +52,8 @@ const places: Readonly<
 export function listUnknowns(pool: Pool): readonly Entry[] {
   const byCause = groupedBy(pool.tasks.filter(isUnknown), (task) => {
     if (pool.isUnfolded) return task;
-    return findUncertainty(task, 'unread part')?.absence ?? task.reason;
+    const part = findUncertainty(task, 'unread part');
+    return part?.absence ?? (part && task.kind === 'unread' ? task.kind : task.reason);
   });
   return [
     ...Array.from(byCause.values(), (group) => describeUnknownTasks(pool, group)),
@@ -66,10 +62,17 @@ export function listUnknowns(pool: Pool): readonly Entry[] {
   ];
 }
 
-/** Without `-v`, they are only counted. */
+/** They stand in every review of the project, so only `-v` lists them. */
 export function listAssumptions(pool: Pool): readonly Entry[] {
   const kinds = Object.keys(places) as readonly ShownDoubt['kind'][];
-  return kinds.flatMap((kind) => (places[kind] === 'assumption' ? state(pool, kind) : []));
+  return [
+    ...kinds.flatMap((kind) => (places[kind] === 'assumption' ? state(pool, kind) : [])),
+    ...listOwnLookups(pool),
+    ...listUnreadValues(pool, false),
+    ...selectDoubts(pool, 'left-out-source').map(({ sentence, help }) => [
+      row('?', [sentence, toFindOut(help)]),
+    ]),
+  ];
 }
 
 /** One sentence for all doubts of a kind. */
@@ -93,84 +96,66 @@ function describeUnknownTasks(pool: Pool, group: Group<Task>): Entry {
   const parts = group.flatMap((task) => findUncertainty(task, 'unread part') ?? []);
   const where = `on ${describeScope(pool, joinScopes(group))}`;
   const read = nameSome(unite(parts, ({ mayRead }) => mayRead));
-  const variables = unite(parts, ({ handedBy }) => handedBy);
-  const handover =
-    variables.length === 0
-      ? []
-      : [
-          remark(
-            `the ${plural(variables.length, 'variable')} ${nameSome(variables)} ${plural(variables.length, 'names', 'name')} a changed file`,
-          ),
-        ];
-  if (absence === 'not installed')
+  if (absence !== undefined) {
+    const advice =
+      absence === 'not installed' ? adviseToInstall(pool, group) : 'git submodule update --init';
     return [
-      row('?', [`${describeMissingRoles(group)}, and may use ${read}`, where]),
-      ...handover,
-      ...adviseToInstall(pool, group),
+      row('?', [
+        `${describeMissingRoles(group, absence)}, and may use ${read}`,
+        where,
+        toFindOut(advice),
+      ]),
     ];
-  if (absence === 'not checked out')
-    return [
-      row('?', [`${describeMissingRoles(group, 'checked out')}, and may use ${read}`, where]),
-      ...handover,
-      ...toFindOut('git submodule update --init'),
-    ];
-  if (unreadKinds.has(kind))
-    return [
-      row('?', [reason, where]),
-      ...lines.map(showLine),
-      ...adviseToInstall(pool, group),
-      ...toFindOut(kind === 'vault' ? 'add --vault-password-file FILE' : undefined),
-    ];
-  const count = countPlaces(group);
-  const titles = nameSome(group.map(titleOf));
+  }
+  if (unreadKinds.has(kind)) {
+    const advice =
+      kind === 'vault' ? 'add --vault-password-file FILE' : adviseToInstall(pool, group);
+    const names = unite(group, ({ name = '' }) => [name]);
+    const why =
+      read && names.length > 1
+        ? `${nameSome(names)} could not be read, and may use ${read}`
+        : reason;
+    return [row('?', [why, where, toFindOut(advice)]), ...lines.map(showLine)];
+  }
+  const why = openSource
+    ? `its source is chosen during the run, and could ${openSource} ${read}`
+    : reason;
   return [
     row('?', [
-      `${count > 3 ? counted(count, 'task') : titles} may change ${where}`,
-      count === 1 ? at(place) : '',
+      `${nameSome(group.map(titleOf))} may change ${where}: ${why}`,
+      countPlaces(group) === 1 ? at(place) : '',
     ]),
-    remark(
-      openSource ? `its source is chosen during the run, and could ${openSource} ${read}` : reason,
-    ),
-    ...(count > 3 ? [remark(titles)] : []),
   ];
 }
 
-function describeMissingRoles(roles: readonly Task[], lack = 'installed'): string {
+function describeMissingRoles(roles: readonly Task[], absence: string): string {
   const names = unite(roles, ({ name = '' }) => [name]);
-  return `the ${plural(names.length, 'role')} ${nameSome(names)} ${plural(names.length, 'is', 'are')} not ${lack}`;
+  return `the ${plural(names.length, 'role')} ${nameSome(names)} ${plural(names.length, 'is', 'are')} ${absence}`;
 }
 
 /** The missing roles that the change adds, removes or gives other settings. These settings stand under their hosts. */
 function listAddedRoles(pool: Pool): readonly Entry[] {
   const roles = pool.tasks.filter((task) => task.kind === 'role' && !isUnknown(task));
   if (roles.length === 0) return [];
+  const advice = toFindOut(adviseToInstall(pool, roles));
   return [
-    [
-      row('?', [`${describeMissingRoles(roles)}, so no tasks are shown`]),
-      ...adviseToInstall(pool, roles),
-    ],
+    [row('?', [`${describeMissingRoles(roles, 'not installed')}, so no tasks are shown`, advice])],
   ];
 }
 
-function adviseToInstall(pool: Pool, roles: readonly Task[]): Entry {
+function adviseToInstall(pool: Pool, roles: readonly Task[]): string {
   const names = new Set(roles.map(({ name }) => name));
   const files = unite(selectDoubts(pool, 'missing-code'), ({ name, requirements }) =>
     requirements !== undefined && names.has(name) ? [requirements] : [],
   );
-  return files.flatMap((file) => toFindOut(`ansible-galaxy install -r ${file}`));
+  return files.map((file) => `ansible-galaxy install -r ${file}`).join('; ');
 }
 
-/** The encrypted files that need the same help share an entry. */
-function listUnreadValues(pool: Pool): readonly Entry[] {
-  const byCause = groupedBy(selectDoubts(pool, 'unread-values'), (doubt) =>
-    pool.isUnfolded || doubt.encryptedFile === undefined ? doubt : doubt.help,
-  );
-  return Array.from(byCause.values(), (group) => {
-    const [{ warning, help }] = group;
-    const files = unite(group, ({ encryptedFile = '' }) => [encryptedFile]);
-    const ofSeveral = `${countEncryptedFiles(files.length)}: ${nameSome(files)}`;
-    return [row('?', [files.length > 1 ? ofSeveral : shorten(warning, 400)]), ...toFindOut(help)];
-  });
+/** A file that the given password does not open is news. Other sources of values, such as plugins, are unread in every review. */
+function listUnreadValues(pool: Pool, areEncrypted: boolean): readonly Entry[] {
+  return selectDoubts(pool, 'unread-values')
+    .filter(({ isEncrypted }) => isEncrypted === areEncrypted)
+    .map(({ warning, help }) => [row('?', [shorten(warning, 400), toFindOut(help)])]);
 }
 
 function listOwnLookups(pool: Pool): readonly Entry[] {
@@ -181,25 +166,25 @@ function listOwnLookups(pool: Pool): readonly Entry[] {
 
 /** The first row that applies is printed. */
 const adviceByCause = [
-  ['not run', 'add --run-sources, if you trust the sources'],
   ['private', 'leave out --markdown'],
   ['submodule', 'git submodule update --init'],
 ] as const;
 
-/** If the user has accepted them with `--without-hosts`, the closing line is enough. */
-function listUnknownHosts(pool: Pool): readonly Entry[] {
-  const open = selectDoubts(pool, 'unknown-hosts').filter(({ isAccepted }) => !isAccepted);
+/** The first line says why the hosts are not known. This is for a source whose lack gives the exit code 2. */
+function listMissingSources(pool: Pool): readonly Entry[] {
+  const open = selectDoubts(pool, 'unknown-hosts').filter(
+    ({ isAccepted, sources }) => !isAccepted && !areNotRun(sources),
+  );
   if (open.length === 0) return [];
-  const sources = open.flatMap((doubt) => doubt.sources);
-  const causes = new Set(sources.map(({ cause }) => cause));
-  const advice = adviceByCause.find(([cause]) => causes.has(cause))?.[1];
+  const causes = new Set(open.flatMap(({ sources }) => sources.map(({ cause }) => cause)));
+  const advice =
+    adviceByCause.find(([cause]) => causes.has(cause))?.[1] ?? 'name an inventory with -i';
   return [
     [
-      row('?', [`${describeUnreadSources(sources)}, so this compares any host of each group`]),
-      ...toFindOut(advice ?? 'name an inventory with -i'),
-      ...(open.every((doubt) => areNotRun(doubt.sources))
-        ? []
-        : [remark('the exit code is 2 unless --without-hosts accepts this review')]),
+      row('?', [
+        'this compares any host of each group, and exits with 2 unless --without-hosts accepts that',
+        toFindOut(advice),
+      ]),
     ],
   ];
 }

@@ -1,4 +1,5 @@
-/** If tasks are compared, the changed variables stand under their hosts, beside the tasks and files that they change. */
+/** A changed variable is named beside the tasks and files that it changes. If there are none, it has an entry of its own. */
+import { maxShortChange } from '../model/change-line.js';
 import { nameHosts } from '../model/host-words.js';
 import type { HostGroup, ShownChange } from '../model/review.js';
 import { causeText, reachText } from './cause-text.js';
@@ -32,11 +33,12 @@ export function toVariableEffect(pool: Pool, variable: Variable): Effect {
     noun: 'variable',
     names: [change.name],
     isEdited: true,
+    causes: [],
   };
 }
 
 /** A template shows its result. Its text appears only if there is none, or if the results look equal. A long list shows its edited items. */
-function describeVariable({ isUnfolded }: Pool, variable: Variable): Entry {
+function describeVariable({ isUnfolded, comparesTasks }: Pool, variable: Variable): Entry {
   const { change, hosts } = variable;
   const { results = [], notes = [] } = change.derived ?? {};
   const title = `variable ${titleOfVariable(change)}`;
@@ -54,11 +56,11 @@ function describeVariable({ isUnfolded }: Pool, variable: Variable): Entry {
     ...results
       .filter((other) => !words || other !== result)
       .flatMap((other) => resultRows(other, hosts)),
-    ...(isUnfolded ? notes : []).map((note) => remark(`note: ${note}`)),
+    ...(isUnfolded || !comparesTasks ? notes : []).map((note) => remark(`note: ${note}`)),
   ];
 }
 
-export function titleOfVariable({ name, old, reorders }: ShownChange): string {
+function titleOfVariable({ name, old, reorders }: ShownChange): string {
   return (
     name +
     (old?.name === undefined ? '' : ` (was ${old.name})`) +
@@ -74,13 +76,28 @@ function describeReach(variable: Variable, isUnfolded: boolean): Cells {
       ? cause.kind !== 'upstream'
       : cause?.reason === 'silent' && change.action === 'removed';
   const reason =
-    cause && (isUnfolded || !isPlain)
-      ? `because of ${causeText(cause)}${reachText(cause)}`
-      : cause?.where;
+    cause && (isUnfolded || !isPlain) ? `because of ${causeText(cause)}${reachText(cause)}` : '';
   return [
     differ === 'values'
       ? `on ${nameHosts(change.hosts?.slice(0, 1) ?? [])}; the others have other values`
       : '',
-    aside(reason ?? ''),
+    aside(reason),
   ];
+}
+
+/** The changes of one variable as a cause, such as "port 80 → 8080, group_vars/web.yml:3". Only a single short change has values. */
+export function describeAsCause(name: string, variables: readonly Variable[]): string {
+  const [variable, other] = variables;
+  if (variable === undefined) return name;
+  const { old, new: current, isHidden, reorders } = variable.change;
+  const values = [old?.value ?? 'unset', current?.value ?? 'unset'];
+  const isShort =
+    !other &&
+    variable.differ !== 'values' &&
+    !isHidden &&
+    !reorders &&
+    values[0] !== values[1] &&
+    values.join('').length <= maxShortChange;
+  const words = isShort ? `${variable.change.name} ${values.join(' → ')}` : name;
+  return [words, at(current?.place ?? old?.place).text].filter(Boolean).join(', ');
 }

@@ -16,6 +16,7 @@ export function listVersionEffects(pool: Pool): readonly Effect[] {
       noun: 'version',
       names: [change.name],
       isEdited: true,
+      causes: [],
     }));
 }
 
@@ -28,7 +29,7 @@ export function listUnreadVersions(pool: Pool): readonly Entry[] {
         change.hosts.length === 0
           ? 'no host is known to use it'
           : `used on ${describeScope(pool, change)}${others}`;
-      return [describeStep('?', change), remark(users), remark(describeCopy(change))];
+      return [describeStep('?', change), remark(`${users}; ${describeCopy(change)}`)];
     });
 }
 

@@ -10,10 +10,10 @@ const maxEntries = 20;
 const howToAccept =
   'to accept a warning, add `# inventory-script: ignore CODE` above its line of YAML, or `CODE = hint` below `[inventory_script_lint]` in ansible.cfg';
 
-export function groupWarnings({ warnings }: Pool): readonly Group<Pooled<ShownWarning>>[] {
+function groupWarnings({ warnings }: Pool): readonly Group<Pooled<ShownWarning>>[] {
   const groups = groupedBy(
     warnings,
-    ({ code, subject, place, description }) => `${code} ${subject ?? place.text} ${description}`,
+    ({ code, subject = '', description }) => `${code} ${subject} ${description}`,
   );
   return [...groups.values()];
 }

@@ -1,38 +1,36 @@
-/** Compares what the changed `group_vars` and `host_vars` do for plays, where the inventory alone does not show it. */
+/** Compares the values that hosts get from the `group_vars` and `host_vars` beside the playbooks, which the inventory alone does not show. */
 import { describePlay, type Play } from '../../analysis/playbooks/model.js';
 import { warnOfGaps } from '../../analysis/playbooks/gap-messages.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { MapNode } from '../../formats/yaml/node.js';
 import { matchHosts } from '../inventory/match-hosts.js';
 import { findTagRenames } from '../inventory/match-tags.js';
-import type { Change, Diff, SideKey } from '../model/model.js';
+import type { Change, Diff } from '../model/model.js';
 import type { OwnerFiles } from './changed-folders.js';
-import { compareFiles, readMaps } from './compare-files.js';
 import { compareFolders, type SeenChange } from './compare-views.js';
-import { compareJoinedHosts } from './joined-hosts.js';
 import { pairRuns } from './pair-runs.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { findReach, findLoaded } from './find-reach.js';
 import { keyOfCompared } from '../inventory/compared-values.js';
 import { amendDiff } from './amend-diff.js';
 import { createAllowance } from '../derived/allowance.js';
 import { joinDerived } from '../derived/collect.js';
+import { readVariables } from './read-variables.js';
 
 export interface PlayChanges {
   /** Takes the changes that the inventory shows, and returns them with those of the plays. */
   readonly amend: (diff: Diff) => Diff;
   readonly warnings: readonly Diagnostic[];
-  /** The real paths of the files of variables that were compared as a whole. */
-  readonly files: ReadonlySet<string>;
 }
 
 export function comparePlays(sides: Both<PlaySide>, owners: readonly OwnerFiles[]): PlayChanges {
   const { old, new: current } = mapBoth(sides, ({ side }) => side.resolved);
-  const { pairs, added } = matchHosts(old, current);
+  const { pairs } = matchHosts(old, current);
   const comparison = {
     sides,
     pairs,
@@ -43,33 +41,17 @@ export function comparePlays(sides: Both<PlaySide>, owners: readonly OwnerFiles[
   const isBesideChange = ({ folder }: Play): boolean =>
     [sides.old, sides.new].some(({ root }) => changedFolders.has(relativePath(root, folder.path)));
   const inFolders = compareFolders(comparison, pairRuns(sides, pairs, isBesideChange));
-  const addedHosts = new Set(added.map(({ host }) => host.name));
-  const reached = [
-    ...owners.flatMap((owner) => findReach(owner, sides.new, addedHosts) ?? []),
-    ...(owners.length > 0 ? findLoaded(sides) : []),
-  ];
-  const inFiles = [
-    ...reached.map((reach) => compareFiles(sides, reach)),
-    compareJoinedHosts(comparison),
-  ];
-  const listPaths = (key: SideKey): readonly string[] =>
-    [...owners, ...reached].flatMap(({ paths }) => paths[key]);
   const withVars = mapBoth(sides, ({ side }, key) => ({
     ...side,
-    otherVars: readMaps(sides[key], listPaths(key)),
+    otherVars: readMaps(
+      sides[key],
+      owners.flatMap(({ paths }) => paths[key]),
+    ),
   }));
-  const differences = [inFolders, ...inFiles].flatMap((result) => result.differences);
-  const changes = {
-    seen: mergeSeen(inFolders.changes, current),
-    inFiles: inFiles.flatMap((result) => result.changes),
-  };
-  const compared = mapBoth(sides, ({ inventory }, key) =>
-    reached.flatMap(({ paths }) => paths[key]).map((path) => inventory.files.system.realPath(path)),
-  );
+  const seen = mergeSeen(inFolders.changes, current);
   return {
-    amend: (diff) => amendDiff(diff, changes, withVars, differences),
+    amend: (diff) => amendDiff(diff, seen, withVars, inFolders.differences),
     warnings: warnOfUnreadPlays(sides),
-    files: new Set([...compared.old, ...compared.new]),
   };
 }
 
@@ -125,4 +107,12 @@ function mergeSeen(seen: readonly SeenChange[], { hosts }: ResolvedInventory): r
     hosts: [...names].sort((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)),
     cause: change.cause && { ...change.cause, plays: [...new Set([...plays].map(describePlay))] },
   }));
+}
+
+/** Of the paths that links give a file, the one beside the inventory has been parsed already. */
+function readMaps(side: PlaySide, paths: readonly string[]): readonly MapNode[] {
+  const { varsFiles, files } = side.inventory;
+  return [...groupedBy(paths, (path) => files.system.realPath(path)).values()].flatMap(
+    (same) => readVariables(side, same.find((path) => varsFiles.has(path)) ?? same[0]) ?? [],
+  );
 }

@@ -20,7 +20,7 @@ import type { Change, Side, SideKey } from '../model/model.js';
 import type { RunPair } from './pair-runs.js';
 import type { PlaySide } from './play-side.js';
 
-export interface Comparison {
+interface Comparison {
   readonly sides: Both<PlaySide>;
   /** For the results of templates in all plays. */
   readonly allowance: Allowance;
@@ -92,7 +92,7 @@ interface HostViews extends Both<Side> {
 }
 
 /** The sides with only these hosts, as `view` shows them. */
-export function viewHosts(
+function viewHosts(
   sides: Both<PlaySide>,
   listed: readonly HostPair[],
   view: (selected: ResolvedInventory, key: SideKey) => ResolvedInventory,

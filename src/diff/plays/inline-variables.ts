@@ -1,14 +1,14 @@
 /** The variables that an inventory sets on each group, as in `[web:vars]` or through `group_variables`, whether or not the group has hosts. */
-import { listAllGroupLayers, listOrdinaryFiles } from '../../ansible/layers/open-inventory.js';
+import { listAllGroupLayers } from '../../ansible/layers/open-inventory.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { MapNode } from '../../formats/yaml/node.js';
-import { readInventory, type PlaySide } from './play-side.js';
-import { listFillers, type Created } from '../../analysis/playbooks/run-time.js';
+import { findFillers } from './created-owners.js';
+import type { PlaySide } from './play-side.js';
+import type { Created } from '../../analysis/playbooks/run-time.js';
 import { mapBoth, type Both } from '../model/both.js';
 import { findChangedInMaps } from './changed-names.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { haveSameText } from './changed-folders.js';
-import { hasInlineVariables } from '../../inventory/model/has-defaults.js';
 
 export function listInlineVariables({
   inventory,
@@ -26,8 +26,7 @@ export interface EditedGroup {
   readonly names: readonly string[];
   /** The source that sets one of them. */
   readonly path: string;
-  /** True if that source is a file of a typed inventory. */
-  readonly isTyped: boolean;
+
   /** The `group_by` and `add_host` that may put a host into the group. This reads the playbooks. */
   readonly listFillers: () => readonly Created[];
 }
@@ -48,34 +47,11 @@ export const listEditedGroups = oncePerObject((sides: Both<PlaySide>): readonly 
       .flatMap(({ entries }) => entries)
       .find(({ key }) => key === names[0]);
     if (entry === undefined) return [];
-    const isTyped = [sides.old, sides.new].every(
-      ({ inventory }) =>
-        !listOrdinaryFiles(inventory).some(({ path }) => path === entry.source.path),
-    );
     return {
       group,
       names,
       path: entry.source.path,
-      isTyped,
       listFillers: () => findFillers(sides.new, group),
     };
   });
 });
-
-/** The groups of the tags with edited values that a task may put hosts into. */
-export function listEditedTags(sides: Both<PlaySide>): readonly string[] {
-  const hasValues = [sides.old, sides.new].some(({ side }) =>
-    hasInlineVariables(side.resolved.inventory),
-  );
-  return (hasValues ? listEditedGroups(sides) : []).flatMap((edited) =>
-    edited.isTyped && edited.group !== 'all' && edited.listFillers().length > 0 ? edited.group : [],
-  );
-}
-
-function findFillers(side: PlaySide, group: string): readonly Created[] {
-  return listFillers(
-    side.plays().project,
-    group,
-    (name) => readInventory(side).groups.get(name)?.children,
-  );
-}

@@ -10,6 +10,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { UncomparedFile } from '../model/model.js';
+import { readThrough, joinNames } from '../sides/mixed-files.js';
 import type { Origins } from '../sides/side-environments.js';
 import type { SideOrigin } from '../sides/side.js';
 import { onBothSides } from './changed-files.js';
@@ -100,15 +101,13 @@ function withOldFiles(
   };
   const pick = (path: string): System => (isFromOld(path) ? old : current);
   const completed = overlay(current, {
-    readFile: (path) => pick(path).readFile(path),
-    stampOf: (path) => pick(path).stampOf(path),
-    kindOf: (path) => pick(path).kindOf(path),
+    ...readThrough(pick),
     realPath: (path) => pick(path).realPath(path),
-    listFolder(folder) {
-      const names = current.listFolder(folder);
-      const added = old.listFolder(folder)?.filter((name) => isFromOld(join(folder, name))) ?? [];
-      return added.length === 0 ? names : [...new Set([...(names ?? []), ...added])].sort();
-    },
+    listFolder: (folder) =>
+      joinNames(
+        current.listFolder(folder),
+        old.listFolder(folder)?.filter((name) => isFromOld(join(folder, name))),
+      ),
   });
   const tree = { withUntracked: current, ...origins.new.tree, system: completed };
   return { ...origins.new, tree, analysis: createAnalysis(system, files.atRevision(tree)) };

@@ -68,8 +68,6 @@ export interface ChangedLine {
   readonly index: number;
   /** The same for lines with no unchanged line between them. */
   readonly hunk: number;
-  /** True if the other side has its text at least as often. */
-  readonly isMoved: boolean;
 }
 
 /** Beyond this many added and removed lines, the search would take seconds, so all lines count as changed. */
@@ -85,13 +83,6 @@ export function compareLines(
     { added: false, removed: true, count: old.length },
     { added: true, removed: false, count: current.length },
   ];
-  const surplus = new Map<string, number>();
-  for (const text of before) surplus.set(text, (surplus.get(text) ?? 0) + 1);
-  for (const text of after) surplus.set(text, (surplus.get(text) ?? 0) - 1);
-  const isMoved = {
-    old: (index: number): boolean => (surplus.get(before[index] ?? '') ?? 0) <= 0,
-    new: (index: number): boolean => (surplus.get(after[index] ?? '') ?? 0) >= 0,
-  };
   const changed: ChangedLine[] = [];
   const next = { old: 0, new: 0 };
   let hunk = 0;
@@ -99,7 +90,7 @@ export function compareLines(
     if (added || removed) {
       const key = added ? 'new' : 'old';
       for (const end = next[key] + count; next[key] < end; next[key]++)
-        changed.push({ key, index: next[key], hunk, isMoved: isMoved[key](next[key]) });
+        changed.push({ key, index: next[key], hunk });
     } else [next.old, next.new, hunk] = [next.old + count, next.new + count, hunk + 1];
   }
   return changed;

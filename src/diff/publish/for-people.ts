@@ -41,7 +41,9 @@ export function showChanges(
     })),
     others: bySubject.get('other')?.map(show) ?? [],
     notices: notices.map((notice) => headOf(notice, 'words')),
-    derived: countDerived(changes),
+    note: changes
+      .flatMap(({ derived = [] }) => derived.flatMap(({ notes }) => notes))
+      .find(isOldCoreNote)?.text,
   };
 }
 
@@ -71,15 +73,4 @@ function showsNothing(
     values[0]?.words === values[1]?.words ||
     (hasItems && values.some((value) => value?.words === redacted))
   );
-}
-
-function countDerived(changes: readonly DisplayedChange[]): ChangesForPeople['derived'] {
-  const values = changes.flatMap(({ derived = [] }) => derived);
-  return {
-    count: new Set(values.map(({ name }) => name)).size,
-    connections: [
-      ...new Set(values.flatMap(({ name, isConnection }) => (isConnection ? name : []))),
-    ],
-    note: values.flatMap(({ notes }) => notes).find(isOldCoreNote)?.text,
-  };
 }

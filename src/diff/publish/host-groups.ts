@@ -10,7 +10,6 @@ import { memo } from '../../base/data/memo.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { hostSets } from '../model/host-sets.js';
 import type { DisplayedChange as Change, DisplayValue } from './display.js';
-import { wordCause } from './word-reasons.js';
 
 type Group = HostGroup<Change>;
 
@@ -25,7 +24,7 @@ export function groupByHosts(changes: readonly Change[]): readonly Group[] {
   );
   const hostGroups = [...groups.values()].map((groupedChanges): Group => ({
     hosts: groupedChanges[0].hosts ?? [],
-    cause: wordCause(groupedChanges[0].cause),
+    cause: groupedChanges[0].cause,
     changes: groupedChanges,
     differ: 'nothing',
   }));

@@ -50,7 +50,7 @@ function compareLists(before: readonly Item[], after: readonly Item[]): ItemChan
   const isReordered = order.some((index, place) => index < (order[place - 1] ?? 0));
   return {
     unit: 'keys',
-    counts: [before.length, after.length],
+
     changes: [...removed, ...others],
     isReordered,
   };

@@ -4,7 +4,6 @@ import type { Span } from '../../base/source/source.js';
 import type { Aspect } from '../model/model.js';
 import type { ChangeHead, Place, Placed, ShownAspect } from '../model/review.js';
 import type { DisplayedChange, DisplayValue } from './display.js';
-import { wordCause } from './word-reasons.js';
 
 export function placeOf(span: Span): Place {
   const { line, column } = positionAt(span.source, span.start);
@@ -43,7 +42,7 @@ export function headOf(change: DisplayedChange, form: 'words' | 'json'): ChangeH
     name,
     keys,
     hosts,
-    cause: wordCause(cause),
+    cause,
     reorders,
     tags,
     effects,

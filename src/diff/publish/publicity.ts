@@ -21,8 +21,7 @@ export interface Publicity {
   readonly hideCopies: Both<HideCopies>;
   /** Records that a line of this side was hidden because it may be a secret, so that the review can say so. */
   readonly noteHidden: (key: SideKey) => void;
-  /** True for text and Markdown, in which an edited `when` is shown whole, also if it is decided. */
-  readonly isForPeople: boolean;
+
   /** True if the text is shell code. */
   readonly isCommand?: boolean;
   /** True if the undecided condition around changed lines is printed above them. */
@@ -33,7 +32,7 @@ export interface Publicity {
 export function openPublicity(
   sides: Both<PlaySide>,
   { isSecret, replacedTexts }: Pick<Comparison, 'isSecret' | 'replacedTexts'>,
-  isForPeople: boolean,
+
   noted: Set<SideKey>,
 ): Publicity {
   // The review names hosts and groups anyway.
@@ -62,7 +61,7 @@ export function openPublicity(
     hiddenSides: new Set(),
     hideCopies,
     noteHidden: (key) => noted.add(key),
-    isForPeople,
+
     namesBranches: sides.new.inventory.unknownHosts !== undefined,
   };
 }

@@ -3,6 +3,7 @@ import type { Call } from '../../analysis/questions/catalog/model.js';
 import type { Argument } from '../../analysis/questions/host-files/model.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
 import { findLoop } from '../../analysis/playbooks/tasks.js';
+import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import { shorten } from '../../base/text/shorten.js';
@@ -144,7 +145,7 @@ function publishOpened(
   shown: Both<readonly Segment[]>,
   publicity: Publicity,
 ): readonly ChangeLine[] {
-  const { lines, hiddenChanges, hasMoved } = publishLines(shown, publicity, maxValueLength);
+  const { lines, hiddenChanges } = publishLines(shown, publicity, maxValueLength);
   const types = mapBoth(leaves, typeOfLeaf);
   const hidden =
     hiddenChanges.length === 0 ? '' : `${listSome(hiddenChanges, 4)} changed (not shown)`;
@@ -153,12 +154,7 @@ function publishOpened(
     if (types.old !== types.new) return [line(' ', [label, `${types.old} → ${types.new}`])];
     return nameOf(shown.old) === nameOf(shown.new)
       ? []
-      : [
-          line(' ', [
-            label,
-            hasMoved ? 'its lines change their order' : 'its last newline changes',
-          ]),
-        ];
+      : [line(' ', [label, 'its last newline changes'])];
   }
   if (second === undefined)
     return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hidden])];
@@ -198,19 +194,6 @@ function publishWhole(call: Call, argument: Argument, key: SideKey, publicity: P
   return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
 }
 
-/** Whether an argument has a secret by its label, as after `--password`. That may be the item of the loop. */
-function readsItemAsSecret(call: Call): boolean {
-  return [...call.args.values()]
-    .flatMap(listLeaves)
-    .flatMap((segments) => splitLines(segments))
-    .some(({ pieces }) => pieces.some(({ secrets }) => secrets.length > 0));
-}
-
-/** Whether any argument has a secret, by its key or by a label in its text. */
-export function hasSecretArgument(call: Call): boolean {
-  return secretsOf(call).size > 0 || readsItemAsSecret(call);
-}
-
 /** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those that tell the items of its loop apart. */
 export function publishCall(
   call: Call,
@@ -233,6 +216,7 @@ export function publishCall(
     );
   };
   const isInLoop = listChain(call.step).some((step) => step.task && findLoop(step.task));
+  const script: ChangeLine[] = [];
   const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
     const isFreeForm = name === 'cmd' || name === '_raw_params';
     const isShown = isEdited
@@ -243,6 +227,16 @@ export function publishCall(
       ?.get(name)
       ?.map((check) => publishCondition(check.written, key, publicity));
     if (checks) return shorten(`${name}=[${checks.join(', ')}]`, 400);
+    if (
+      isFreeForm &&
+      value.kind === 'leaf' &&
+      splitLines(value.segments, true).length > 1 &&
+      !secretsOf(call).has(value)
+    ) {
+      const lone = { old: [], new: [], [key]: value.segments };
+      pushAll(script, publishLines(lone, forArgument(publicity, name, value)).lines);
+      return [];
+    }
     const [text, code] = [
       publishWhole(call, value, key, forArgument(publicity, name, value)),
       textOf(written.get(name)),
@@ -253,5 +247,5 @@ export function publishCall(
         : text;
     return shorten(isFreeForm ? shown : `${name}=${shown}`, 160);
   });
-  return texts.length === 0 ? [] : [line(' ', [shorten(texts.join(' '), 400)])];
+  return texts.length === 0 ? script : [line(' ', [shorten(texts.join(' '), 400)]), ...script];
 }

@@ -58,10 +58,10 @@ export function publishWhen(
         .join(' and '),
   );
   if (old === current) return old === '' ? undefined : 'when  changed (not shown)';
-  const { isForPeople } = publicity;
+
   if (old === '' || current === '')
-    return `${old === '' ? 'now' : 'no longer'} only if ${shorten(old + current, isForPeople ? Infinity : maxLength)}`;
-  return `when  ${(isForPeople ? [old, current] : contrast(old, current)).join(' → ')}`;
+    return `${old === '' ? 'now' : 'no longer'} only if ${old + current}`;
+  return `when  ${old} → ${current}`;
 }
 
 /** The conditions of a list that come or go, and those that stay and get another result. From `[a, b]` to `[a, c]`, that is `b` and `c`. */

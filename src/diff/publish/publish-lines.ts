@@ -21,8 +21,6 @@ import {
 } from './file-lines.js';
 import { createBranchFinder } from './find-branch.js';
 import { losesNoSecret, splitWords, type Successor } from './lost-words.js';
-import { withoutMovedLines } from './moved-lines.js';
-import { isBarePath } from './written-code.js';
 import { obstacleOf } from '../../analysis/templates/obstacles.js';
 import type { Publicity } from './publicity.js';
 import { listExposedSides } from './replaced-lines.js';
@@ -31,8 +29,6 @@ export interface Published {
   readonly lines: readonly ChangeLine[];
   /** The inputs that have changed behind what stays as it is written. */
   readonly hiddenChanges: readonly string[];
-  /** True if there are lines that only move, which are not shown. */
-  readonly hasMoved: boolean;
 }
 
 /** Of a longer change, the rest is counted. */
@@ -61,10 +57,7 @@ export function publishLines(
   const exposed = listExposedSides(mapBoth(contents, inputsOf));
   const publicity = { ...given, hiddenSides: new Set([...given.hiddenSides, ...exposed]) };
   const sides = mapBoth(contents, (segments) => openSide(segments, publicity.isCommand));
-  const both = mapBoth(sides, ({ lines }) => lines);
-  const aligned = compareLines(both.old, both.new);
-  // If the change adds or removes a secret, even a line that is edited in its place may have its plain text.
-  const { all, hasMoved } = withoutMovedLines(aligned, both, publicity.hiddenSides.size > 0);
+  const all = compareLines(sides.old.lines, sides.new.lines);
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
   const [hiddenChanges, joined] = [new Set<string>(), new Set<string>()];
   const values = new Set<Segment>();
@@ -103,7 +96,7 @@ export function publishLines(
   }
   if (shownCount < changed.length)
     lines.push({ sign: ' ', text: `… and ${changed.length - shownCount} more` });
-  return { lines, hiddenChanges: [...hiddenChanges], hasMoved };
+  return { lines, hiddenChanges: [...hiddenChanges] };
 }
 
 /** Whether the text of a value may be shown on a line. */
@@ -320,4 +313,9 @@ function joinAlike(
 
 function escapeLine(text: string, width = maxWidth): string {
   return escapeControls(shorten(text.replaceAll('\t', '    '), width));
+}
+
+/** Whether some code is only made of names, such as `site.port` or `hostvars[item].port`. */
+function isBarePath(code: string): boolean {
+  return /^[A-Za-z_]\w*(?:\.[A-Za-z_]\w*|\[[A-Za-z_]\w*\])*$/.test(code.trim());
 }

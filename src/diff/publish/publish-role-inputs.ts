@@ -1,5 +1,4 @@
-/** Decides what is shown of the values that an added role gets: its parameters, and the changed variables of its play. */
-import { isPrivate } from '../../analysis/questions/catalog/make-call.js';
+/** Decides what is shown of the parameters of an added role that is not installed. */
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import type { Argument } from '../../analysis/questions/host-files/model.js';
 import { mapBoth, type Both } from '../model/both.js';
@@ -20,26 +19,8 @@ export function publishParameters(
   });
 }
 
-/** The arguments of `calls` are the variables, and `parts` are their differences. `role` is the call that gets them. */
-export function publishPlayVariables(
-  role: Call,
-  calls: Both<Call>,
-  parts: readonly PartChange[],
-  publicity: Publicity,
-): readonly ChangeLine[] {
-  const lines = parts.flatMap((part) =>
-    isPrivate(role.keywords) ? hide(part) : publishInput(calls, part, publicity),
-  );
-  return lines.length === 0
-    ? []
-    : [
-        line(' ', ['changed variables of its play:']),
-        ...lines.map(({ sign, text }) => ({ sign, text: `  ${text}` })),
-      ];
-}
-
 /** A map or a list of maps that only one side has takes a line for each value. */
-export function publishInput(
+function publishInput(
   calls: Both<Call>,
   part: PartChange,
   publicity: Publicity,

@@ -5,27 +5,35 @@
 import { isStandInName } from '../../base/text/stand-in-names.js';
 import { createAllowance, type Allowance } from '../derived/allowance.js';
 import {
+  noEntries,
+  toComparison,
+  mapResult,
+  listResults,
   type Audience,
   type Doubt,
   type WordedComparison,
   type InventoryEntry,
   type Remainder,
-  noEntries,
-  toComparison,
-  mapResult,
 } from '../model/comparison.js';
 import type { Change, Diff, SideName } from '../model/model.js';
 import { createCopyHiders } from './replaced-text.js';
 import type {
   ChangesForPeople,
   ChangesForPrograms,
+  InventoryReview,
   Review,
-  SeveralReviews,
   ShownRemainder,
   WordedDoubt,
 } from '../model/review.js';
 import { anyOf, type SecretTest } from '../model/secret-paths.js';
-import { judge, judgeRemainder, judgeSeveral, weigh, type Verdict } from '../model/verdict.js';
+import {
+  judge,
+  judgeRemainder,
+  weigh,
+  joinVerdicts,
+  type Verdict,
+  type GateLevel,
+} from '../model/verdict.js';
 import { displayChange, type DisplayedChange } from './display.js';
 import { listChanges } from './for-programs.js';
 import { showChanges } from './for-people.js';
@@ -57,11 +65,12 @@ const publishers: { readonly [Reader in Audience]: Publisher<Reader> } = {
   programs: (changes, notices, { allowance }) => listChanges(changes, notices, allowance),
 };
 
-export function publish<Reader extends Audience>(
+function publishInventory<Reader extends Audience>(
   comparison: WordedComparison,
   audience: Reader,
-  shared: Shared = share([comparison]),
-): Review<ChangesFor<Reader>> {
+  shared: Shared,
+  failOn: GateLevel | undefined,
+): InventoryReview<ChangesFor<Reader>> {
   const { names, hosts, isOrdinary, files, tasks, taskNotices } = comparison;
   const { changes, hiddenSides } = hidePlainText(comparison);
   const hideCopies = createCopyHiders(comparison.replacedTexts).new;
@@ -73,7 +82,7 @@ export function publish<Reader extends Audience>(
     guards: entry.guards.map(hideCopies),
   });
   return {
-    ...publishRemainder(comparison, judge(comparison)),
+    ...publishRemainder(comparison, judge(comparison, failOn)),
     names,
     hosts,
     isOrdinary,
@@ -109,22 +118,18 @@ function listOutsideHosts({ sides, files, tasks }: WordedComparison): readonly s
 }
 
 /** The inventories share one output, so a variable that is hidden in one of them is hidden in all. */
-export function publishSeveral<Reader extends Audience>(
+export function publish<Reader extends Audience>(
   entries: readonly InventoryEntry<WordedComparison>[],
-  rest: Remainder,
+  remainder: Remainder,
   audience: Reader,
-): SeveralReviews<ChangesFor<Reader>> {
-  const comparisons = entries.flatMap(({ outcome }) =>
-    'result' in outcome ? (outcome.result ?? []) : [],
+  failOn?: GateLevel,
+): Review<ChangesFor<Reader>> {
+  const shared = share(listResults(entries));
+  const inventories = entries.map((entry) =>
+    mapResult(entry, (comparison) => publishInventory(comparison, audience, shared, failOn)),
   );
-  const shared = share(comparisons);
-  return {
-    inventories: entries.map((entry) =>
-      mapResult(entry, (comparison) => publish(comparison, audience, shared)),
-    ),
-    rest: publishRemainder(rest, judgeRemainder(rest)),
-    exitCode: judgeSeveral(entries, rest),
-  };
+  const rest = publishRemainder(remainder, judgeRemainder(remainder));
+  return { inventories, rest, verdict: joinVerdicts(inventories, rest, failOn) };
 }
 
 /** For two inventories of which nothing else is compared. */
@@ -133,7 +138,9 @@ export function publishDiff<Reader extends Audience>(
   names: Both<SideName>,
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
-  return publish({ ...toComparison(diff, names), ...noEntries }, audience);
+  const result = { ...toComparison(diff, names), ...noEntries };
+  const entry = { file: names.new.path, causes: [], isReached: false, isMain: true };
+  return publish([{ ...entry, outcome: { status: 'compared', result } }], result, audience);
 }
 
 /** For changes that belong to no comparison of inventories, such as those of a state. */

@@ -32,7 +32,7 @@ export function showDerived(
   const notes = values.flatMap(listNotes).filter((note) => !isOldCoreNote(note));
   return {
     isInPlays,
-    movesConnection: values.some(({ isConnection }) => isConnection),
+
     results: values.flatMap((value) => showResults(value, isInPlays, isSecret)),
     notes: [...new Set(notes.map(hideComputedName))],
   };

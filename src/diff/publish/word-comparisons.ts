@@ -2,14 +2,13 @@
  * Gives the comparisons of one output their entries for tasks and files. It first collects the secrets of all, because
  * a text that is hidden in one inventory is hidden in the others too.
  */
-import { once, oncePerObject } from '../../base/data/memo.js';
+import { once } from '../../base/data/memo.js';
 import { type WordedComparison, noEntries } from '../model/comparison.js';
 import type { Findings } from '../compare/compare-sides.js';
 import { anyOf } from '../model/secret-paths.js';
 import { type Hidden, collectSecrets } from './entries/collect-secrets.js';
 import { describeUncomparedTasks } from './entries/unread-changes.js';
 import { wordCalls } from './entries/word-calls.js';
-import { withRoleValues } from './role-values.js';
 
 export interface Worded {
   readonly comparison: WordedComparison;
@@ -19,15 +18,14 @@ export interface Worded {
 
 /** Returns a function that words one of `compared`. */
 export function openWording(compared: readonly Findings[]): (findings: Findings) => Worded {
-  const complete = oncePerObject(withRoleValues);
   const hidden = once((): Hidden => {
-    const all = compared.map(complete).map(collectSecrets);
+    const all = compared.map(collectSecrets);
     return {
       isSecret: anyOf(all.map(({ isSecret }) => isSecret)),
       replacedTexts: all.flatMap(({ replacedTexts }) => replacedTexts),
     };
   });
-  return (findings) => word(complete(findings), hidden());
+  return (findings) => word(findings, hidden());
 }
 
 function word({ comparison, calls, warnings: foundWarnings }: Findings, hidden: Hidden): Worded {

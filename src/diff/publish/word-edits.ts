@@ -6,7 +6,7 @@ import type { ShownEdit } from '../model/review.js';
 import { placeOf } from './places.js';
 
 const sentences: Readonly<Record<EditReason, string>> = {
-  'outside-folders': "it is outside Ansible's folders",
+  'outside-folders': 'no task names it',
   'unnamed-template': 'no task names it, but a variable of the inventory may',
   'no-host-gets': 'no host of the inventory gets it',
   'no-play-uses': 'no play uses it',
@@ -14,8 +14,8 @@ const sentences: Readonly<Record<EditReason, string>> = {
   'no-play-runs': 'no play runs it',
   'no-play-ran': 'it is removed, and no play ran it',
   'no-named-playbook': 'the named playbooks do not use it',
-  'open-roles': 'no play is known to use it, but a role is missing or has a computed name',
-  'no-known-task': 'no task is known to use it',
+  'open-roles': 'no play is known to use it, but a role has a computed name',
+  'no-known-task': 'no task is known to use it, but a missing role may',
   'no-task-uses': 'no task that runs uses it',
   'no-task-used': 'it is removed, and no task used it',
   'no-task-reads': 'no task that runs reads it',
@@ -24,7 +24,7 @@ const sentences: Readonly<Record<EditReason, string>> = {
   'skipped-readers': 'every host skips the tasks that read it',
   'unreached-readers': 'no host gets to the tasks that read it',
   'unrendered-lines': 'no host renders the edited lines',
-  'kept-value': 'every host keeps its value',
+  'kept-value': 'every host of the inventory keeps its value',
   overridden: 'another value wins on every host',
   'hangs-on-undefined':
     'it has no effect only if no encrypted file or missing role sets an undefined variable',
@@ -43,9 +43,9 @@ const sentences: Readonly<Record<EditReason, string>> = {
 };
 
 export function wordEdit(edit: Edit): ShownEdit {
-  const { span, key, role, guard, isBare = false } = edit;
+  const { span, key, guard, isBare = false } = edit;
   const lead = edit.isOfGitVariables ? 'with the variables in Git, ' : '';
   const condition = guard === undefined ? '' : `, depending on \`${showCondition(guard)}\``;
   const reason = lead + sentences[edit.reason] + condition;
-  return { place: placeOf(span), key, role, reason, isBare };
+  return { place: placeOf(span), key, reason, isBare };
 }

@@ -3,7 +3,7 @@ import { adviseOnSettings } from '../../analysis/playbooks/needed-setting.js';
 import { describeFault } from '../../analysis/questions/catalog/faults/describe-fault.js';
 import { someNames } from '../../base/text/some-names.js';
 import { listSome } from '../model/change-line.js';
-import type { Cause, DerivedValue, Note } from '../model/model.js';
+import type { DerivedValue, Note } from '../model/model.js';
 import type { NameReason, Reason } from '../model/reasons.js';
 import type { MissingName } from '../model/task-changes.js';
 import type { Failure } from '../tasks/differences.js';
@@ -20,8 +20,8 @@ const sentences: { readonly [Kind in keyof ByKind]: (reason: ByKind[Kind]) => st
     roles.length === 1
       ? `the role \`${roles.join()}\` is not found; if it is the role that has this file, ${adviseOnSettings([needs])}`
       : `the roles ${someNames(roles)} are not found; if one is the role that has this file, ${adviseOnSettings([needs])}`,
-  'filled-group': ({ group }) =>
-    `the variables of the group ${group} change, and add_host may put hosts into it`,
+  'created-host': ({ owner }) =>
+    `the variables of ${owner} change, and add_host may create a host that gets them`,
   'open-name': ({ variable, at }) =>
     `${at} reads the file that \`${variable}\` names, and only the inventory knows which`,
   retagged: ({ tasks }) =>
@@ -45,12 +45,6 @@ const sentences: { readonly [Kind in keyof ByKind]: (reason: ByKind[Kind]) => st
   'moved-playbook': ({ varsFolder }) => `the playbook has moved away from ${varsFolder}/`,
   'left-groups': ({ groups }) =>
     `the host has left the ${groups.length === 1 ? 'group' : 'groups'} ${listSome(groups)}`,
-
-  'added-hosts': ({ isSingle }) => (isSingle ? 'for an added host' : 'for added hosts'),
-  localhost: ({ play }) => `for localhost in ${play}`,
-  'beside-unread': ({ file }) => `beside ${file}, which cannot be read`,
-  created: ({ how, at, host = 'hosts to it' }) => `if ${how} at ${at} adds ${host}`,
-  loaded: ({ at }) => `at ${at}`,
 
   'unset-name': ({ setters, isOfSomeHosts }) =>
     (isOfSomeHosts ? 'Some hosts lose its value. ' : '') + describeSetters(setters),
@@ -78,10 +72,6 @@ function describeSetters(kinds: NameReason['setters']): string {
 
 export function wordMissingName({ missingName }: Failure): MissingName | undefined {
   return missingName && { ...missingName, loss: missingName.loss && wordReason(missingName.loss) };
-}
-
-export function wordCause(cause: Cause | undefined): Cause<string> | undefined {
-  return cause && { ...cause, where: cause.where && wordReason(cause.where) };
 }
 
 export function listNotes({ notes, lacksPlayVariables }: DerivedValue): readonly Note[] {

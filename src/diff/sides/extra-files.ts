@@ -8,6 +8,7 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
 import { otherOf, type Both } from '../model/both.js';
+import { readThrough } from './mixed-files.js';
 
 /** The files that neither a revision nor the index has, such as one that a step of CI has written. */
 export async function listUntrackedExtraFiles(
@@ -30,12 +31,7 @@ export function withFilesOfDisk(
 ): RevisionTree {
   if (paths.size === 0) return tree;
   const pick = (path: string): System => (paths.has(path) ? disk : tree.system);
-  const system = overlay(tree.system, {
-    readFile: (path) => pick(path).readFile(path),
-    stampOf: (path) => pick(path).stampOf(path),
-    kindOf: (path) => pick(path).kindOf(path),
-  });
-  return { ...tree, system };
+  return { ...tree, system: overlay(tree.system, readThrough(pick)) };
 }
 
 /**

@@ -5,6 +5,7 @@ import type { RevisionTree } from '../../base/git/revision-tree.js';
 import type { IgnoreTest } from '../../base/git/unignored-tree.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { looksLikeRole } from '../../ansible/files/role-folder.js';
+import { readThrough, joinNames } from './mixed-files.js';
 
 export interface InstalledRoles {
   readonly tree: RevisionTree;
@@ -33,15 +34,11 @@ export function addInstalledRoles(
     disk.listFolder(folder)?.filter((name) => isInstalled(folder + sep + name)) ?? [];
   const pick = (path: string): System => (isInstalled(path) ? disk : system);
   const withInstalled = overlay(system, {
-    readFile: (path) => pick(path).readFile(path),
-    stampOf: (path) => pick(path).stampOf(path),
+    ...readThrough(pick),
     realPath: (path) => pick(path).realPath(path),
     kindOf: (path) =>
       pick(path).kindOf(path) ?? (listInstalled(path).length > 0 ? 'folder' : undefined),
-    listFolder(folder) {
-      const [own, added] = [system.listFolder(folder), listInstalled(folder)];
-      return added.length === 0 ? own : [...new Set([...(own ?? []), ...added])].sort();
-    },
+    listFolder: (folder) => joinNames(system.listFolder(folder), listInstalled(folder)),
   });
   return { tree: { ...tree, system: withInstalled, isInstalled }, isInstalled };
 }

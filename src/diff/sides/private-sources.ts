@@ -19,6 +19,7 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
 import { mapBoth, type Both } from '../model/both.js';
+import { readThrough, joinNames } from './mixed-files.js';
 import { dropMissingSources, followFolders, isAbsent, type Origins } from './side-environments.js';
 import type { SideOrigin } from './side.js';
 import type { Machine } from './snapshots.js';
@@ -162,15 +163,12 @@ function addPrivate(side: System, { disk, isIgnored, isForeign }: Scope, { paths
     (isPart(path) || holdsPart(path)) && side.kindOf(path) === undefined && hasPrivate(path);
   const pick = (path: string): System => (isAdded(path) ? disk : side);
   return overlay(side, {
-    readFile: (path) => pick(path).readFile(path),
-    stampOf: (path) => pick(path).stampOf(path),
-    kindOf: (path) => pick(path).kindOf(path),
+    ...readThrough(pick),
     listFolder(folder) {
       const names = side.listFolder(folder);
       const onDisk = isPart(folder) || holdsPart(folder) ? disk.listFolder(folder) : undefined;
-      const added = onDisk?.filter((name) => isAdded(folder + sep + name)) ?? [];
-      if (added.length === 0) return names ?? (onDisk && isAdded(folder) ? [] : undefined);
-      return [...new Set([...(names ?? []), ...added])].sort();
+      const added = onDisk?.filter((name) => isAdded(folder + sep + name));
+      return joinNames(names, added) ?? (onDisk && isAdded(folder) ? [] : undefined);
     },
   });
 }

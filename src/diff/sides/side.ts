@@ -40,7 +40,6 @@ import { findApplied } from '../../inventory/state/state.js';
 import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import type { LoadedInventory } from '../../inventory/pipeline.js';
-import type { Both } from '../model/both.js';
 import type { Side, SideName } from '../model/model.js';
 import { readServiceTasks, readTemplates } from './service-files.js';
 import type { Snapshot } from './snapshots.js';
@@ -158,13 +157,6 @@ export function listRefusals(origin: SideOrigin, options: OpenOptions): readonly
 /** The private sources that this side may not read. */
 export function listWithheld({ privateSources }: SideOrigin): readonly string[] {
   return privateSources?.areRead === false ? privateSources.paths : [];
-}
-
-/** Whether an ordinary inventory cannot be compared as a whole, because a side has a source that is not read. */
-export function isPartlyUnread(origins: Both<SideOrigin>, options: OpenOptions): boolean {
-  return [origins.old, origins.new].some(
-    (origin) => origin.environment?.typed.length === 0 && hasUnreadSources(origin, options),
-  );
 }
 
 /** Whether a source, or a file in a folder of sources, is missing or would have to run. */

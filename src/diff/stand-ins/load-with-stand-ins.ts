@@ -6,8 +6,6 @@ import { basename, dirname } from 'node:path';
 import type { StandIn } from '../../ansible/ask/session.js';
 import type { UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import type { Result } from '../../base/data/result.js';
-import type { GitFailure } from '../../base/git/repository.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { noInventory } from '../../base/text/stand-in-names.js';
@@ -39,12 +37,12 @@ interface SidesWithStandIns {
 type Settings = LoadOptions &
   StandInSettings & { readonly play: { readonly playbooks: readonly string[] } };
 
-/** Undefined if the sides need no stand-ins, or may not have any. `changed` is what Git says. */
+/** Undefined if the sides need no stand-ins, or may not have any. `inGit` has the paths that Git shows as changed. */
 export async function loadWithStandIns(
   system: System,
   origins: Both<SideOrigin>,
   settings: Settings,
-  changed: Promise<Result<readonly string[], GitFailure>>,
+  inGit: readonly string[],
 ): Promise<SidesWithStandIns | undefined> {
   const isAccepted = settings.standIns === 'accepted';
   const replaceable =
@@ -59,8 +57,7 @@ export async function loadWithStandIns(
   const load = (hosts: UnknownHosts): Promise<Both<LoadedSide>> =>
     loadSides(system, present, withHosts(settings, replaceable, hosts));
   const bare = await load({ standIns: [], switches: [] });
-  const listed = await changed;
-  const inGit = listed.ok ? listed.value : [];
+
   const sides = openLoadedSides(system, bare, present, { ...settings.play, inGit });
   if (sides === undefined || !bare.old.valid || !bare.new.valid)
     return { loaded: bare, doubts: [] };

@@ -11,7 +11,7 @@ import { findUnreadSources } from '../../ansible/ordinary/unread-sources.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import type { Both } from '../model/both.js';
-import { areNotRun, type UnreadSource } from '../model/comparison.js';
+import type { UnreadSource } from '../model/comparison.js';
 import { listWithheld, type SideOrigin } from '../sides/side.js';
 
 interface ReplaceableSource extends Pick<UnreadSource, 'cause'> {
@@ -53,12 +53,6 @@ export function findReplaceable(
     sources: [...byPath.values()].reverse(),
     declaredGroups: sides.flatMap((side) => listChildren(side, byPath)),
   };
-}
-
-/** Whether all that the sides lack are the hosts of scripts and plugins which are not run. */
-export function lacksOnlyRuns(origins: Both<SideOrigin>, runsSources: boolean): boolean {
-  const { sources = [] } = findReplaceable(origins, { isAccepted: false, runsSources }) ?? {};
-  return areNotRun(sources);
 }
 
 function listFiles({ environment, analysis }: SideOrigin): readonly string[] {

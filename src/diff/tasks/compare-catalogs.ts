@@ -11,7 +11,7 @@ import { anyByLookup } from '../../analysis/questions/catalog/words.js';
 import { isGuest } from '../../analysis/questions/plays/steps.js';
 import { mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
-import { type Suspects, listSuspects } from './pair/doubts.js';
+import { listSuspects } from './pair/doubts.js';
 import type { Edits } from './reach/edits.js';
 import { createAligner, type Row } from './reach/align-stops.js';
 import { openCatalogs, pairPlaybooks, type PlaybookPair } from './reach/pair-playbooks.js';
@@ -84,7 +84,7 @@ export function compareCatalogs(
     digests,
     isEdited,
     differences: [],
-    dormant: [],
+
     faulty: [],
     rewritten: new Map(),
     reached: mapBoth(sides, () => new Map()),
@@ -294,10 +294,8 @@ function compareHost(job: Job, host: string, wanted: readonly number[]): readonl
             }),
           };
     if (pair.old?.row !== pair.new?.row) job.result.rewritten.set(both.new.step.node, both);
-    const doubt = findSuspects(job, both, host, causes);
-    return !doubt?.suspects.length || isIdleHandler(job, host, pair)
-      ? []
-      : { ...difference, ...doubt };
+    const suspects = findSuspects(job, both, host, causes);
+    return !suspects?.length || isIdleHandler(job, host, pair) ? [] : { ...difference, suspects };
   });
   return [...differences, ...compareSwitched(job, host, [...byRow.keys()], pairs)];
 }
@@ -339,7 +337,7 @@ function findSuspects(
   calls: Both<Call>,
   host: string,
   causes: Causes,
-): Suspects | undefined {
+): readonly string[] | undefined {
   const isImagined = job.standIn !== undefined || isGuest(calls.new.step, host);
   if (causes === noCauses || isImagined || !isOpaque(calls.new)) return undefined;
   if (!job.mayEvaluate(calls.new.step, host)) return undefined;

@@ -30,8 +30,7 @@ export interface Difference {
   readonly hasMoved: Verdict;
   /** Set if the calls look the same: the changed variables and files that an unevaluated part of them may read. */
   readonly suspects?: readonly string[];
-  /** The variables that name the files among them. */
-  readonly handedBy?: readonly string[];
+
   /** Set if it may only look different, because a side cannot read this file or role. */
   readonly hiddenBy?: string | undefined;
   /** True for a call without a counterpart, if the host runs its whole role or play on only this side. */
@@ -97,8 +96,7 @@ export interface CatalogDiff {
   readonly differences: Difference[];
   /** Each has the difference that stands for it if its calls look the same. */
   readonly faulty: (FaultyCall & { readonly difference: Difference })[];
-  /** The calls of unedited tasks that every host skips, and that would differ. They change nothing. */
-  readonly dormant: Difference[];
+
   /** Equal calls whose tasks are written differently. */
   readonly rewritten: Map<Node, Both<Call>>;
   /** The calls at each step that an edit reaches. */

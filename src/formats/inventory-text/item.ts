@@ -73,11 +73,6 @@ export function commentsIn(item: Item): readonly Comment[] {
   return [...item.above, ...item.beside, ...item.children.flatMap(commentsIn), ...item.below];
 }
 
-/** Whether the item itself has a comment, not counting its descendants. */
-export function isCommented({ above, beside, below }: Item): boolean {
-  return above.length + beside.length + below.length > 0;
-}
-
 /** Whether the white space before `offset` contains a blank line. */
 export function followsBlankLine(text: string, offset: number): boolean {
   let breaks = 0;

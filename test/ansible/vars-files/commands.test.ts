@@ -27,7 +27,7 @@ describe('with group_vars and host_vars,', () => {
     write({ 'host_vars/web1.yml': 'workers: 98\n' });
     const { exitCode, stdout } = await run('diff');
     expect(exitCode).to.equal(1);
-    expect(stdout).to.include('On web1\n~ variable workers  99 → 98  host_vars/web1.yml:1\n');
+    expect(stdout).to.include('~ variable workers  99 → 98  host_vars/web1.yml:1\n');
     expect((await run('diff', '--recursive')).stdout).to.include('99 → 98');
   });
 

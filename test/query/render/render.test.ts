@@ -111,7 +111,7 @@ describe('encrypted values in files', () => {
         '--files',
         ...password,
       ]);
-      expect(stdout).to.include('On web1\n? /etc/a\n');
+      expect(stdout).to.include('\n? /etc/a  from filed');
       expect(stdout + stderr).to.not.include('hush');
     });
   });
@@ -139,6 +139,8 @@ services: {app: {order: 1, configs: {main: {path: /etc/app.conf, template: {file
       'app.conf.j2': 'port 80\n',
     };
     const { stdout } = await diffWorkingTree(files, { 'app.conf.j2': 'port 81\n' }, ['--files']);
-    expect(stdout).to.include('On web1\n~ /etc/app.conf\n    - port 80\n    + port 81\n');
+    expect(stdout).to.include(
+      '\n~ /etc/app.conf  from app.conf.j2\n    - port 80\n    + port 81\n',
+    );
   });
 });

@@ -140,7 +140,7 @@ function doubtFile(file: FileChange, change: VersionChange): FileChange {
   const keepsRemarks = file.status === 'fails' || (file.status !== 'added' && hasReadOld(change));
   const remarks = [...(keepsRemarks ? file.remarks : []), explain(file, change)];
   const lines = keepRead(file.lines, change);
-  return { ...file, status: 'may change', remarks, lines, isHidden: false, bumped: change.name };
+  return { ...file, status: 'may change', remarks, lines, bumped: change.name };
 }
 
 function doubtTask(task: CallChange, change: VersionChange): CallChange {

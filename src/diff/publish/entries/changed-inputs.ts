@@ -8,10 +8,9 @@ import { withoutStandIn } from '../../../base/text/stand-in-names.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { listSome } from '../../model/change-line.js';
-import { alignItems } from '../shifted-items.js';
 
 export function describeReason(inputs: Both<Inputs>): string {
-  return `${listSome(listChangedInputs(inputs)) || 'what gives its value'} changed`;
+  return `${listSome(listChangedInputs(inputs)) || 'a part that only a run knows'} changed`;
 }
 
 const reasonsOf = oncePerObject((_digests: Digests) => new Map<string, string>());
@@ -29,8 +28,8 @@ const namelessKinds: ReadonlySet<Input['kind']> = new Set([
   'rendered',
 ]);
 
-/** Names the inputs that only one side has. A file has not changed just because only one side needs it. */
-export function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
+/** Names the inputs that only one side has. A list stands for its items, whose indexes may only have shifted. A file has not changed just because only one side needs it. */
+function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
   const all = mapBoth(inputs, (ofSide) =>
     listInputs(ofSide).filter(
       ({ kind, name }) => name !== '' && name !== givenName && !namelessKinds.has(kind),
@@ -51,18 +50,13 @@ export function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
     const current = texts.new.get(name);
     return old && current ? !old.has(text) || !current.has(text) : !fileNames.has(name);
   };
-  const { nameChange } = alignItems(all);
-  const changed = (['new', 'old'] as const).flatMap((key) =>
-    all[key].flatMap((input) => {
-      const name = nameChange(input, key);
-      const counts = name !== undefined && (name !== input.name || hasChanged(input));
-      return counts ? { ...input, name } : [];
-    }),
-  );
+  const changed = [...all.new, ...all.old].filter(hasChanged);
   const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
   return [
     ...new Set(
-      (written.length > 0 ? written : changed).map(({ name }) => shorten(withoutStandIn(name), 60)),
+      (written.length > 0 ? written : changed).map(({ name }) =>
+        shorten(withoutStandIn(name).replace(/\[\d+\].*/s, ''), 60),
+      ),
     ),
   ];
 }

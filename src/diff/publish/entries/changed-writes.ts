@@ -1,6 +1,8 @@
 /** Words the changed files of hosts, and finds the secrets in them. */
+import { keyOfSpan } from '../../../analysis/questions/answers/join-answers.js';
 import type { Digests } from '../../../analysis/questions/host-files/digests.js';
 import type { FileWrite, Segment } from '../../../analysis/questions/host-files/model.js';
+import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
@@ -8,7 +10,7 @@ import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { displayName } from '../../../base/source/display-name.js';
 import { showCondition } from '../../../query/render/show-content.js';
 import { mapBoth, type Both } from '../../model/both.js';
-import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
+import type { PlaySide } from '../../plays/play-side.js';
 import { describeChange, type Description } from './describe-change.js';
 import type { FileChange } from '../../model/file-changes.js';
 import type { WritePair } from '../../files/pair-files.js';
@@ -19,16 +21,18 @@ import {
   type ShowPath,
 } from '../rendered-secrets.js';
 import type { SecretPath } from '../../model/secret-paths.js';
-import type { Details } from './details.js';
 import {
   keyOfFailure,
   listWrites,
   type Difference,
   type Failure,
+  type CatalogDiff,
 } from '../../tasks/differences.js';
 import { publishGuards } from '../publish-conditions.js';
 import { hostOf } from '../../tasks/context/pair-writes.js';
 import { wordMissingName } from '../word-reasons.js';
+import type { Presentation } from './list-changes.js';
+import { orderRecipients } from './name-causes.js';
 
 /** Returns a function that says whether a difference writes a file that `pairs` has already, on the same host. */
 export function createFileTest(
@@ -83,23 +87,22 @@ export function describeWrites(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
   tools: Publicity & { readonly digests: Digests; readonly showPath: ShowPath },
-  {
-    details,
-    differences,
-  }: { readonly details: Details | undefined; readonly differences: readonly Difference[] },
+  { findCauses, differences }: Pick<Presentation, 'findCauses'> & Pick<CatalogDiff, 'differences'>,
 ): { readonly files: readonly FileChange[]; readonly shownFailures: ReadonlySet<Failure> } {
   const { system } = sides.new.inventory.files;
   const describe = createDescriber(tools);
-  const findFailure = indexFailures(sides, differences);
+  const findWriters = indexWriters(sides, differences);
   const shownFailures = new Set<Failure>();
-  const changes = new Map<string, FileChange & { readonly hosts: string[] }>();
+  const changes = new Map<string, FileChange & Record<'hosts' | 'causes', string[]>>();
   for (const pair of pairs) {
     const { host, writes } = pair;
     const description = describe(pair);
     const write = writes.new ?? writes.old;
     if (description === undefined || write === undefined) continue;
     const { span, source, notifies } = write;
-    const failures = description.status === 'fails' ? findFailure(host, write) : [];
+    const writers = findWriters(host, write);
+    const failures =
+      description.status === 'fails' ? writers.flatMap(({ failure }) => failure ?? []) : [];
     for (const failure of failures) shownFailures.add(failure);
     const isOld =
       !writes.old && failures.length > 0 && failures.every((failure) => failure.isOld?.());
@@ -112,27 +115,27 @@ export function describeWrites(
       notifies,
       conditions: write.conditions.map(({ written }) => showCondition(written)),
       ...publishGuards(write.conditions),
-      isCopy: write.content.kind === 'copy',
-      ...(writes.new && details?.ofFile(host, writes.new)),
     };
-    // For people, the source tells apart the files whose destinations have the same hole.
+    // The source tells apart the files whose destinations have the same hole.
     const key = JSON.stringify([
       change,
-      details && change.path.includes('⟦') && source,
+      change.path.includes('⟦') && source,
       keyOfFailure(failure),
     ]);
-    memo(changes, key, () => ({
+    const entry = memo(changes, key, () => ({
       ...change,
       ...(failure && { missingName: wordMissingName(failure), isNewFailure: failure.isNewFailure }),
       span,
       source: source && displayName(system, source),
       hosts: [],
-    })).hosts.push(host);
+      causes: [],
+    }));
+    entry.hosts.push(host);
+    pushAll(entry.causes, writers.flatMap(findCauses));
   }
-  const files = Array.from(changes.values(), (change) => ({
-    ...change,
-    hosts: inHostOrder(sides.new, change.hosts),
-  })).sort((left, right) => byCodePoint(left.path, right.path));
+  const files = Array.from(changes.values(), (change) => orderRecipients(sides.new, change)).sort(
+    (left, right) => byCodePoint(left.path, right.path),
+  );
   return { files, shownFailures };
 }
 
@@ -168,26 +171,29 @@ function createDescriber(
     if (description === undefined) return undefined;
     const status = hasRivals && description.status !== 'fails' ? 'may change' : description.status;
     if (status === description.status || description.status === 'changed')
-      return { ...description, status, isHidden: description.isHidden === true };
+      return { ...description, status };
     const remarks = [`this task ${writes.new ? 'now' : 'no longer'} writes it, beside another`];
-    return { ...description, status, remarks, isHidden: false };
+    return { ...description, status, remarks };
   };
 }
 
-/** Returns a function that gives the failures of the calls behind a write. The items of a loop have one task, but each its own source. */
-function indexFailures(
+/** Returns a function that gives the differences behind a write. The items of a loop have one task, but each its own source. */
+function indexWriters(
   sides: Both<PlaySide>,
   differences: readonly Difference[],
-): (host: string, write: FileWrite) => readonly Failure[] {
-  const writers = differences.flatMap((difference) => {
-    const { failure, calls } = difference;
-    return failure && calls.new
-      ? calls.new.files.map((write) => ({ failure, write, host: hostOf(sides, difference, write) }))
-      : [];
-  });
-  const byHost = groupedBy(writers, ({ host }) => host);
-  return (host, { span, source }) =>
-    (byHost.get(host) ?? []).flatMap(({ failure, write }) =>
-      write.span === span && write.source === source ? failure : [],
-    );
+): (host: string, write: FileWrite) => readonly Difference[] {
+  const keyOf = (host: string, { span, source }: FileWrite): string =>
+    `${host} ${keyOfSpan(span)} ${source ?? ''}`;
+  const writers = differences.flatMap((difference) =>
+    [
+      ...new Set(
+        (difference.calls.new ?? difference.calls.old)?.files.map((write) =>
+          keyOf(hostOf(sides, difference, write), write),
+        ),
+      ),
+    ].map((key) => ({ key, difference })),
+  );
+  const byWrite = groupedBy(writers, ({ key }) => key);
+  return (host, write) =>
+    byWrite.get(keyOf(host, write))?.map(({ difference }) => difference) ?? [];
 }

@@ -46,17 +46,9 @@ function joinArguments(call: Call | undefined): readonly Segment[] {
   ]);
 }
 
-/** Lists each pair of calls once, since many hosts have the same. The changed variables of a play count as a call. */
-function listPairs({
-  compared,
-  playVariables,
-  addedRoles,
-}: ComparedCalls): readonly Both<Call | undefined>[] {
-  const pairs = [
-    ...[...compared.differences, ...compared.dormant].map(({ calls }) => calls),
-    ...playVariables.values(),
-    ...(addedRoles?.playVariables.values() ?? []),
-  ];
+/** Lists each pair of calls once, since many hosts have the same.  */
+function listPairs({ compared }: ComparedCalls): readonly Both<Call | undefined>[] {
+  const pairs = compared.differences.map(({ calls }) => calls);
   return [...groupedBy(pairs, ({ old }) => old ?? null).values()].flatMap((same) =>
     Array.from(groupedBy(same, (pair) => pair.new ?? null).values(), ([first]) => first),
   );
@@ -67,7 +59,7 @@ function listPrintedSecrets(
   { writes, compared }: ComparedCalls,
   pairs: readonly Both<Call | undefined>[],
 ): readonly SecretPath[] {
-  const differences = [...compared.differences, ...compared.dormant];
+  const { differences } = compared;
   const calls = new Set(pairs.flatMap((pair) => [pair.old ?? [], pair.new ?? []].flat()));
   return [
     ...listSecretsOfFiles([

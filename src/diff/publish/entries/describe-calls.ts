@@ -4,6 +4,8 @@ import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { listUnrendered } from '../../../analysis/questions/catalog/unknown.js';
 import { certainlyDiffer, type Digests } from '../../../analysis/questions/host-files/digests.js';
 import { knownText, type Argument } from '../../../analysis/questions/host-files/model.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
+import { listInputs } from '../../../formats/jinja/template-files.js';
 import { showCondition, showCode } from '../../../query/render/show-content.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { listExposedSides } from '../replaced-lines.js';
@@ -17,6 +19,7 @@ import {
   listChangedParts,
   hasNeverTag,
   withEditedAssertion,
+  inputsOfArguments,
   type PartChange,
 } from '../../files/call-parts.js';
 import { conditionLine, line, listSome, remarkLine } from '../../model/change-line.js';
@@ -37,15 +40,12 @@ import { otherHost } from '../../../analysis/questions/plays/steps.js';
 import { describeMove } from './describe-order.js';
 import type { Difference, Move } from '../../tasks/differences.js';
 import { compareConditions } from './describe-conditions.js';
-import type { FileEdits } from './delivered-files.js';
-import { withDeliveries } from './name-deliveries.js';
 import { listOtherChanges } from './other-changes.js';
 import { withRefusal } from './describe-refusal.js';
 import { mayRenameFile } from '../../tasks/pair/renamed-sources.js';
 import { hasUnread } from '../../../analysis/questions/host-files/unread.js';
 import { describeReason } from './changed-inputs.js';
 import { signLines, describeLone } from './describe-lone.js';
-import { inputsOfArguments } from '../../tasks/context/call-inputs.js';
 import { wordMissingName, wordReason } from '../word-reasons.js';
 
 /**
@@ -55,15 +55,15 @@ import { wordMissingName, wordReason } from '../word-reasons.js';
 export function describeDifference(
   difference: Difference,
   isInFiles: boolean,
-  publicity: Publicity & FileEdits,
+  publicity: Publicity,
 ): CallDescription | undefined {
   const { old, new: current } = difference.calls;
   const call = current ?? old;
-  const ofArguments =
+  const finding =
     old && current
       ? comparePair(difference, { old, new: current }, isInFiles, publicity)
       : call && describeLone(difference, call, isInFiles, publicity);
-  const finding = ofArguments && withDeliveries(difference, ofArguments, publicity);
+
   const whole = withFailure(difference, finding && withRefusal(difference, finding, publicity));
   return call && whole && toDescription(difference, call, withSwitches(difference, call, whole));
 }
@@ -128,8 +128,7 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
     span: difference.calls.new ? span : (difference.fellow?.span ?? span),
     conditions: open.map(({ written }) => showCondition(written)),
     ...publishGuards(open),
-    newGuards: [],
-    settings: [],
+
     isHandler: step.isHandler,
     isEdited:
       step.task !== undefined &&
@@ -183,7 +182,7 @@ function comparePair(
       why: {
         kind: 'unread part',
         mayRead: suspects,
-        handedBy: difference.handedBy ?? [],
+
         absence: explainAbsence(calls.new),
         openSource: findOpenSource(calls.new, suspects),
       },
@@ -247,7 +246,7 @@ function describeUnequal(
       : []),
   ];
   if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
-  if (lines.length === 0) return { ...mayChange, lines, reason: explainHoles(calls) };
+  if (lines.length === 0) return describeHoles(calls);
   const isCertain =
     certain.length > 0 ||
     ofFiles.some(({ status }) => status === 'changed') ||
@@ -262,10 +261,25 @@ function describeUnequal(
   };
 }
 
-/** For calls that differ only in what their unknown parts depend on. One that stands for something unread names that too. */
-function explainHoles(calls: Both<Call>): string {
-  const reason = describeReason(mapBoth(calls, listOpenInputs));
-  return calls.new.gap ? `${calls.new.gap.message}, and ${reason}` : reason;
+/**
+ * For calls that differ only in what their unknown parts depend on. One that stands for something unread names that too.
+ * A call that sends an edited file, as `script` and `synchronize` do, certainly changes.
+ */
+function describeHoles(calls: Both<Call>): Finding {
+  const inputs = mapBoth(calls, listOpenInputs);
+  const reason = describeReason(inputs);
+  const { gap, module, args } = calls.new;
+  const files = mapBoth(inputs, (ofSide) =>
+    listInputs(ofSide).flatMap(({ kind, name, text }) =>
+      kind === 'file' && !isVaultText(text) ? name + text : [],
+    ),
+  );
+  const sendsEdit =
+    (module === 'script' || textOfArgument(args.get('src')) !== undefined) &&
+    files.old.join() !== files.new.join();
+  if (sendsEdit) return { status: 'changed', lines: [] };
+  if (gap) return { ...mayChange, lines: [], reason: `${gap.message}, and ${reason}` };
+  return { status: 'may change', why: { kind: 'changed inputs' }, lines: [], reason };
 }
 
 /**

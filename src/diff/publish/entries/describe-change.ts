@@ -28,33 +28,15 @@ import { publishName } from '../rendered-secrets.js';
 import type { Publicity } from '../publicity.js';
 import { publishLines } from '../publish-lines.js';
 import { describeReason, explainOnce } from './changed-inputs.js';
-import {
-  describeDeliveries,
-  listDeliveriesOfWrites,
-  withoutNamed,
-  type FileEdits,
-} from './delivered-files.js';
 
-export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines' | 'isHidden'>;
+export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
 
 interface Tools extends Publicity {
   readonly digests: Digests;
 }
 
-/** Undefined if there is nothing to say. With `FileEdits`, it names the changed files that the content reads. */
+/** Undefined if there is nothing to say. */
 export function describeChange(
-  writes: Both<FileWrite | undefined>,
-  tools: Tools | (Tools & FileEdits),
-): Description | undefined {
-  const description = describeWrites(writes, tools);
-  if (description === undefined || description.status === 'fails' || !('findFileAction' in tools))
-    return description;
-  const deliveries = listDeliveriesOfWrites(writes, tools);
-  const named = describeDeliveries(withoutNamed(deliveries, description.remarks), tools);
-  return { ...description, remarks: [...description.remarks, ...named] };
-}
-
-function describeWrites(
   { old, new: current }: Both<FileWrite | undefined>,
   tools: Tools,
 ): Description | undefined {
@@ -89,7 +71,6 @@ function describeWrites(
     status: isCertain ? 'changed' : 'may change',
     remarks: all.flatMap(({ remarks }) => remarks),
     lines: ofContent?.lines ?? [],
-    isHidden: all.length === 1 && ofContent?.isHidden === true,
   };
 }
 
@@ -175,10 +156,7 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
     (exact !== whole &&
       certainlyDiffer(digests.ofSegments(exact.old), digests.ofSegments(exact.new)));
   if ([writes.old, writes.new].some((write) => hidesContent(write) || hidesCopy(write, tools)))
-    return {
-      ...remark(isCertain, `${isCertain ? 'changed' : 'may change'} (not shown)`),
-      isHidden: true,
-    };
+    return remark(isCertain, `${isCertain ? 'changed' : 'may change'} (not shown)`);
   const shown = mapBoth({ old, new: current }, ({ kind, segments }, key) =>
     kind === 'copy' ? [{ kind: 'text', text: nameOf(segments) } as const] : opened.shown[key],
   );
@@ -186,10 +164,10 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
 }
 
 function describeLines(opened: OpenedTemplates, isCertain: boolean, tools: Tools): Finding {
-  const { hasMoved, lines, hiddenChanges } = publishLines(opened.shown, tools);
+  const { lines, hiddenChanges } = publishLines(opened.shown, tools);
   const remarks = [
     ...(hiddenChanges.length === 0 ? [] : [`${listSome(hiddenChanges, 4)} changed (not shown)`]),
-    ...(hasMoved ? ['lines change their order'] : []),
+
     ...compareHoles(opened.shown, tools.digests),
   ];
   const status = isCertain ? 'changed' : 'may change';

@@ -1,4 +1,5 @@
 /** Words a call that only one side makes, so that it may be published. */
+import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { isPrivate } from '../../../analysis/questions/catalog/make-call.js';
 import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { entryOf } from '../../../analysis/questions/catalog/stops.js';
@@ -99,9 +100,9 @@ function describeStartOrStop(
     lines,
     isOfRole: isOfRole && !call.gap,
     inheritedCondition: editedCondition?.isInherited && !isEdited ? condition : undefined,
-    isRepeat: false,
-    isOfItems: false,
-    textNumber: undefined,
+    isRepeat: difference.isRepeat === true,
+    isOfItems: fellow !== undefined,
+    textDigest: call.step.task && difference.comparer.digests.ofText(keyOfValue(call.step.node)),
     reason: call.gap?.message,
   };
 }

@@ -1,6 +1,7 @@
 /** Turns the differences of single hosts into one entry for each task and result, and into notices. */
 import { listOpenInputs } from '../../../analysis/questions/catalog/compared-calls.js';
 import { listProducers } from '../../../analysis/questions/host-files/trace-writers.js';
+import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { formatLocation } from '../../../base/source/position.js';
@@ -9,10 +10,8 @@ import type { Call } from '../../../analysis/questions/catalog/model.js';
 import { otherHost, type PlayRun, type Step } from '../../../analysis/questions/plays/steps.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { distinctLines } from '../../model/change-line.js';
-import type { FileEdits } from './delivered-files.js';
 import type { Publicity } from '../publicity.js';
-import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
-import type { Details } from './details.js';
+import type { PlaySide } from '../../plays/play-side.js';
 import {
   describeDifference,
   describeMoved,
@@ -28,8 +27,6 @@ import {
 } from '../../model/task-changes.js';
 import { joinConditions, keepShared } from '../../../query/render/describe-conditions.js';
 import { patternOf } from '../../../analysis/playbooks/model.js';
-import { describePlayVariables } from './describe-settings.js';
-import type { PlayVariables } from '../../tasks/context/play-variables.js';
 import {
   type Difference,
   type CatalogDiff,
@@ -39,16 +36,15 @@ import {
 import { isNewFailure } from '../../model/verdict.js';
 import { mayBeAnyItem } from '../../tasks/pair/pair-items.js';
 import { namePlaybook } from '../../tasks/context/name-playbook.js';
+import { orderRecipients } from './name-causes.js';
 
 export interface Presentation {
-  readonly publicity: Publicity & FileEdits;
+  readonly publicity: Publicity;
   /** Whether the review shows this difference already, as a changed file of its host. */
   readonly isInFiles: (difference: Difference) => boolean;
   /** The failures that the entries of files show already. */
   readonly shownFailures: ReadonlySet<Failure>;
-  readonly playVariables: PlayVariables;
-  /** Undefined for JSON. */
-  readonly details: Details | undefined;
+  readonly findCauses: (difference: Difference) => readonly string[];
 }
 
 interface Described {
@@ -65,7 +61,7 @@ export function listCallChanges(
   const describe = createDescriber(presentation);
   const changes = new Map<
     string,
-    CallChange & { readonly hosts: string[]; readonly playbooks: string[] }
+    CallChange & Record<'hosts' | 'playbooks' | 'causes', string[]>
   >();
   const playbookOf = oncePerObject((run: PlayRun) => namePlaybook(sides, run));
   const placeOf = ({ calls }: Difference): Node | undefined => (calls.new ?? calls.old)?.step.node;
@@ -98,24 +94,25 @@ export function listCallChanges(
           standIn:
             host === otherHost ? (items[0].difference.standIn ?? patternOf(step.play)) : undefined,
         };
-        const { hosts, playbooks } = memo(
+        const { hosts, playbooks, causes } = memo(
           changes,
           formatLocation(span) +
             JSON.stringify({
               ...change,
               missingName: change.status === 'fails' && keyOfFailure(change),
             }),
-          () => ({ ...change, span, hosts: [], playbooks: [] }),
+          () => ({ ...change, span, hosts: [], playbooks: [], causes: [] }),
+        );
+        pushAll(
+          causes,
+          items.flatMap(({ difference }) => presentation.findCauses(difference)),
         );
         const playbook = playbookOf(step.run);
         if (host !== otherHost) hosts.push(host);
         if (playbook !== '' && !playbooks.includes(playbook)) playbooks.push(playbook);
       }
   }
-  return Array.from(changes.values(), (change) => ({
-    ...change,
-    hosts: inHostOrder(sides.new, change.hosts),
-  }));
+  return Array.from(changes.values(), (change) => orderRecipients(sides.new, change));
 }
 
 /** Each item of a loop may have a file of its own that cannot be read. */
@@ -133,8 +130,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
     ...first,
     ...(reasons.length > 1 && { reason: [...new Set(reasons)].slice(0, maxReasons).join('; ') }),
     lines: distinctLines(lines),
-    settings: [...new Set(all.flatMap(({ settings }) => settings))],
-    newGuards: [...new Set(all.flatMap(({ newGuards }) => newGuards))],
+
     conditions: joinConditions(all.map(({ conditions }) => conditions)),
     guards: joinConditions(all.map(({ guards }) => guards)),
     labels: keepShared(all.map(({ labels }) => labels)),
@@ -146,8 +142,6 @@ function createDescriber({
   publicity,
   isInFiles,
   shownFailures,
-  playVariables,
-  details,
 }: Presentation): (difference: Difference) => Described | [] {
   const descriptions = oncePerObject((_call: Call) =>
     oncePerObject((_other: Call) => new Map<string, CallDescription | undefined>()),
@@ -163,6 +157,7 @@ function createDescriber({
     // Hosts share a call, so the key has all else that its description depends on.
     const traits = [
       isOfRole,
+      difference.isRepeat,
       isInFiles(difference),
       editedCondition !== undefined,
       difference.hasOtherEntry,
@@ -173,16 +168,10 @@ function createDescriber({
     ];
     const description = memo(
       descriptions(call)(calls.old ?? call),
-      [hasMoved, suspects, difference.handedBy, ...traits].join(),
+      [hasMoved, suspects, ...traits].join(),
       () => describeDifference(difference, isInFiles(difference), publicity),
     );
-    if (description === undefined) return [];
-    const detailed = details?.ofCall(difference, description, isInFiles(difference)) ?? description;
-    const lines = [
-      ...detailed.lines,
-      ...describePlayVariables(playVariables, difference, publicity),
-    ];
-    return { difference, call, description: { ...detailed, lines } };
+    return description === undefined ? [] : { difference, call, description };
   };
 }
 

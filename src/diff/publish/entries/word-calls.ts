@@ -1,18 +1,16 @@
 /** Words the tasks, files and warnings of one inventory, once it is known what must be hidden. */
 import { createPathPrinter } from '../rendered-secrets.js';
+import { createCauseFinder } from './name-causes.js';
 import { nameGuests } from './name-guests.js';
 import { describeWrites, createFileTest } from './changed-writes.js';
 import { describeRenames } from './describe-renames.js';
-import { listCallChanges, listTaskNotices, type Presentation } from './list-changes.js';
+import { listCallChanges, listTaskNotices } from './list-changes.js';
 import { listUnreadChanges } from './unread-changes.js';
 import { describeSkippedTasks } from './describe-skipped.js';
 import { doubtBumped } from './bumped-entries.js';
-import { listEditedFacts } from './edited-facts.js';
 import type { Hidden } from './collect-secrets.js';
-import { openFileEdits } from './delivered-files.js';
 import type { SideKey } from '../../model/model.js';
 import { openPublicity } from '../publicity.js';
-import { openDetails } from './details.js';
 import type { Entries } from '../../model/comparison.js';
 import type { DescribedWarning } from '../../model/gate-warning.js';
 import type { ComparedCalls } from '../../compare/compare-calls.js';
@@ -37,21 +35,22 @@ export function wordCalls(
   const { sides, request, edits, compared, writes } = calls;
   const { differences, digests } = compared;
   const noted = new Set<SideKey>();
-  const presentation = openPresentation(calls, hidden, noted);
-  const { publicity, details } = presentation;
+  const publicity = openPublicity(sides, hidden, noted);
+  const findCauses = createCauseFinder(edits);
   const showPath = createPathPrinter(publicity.isSecretInName);
   const { files, shownFailures } = describeWrites(
     sides,
     writes,
     { ...publicity, digests, showPath },
-    { details, differences },
+    { findCauses, differences },
   );
-  const skipped = describeSkippedTasks(calls, publicity);
+  const skipped = describeSkippedTasks(calls);
+  const isInFiles = createFileTest(sides, writes);
   const tasks = [
     ...describeRefusedChanges(sides.new, calls.refused),
     ...describeRenames(sides),
-    ...listCallChanges(sides, compared, { ...presentation, shownFailures }),
-    ...listEditedFacts(sides, compared, edits.origins, publicity),
+    ...listCallChanges(sides, compared, { publicity, isInFiles, findCauses, shownFailures }),
+
     ...skipped.changes,
     ...listUnreadChanges(sides, edits, compared),
   ];
@@ -71,30 +70,6 @@ export function wordCalls(
     ),
     namedHosts: new Set(tasks.flatMap(({ hosts }) => hosts)),
   };
-}
-
-/** `noted` gets the sides on which a line is hidden as a possible secret. */
-function openPresentation(
-  {
-    sides,
-    request,
-    edits,
-    compared,
-    writes,
-    editedValues,
-    playVariables,
-    addedRoles,
-  }: ComparedCalls,
-  hidden: Hidden,
-  noted: Set<SideKey>,
-): Omit<Presentation, 'shownFailures'> {
-  const publicity = {
-    ...openPublicity(sides, hidden, request.isForPeople, noted),
-    ...openFileEdits(sides, edits.files),
-  };
-  const settings = addedRoles && { roles: addedRoles, values: editedValues, playVariables };
-  const details = settings && openDetails(compared, edits.origins, settings, publicity);
-  return { publicity, isInFiles: createFileTest(sides, writes), playVariables, details };
 }
 
 /** Turns the made-up hosts of each entry into what they stand for. */

@@ -12,6 +12,7 @@ import { listNamedFiles } from '../../../analysis/playbooks/loaded-files.js';
 import { isInclude } from '../../../analysis/playbooks/tasks.js';
 import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';
 import { findExtraValue } from '../../../ansible/vars-files/extra-vars.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../../base/data/memo.js';
 import { isVaultText } from '../../../base/secrecy/vault-text.js';
 import type { Source, Span } from '../../../base/source/source.js';
@@ -23,9 +24,9 @@ import type { SideKey } from '../../model/model.js';
 import type { OwnerFiles } from '../../plays/changed-folders.js';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import { findChangedInMaps } from '../../plays/changed-names.js';
+import { isOnlyOfPlays } from '../../plays/created-owners.js';
 import type { PlaySide } from '../../plays/play-side.js';
 import type { CatalogDiff } from '../differences.js';
-import type { EditedValue } from '../context/edited-values.js';
 import type { EditedFile, Edits } from '../reach/edits.js';
 import { findingOf, judgeVisits, listVisits } from './visits.js';
 import { followCauses } from './follow-causes.js';
@@ -37,7 +38,7 @@ export interface EvidenceRequest {
   readonly sources: readonly ChangedFile[];
   readonly owners: readonly OwnerFiles[];
   readonly diff: Pick<Comparison, 'changes'>;
-  readonly editedValues: readonly EditedValue[];
+
   /** The skipped steps that the review lists, because they may run. */
   readonly doubtful: ReadonlySet<Step>;
   /** The files that the review lists, because Ansible refuses them on one side. */
@@ -49,7 +50,8 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
   const realPaths = mapBoth(sides, ({ inventory: { files } }) =>
     oncePerObject(({ path }: Source) => files.system.realPath(path)),
   );
-  const kinds = findKinds(sides, request);
+  const ownerFiles = groupedBy(request.owners, (owner) => !isOnlyOfPlays(sides.new, owner));
+  const kinds = findKinds(edits, new Set(listRealPaths(sides, ownerFiles.get(true))));
   const traced = mapBoth(sides, (_side, key) =>
     compared.playbooks.flatMap(({ stops }) => stops[key].map(({ step }) => step)),
   );
@@ -63,11 +65,7 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
   const followed = followCauses(sides, edits, compared, request.diff.changes);
   return {
     ...followed,
-    variables: new Map([
-      ...followed.variables,
-      ...findMissingRoleInputs(compared),
-      ...request.editedValues.map(({ entry }) => [entry.key, findingOf('differs')] as const),
-    ]),
+    variables: new Map([...followed.variables, ...findMissingRoleInputs(compared)]),
     projects: mapBoth(sides, (side) => side.plays().project),
     areHostsKnown: sides.new.inventory.unknownHosts === undefined,
     sources: new Set(
@@ -82,13 +80,13 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
       ),
     ),
     kinds,
-    loaded: new Set(
-      (['old', 'new'] as const).flatMap((key) => listLoaded(sides[key], traced[key])),
-    ),
+    loaded: new Set([
+      ...listRealPaths(sides, ownerFiles.get(false)),
+      ...listLoaded(sides.old, traced.old),
+      ...listLoaded(sides.new, traced.new),
+    ]),
     listChoices: once(() => listChoices(sides.new)),
-    nested: new Set(
-      (['old', 'new'] as const).flatMap((key) => listNested(sides[key], traced[key])),
-    ),
+    nested: new Set([...listNested(sides.old, traced.old), ...listNested(sides.new, traced.new)]),
     renamed: sides.new.renamedPlaybooks,
     gained: findGained(sides, compared),
     steps,
@@ -114,19 +112,23 @@ function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: Ed
   return findChangedInMaps({ old: [old], new: [current] }).length === 0;
 }
 
-/** What each changed file is used as, by its real path on either side. */
-function findKinds(sides: Both<PlaySide>, { edits, owners }: EvidenceRequest): Evidence['kinds'] {
-  const ofOwners = new Set(
-    owners.flatMap(({ paths }) =>
-      (['old', 'new'] as const).flatMap((key) =>
-        paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
-      ),
+function listRealPaths(
+  sides: Both<PlaySide>,
+  owners: readonly OwnerFiles[] = [],
+): readonly string[] {
+  return owners.flatMap(({ paths }) =>
+    (['old', 'new'] as const).flatMap((key) =>
+      paths[key].map((path) => sides[key].inventory.files.system.realPath(path)),
     ),
   );
+}
+
+/** What each changed file is used as, by its real path on either side. */
+function findKinds({ files }: Edits, ofInventory: ReadonlySet<string>): Evidence['kinds'] {
   return new Map(
-    edits.files.flatMap(({ paths, kind }) =>
+    files.flatMap(({ paths, kind }) =>
       [paths.old, paths.new].map(
-        (path) => [path, ofOwners.has(path) ? 'inventory' : kind] as const,
+        (path) => [path, ofInventory.has(path) ? 'inventory' : kind] as const,
       ),
     ),
   );

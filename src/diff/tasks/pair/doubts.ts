@@ -43,38 +43,29 @@ const maxEvaluated = 300;
 /** So many edited variables are evaluated even if one is known to differ, in order to name them. */
 const maxNamed = 4;
 
-export interface Suspects {
-  /** The changed variables and files that a call may read. */
-  readonly suspects: readonly string[];
-  /** If the call stands for a role or file that was not read: the variables that name those files. */
-  readonly handedBy: readonly string[];
-}
-
-/** `causes` are those that reach the calls on this host. */
+/** The changed variables and files that two equal calls may read. `causes` are those that reach them on this host. */
 export function listSuspects(
   around: Surroundings,
   calls: Both<Call>,
   host: string,
   causes: Causes,
-): Suspects {
+): readonly string[] {
   const { origins } = around;
-  const byFile = origins
+  const files = origins
     .list(causes)
-    .flatMap((origin) => findSuspectFile(around, calls, host, origin) ?? []);
-  const files = [...new Set(byFile.flatMap(({ suspects }) => suspects))];
-  const handedBy = [...new Set(byFile.flatMap((file) => file.handedBy))];
+    .flatMap((origin) => (isSuspectFile(around, calls, host, origin) ? origin.name : []));
   const reads = findVariableReads(calls.new);
   const ofReads =
     reads === 'any'
       ? causes
       : reads.reduce((sum, code) => sum | (findPickedCauses(around, code) ?? causes), 0n) & causes;
-  if (ofReads === 0n) return { suspects: files, handedBy };
+  if (ofReads === 0n) return [...new Set(files)];
   const ofOthers = origins
     .list(calls.new.gap ? 0n : ofReads & origins.fromOthers())
     .filter((origin) => mayBeOfOthers(calls.new, host, origin))
     .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
   const variables = listSuspectVariables(around, calls, host, ofReads);
-  return { suspects: [...new Set([...variables, ...files, ...ofOthers])], handedBy };
+  return [...new Set([...variables, ...files, ...ofOthers])];
 }
 
 const pickedCauses = oncePerObject((_spread: Spread) => new Map<string, Causes | undefined>());
@@ -114,22 +105,25 @@ const indexFiles = oncePerObject(
   (files: readonly EditedFile[]) => new Map(files.map((file) => [file.name, file])),
 );
 
-function findSuspectFile(
+/** A file that only fits a computed name counts if a run chooses the source of the call, and not if a template is merely unreadable. */
+function isSuspectFile(
   around: Surroundings,
   calls: Both<Call>,
   host: string,
   { kind, name }: Origin,
-): Suspects | undefined {
-  if (kind !== 'file' && kind !== 'near file' && kind !== 'far file') return undefined;
-  const file = indexFiles(around.files).get(name);
-  if (file === undefined) return undefined;
-  if (calls.new.gap)
-    return findHandedFile(around, calls, host, { file, isByName: kind === 'file' });
-  if (kind !== 'file' && !isCodeUnread(calls.new)) return undefined;
-  if (kind === 'file' && isOnlyLoaded(around, file)) return undefined;
-  const mayRead =
-    mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old);
-  return mayRead ? { suspects: [file.name], handedBy: [] } : undefined;
+): boolean {
+  const file = kind.endsWith('file') ? indexFiles(around.files).get(name) : undefined;
+  if (file === undefined) return false;
+  if (calls.new.gap) return isHandedFile(around, calls, host, { file, isByName: kind === 'file' });
+  if (
+    kind === 'file'
+      ? isOnlyLoaded(around, file)
+      : calls.new.files.every(({ source }) => source !== undefined)
+  )
+    return false;
+  return (
+    mayReadFile(calls.new, host, file.paths.new) || mayReadFile(calls.old, host, file.paths.old)
+  );
 }
 
 /** Whether a file of tasks or variables is named only to be loaded. What it holds is then compared, and no lookup reads its text. */
@@ -162,14 +156,14 @@ const listWordsOfTasks = oncePerObject((rows: readonly Row[]): ReadonlySet<strin
  * A role or file that was not read gets a file of the project only if its own entry or a variable of the host names it.
  * A file of variables that the play loads counts through its variables. `isByName` is false if the file only fits a computed name.
  */
-function findHandedFile(
+function isHandedFile(
   { spread, catalogs }: Surroundings,
   calls: Both<Call>,
   host: string,
   { file, isByName }: { readonly file: EditedFile; readonly isByName: boolean },
-): Suspects | undefined {
+): boolean {
   if (file.role !== undefined || file.kind === 'playbook' || !file.listHosts().includes(host))
-    return undefined;
+    return false;
   const isRemoved =
     calls.new.step.run.interpreter.project.files.system.kindOf(file.paths.new) === undefined;
   const key = isRemoved ? 'old' : 'new';
@@ -183,20 +177,17 @@ function findHandedFile(
   if (!isByName) {
     const words = file.kind === 'content' ? listWordsOfComputed(file.paths[key]) : [];
     const computing = new Set(words.flatMap((computed) => [...spread.readersOf(computed)]));
-    const handedBy = [...computing].filter((name) => judge(name) === 'yes');
-    return handedBy.length > 0 ? { suspects: [file.name], handedBy } : undefined;
+    return [...computing].some((name) => judge(name) === 'yes');
   }
   const namers = [...spread.readersOf(word)];
-  const handedBy = namers.filter(
+  const isInVariable = namers.some(
     (name) =>
       (listPossibleValues({ step, host }, name)?.some(namesFile) ?? true) && judge(name) !== 'no',
   );
   // Without such variables, the name comes from a task, such as a `set_fact`.
   const isFromTask = namers.length === 0 && file.kind !== 'variables';
   const isInEntry = namesFile(step.task?.node ?? (gap && entryOf(gap, step)));
-  return handedBy.length > 0 || isFromTask || isInEntry
-    ? { suspects: [file.name], handedBy }
-    : undefined;
+  return isInVariable || isFromTask || isInEntry;
 }
 
 /** The words of a value that may compute this path, as `files/{{ inventory_hostname }}.conf` does. */

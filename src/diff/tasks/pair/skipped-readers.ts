@@ -1,7 +1,7 @@
 /**
  * Follows a changed variable or file that changes no call into the tasks that every host skips. A release may be
  * nothing but a new `app_version`, for a task that runs only with `-e app_apply=true`. Such a task is treated as if it
- * were edited: it may change if nothing sets its switch, and is otherwise *dormant*, which gives a notice.
+ * were edited: it may change if nothing sets its switch.
  */
 import { findGate } from '../../../analysis/questions/catalog/assumed-undefined.js';
 import { mayRunTask } from '../../../analysis/questions/catalog/stops.js';
@@ -33,16 +33,13 @@ interface Reader extends Pick<ComparedRows, 'hosts' | 'comparer'> {
   readonly causes: Causes;
 }
 
-/** A notice shows the calls of one host. So many are tried, since a host may override the changed value. */
-const maxTried = 5;
-
-/** Adds to the `differences` and to the `dormant` calls of `compared`. */
+/** Adds to the `differences` of `compared`. */
 export function compareSkippedReaders(
   compared: CatalogDiff,
   origins: Origins,
   playbooks: readonly ComparedRows[],
 ): void {
-  const { catalogs, differences, dormant } = compared;
+  const { catalogs, differences } = compared;
   const shown = differences.reduce(
     (sum, { causes, suspects }) => (suspects ? sum : allOf(sum, causes)),
     [...compared.hiddenCauses].reduce(allOf, noCauses),
@@ -66,7 +63,7 @@ export function compareSkippedReaders(
       continue;
     }
     if (ofTask.some(runs)) continue;
-    let triesLeft = maxTried;
+
     for (const reader of ofTask)
       for (const host of listSkippingHosts(compared, origins, reader)) {
         if (compared.work.findExceeded(reader.steps.new, host)) {
@@ -79,11 +76,6 @@ export function compareSkippedReaders(
             differences,
             compareIfRun(compared, reader, host).map((difference) => ({ ...difference, switches })),
           );
-        else if (triesLeft-- > 0) {
-          const differing = compareIfRun(compared, reader, host);
-          pushAll(dormant, differing);
-          if (differing.length > 0) triesLeft = 0;
-        }
       }
   }
 }

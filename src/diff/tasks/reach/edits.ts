@@ -11,7 +11,6 @@ import {
   wordOfPath,
 } from '../../../analysis/questions/catalog/words.js';
 import { listInventoryPaths } from '../../../ansible/layers/open-inventory.js';
-import { mapsOf } from '../../../analysis/playbooks/fields.js';
 import { isTemplated } from '../../../analysis/playbooks/name-pattern.js';
 import { containsTemplate } from '../../../analysis/templates/convert-value.js';
 import { listExtraVars } from '../../../ansible/vars-files/extra-vars.js';
@@ -23,6 +22,7 @@ import type { Play } from '../../../analysis/playbooks/model.js';
 import { otherHost } from '../../../analysis/questions/plays/steps.js';
 import { dirname, join } from 'node:path';
 import type { ChangedFile } from '../../plays/changed-files.js';
+import { readVariables } from '../../plays/read-variables.js';
 import { listReachedHosts, findReaches } from '../../plays/side-users.js';
 import { mapBoth, type Both } from '../../model/both.js';
 import { haveSameText, type OwnerFiles } from '../../plays/changed-folders.js';
@@ -232,17 +232,6 @@ function listEditedFiles(
         : undefined,
     };
   });
-}
-
-/** Undefined if the file cannot be read. */
-function readVariables(
-  { inventory, plays }: PlaySide,
-  path: string,
-): readonly MapNode[] | undefined {
-  const loaded = inventory.varsFiles.get(path);
-  if (loaded !== undefined) return loaded.unread ? undefined : [loaded.vars];
-  const { root } = plays().project.files.parseIf(path);
-  return root && mapsOf(root);
 }
 
 /** Maps the name of each changed variable to the hosts that may see another value. */

@@ -55,7 +55,7 @@ describe('the installed version of ansible-core', () => {
       .and.contain('note: at site.yml:1, Ansible may refuse site.yml: `novelty` is no keyword');
     expect(await run(future, 'novelty: 1', ['lint'])).to.contain('hint: Ansible may refuse');
     expect(await run(future, 'novelty: 1', ['diff', '/old', '/new', '--tasks']))
-      .to.contain('1 playbook may change')
+      .to.contain('may change, because Ansible may refuse the playbook')
       .and.contain('because Ansible may refuse the playbook');
   });
 });

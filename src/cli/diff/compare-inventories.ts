@@ -1,4 +1,4 @@
-/** `diff` for several environments. One that cannot be compared does not stop the others. */
+/** Compares each of the chosen inventories. One that cannot be compared does not stop the others. */
 import { resolve } from 'node:path';
 import { findAnsible } from '../../ansible/ask/start-driver.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
@@ -21,22 +21,18 @@ import { canReadAny, canReadNamed } from '../../analysis/discover/skip-unread.js
 import type { Claimant } from '../../diff/compare/account-for-change.js';
 import {
   compare,
-  type ComparedSides,
   withoutRunning,
-  type CompareSettings,
   type ComparedInventory,
 } from '../../diff/compare/compare-sides.js';
 import type { SideOutcome } from '../../diff/sides/load-sides.js';
-import { lacksOnlyRuns } from '../../diff/stand-ins/replaceable-sources.js';
 import { areHostsKnown } from '../../diff/model/verdict.js';
-import { isMain, type DiffOptions, type SeveralInventories } from './choice.js';
+import { isMain, type DiffOptions, type ChosenInventories } from './choice.js';
 import {
   dropEmptyFolders,
   lacksHosts,
   settlePrivateSources,
   withMissingSources,
 } from './complete-pair.js';
-import { listFilesOfOtherHosts } from './files-of-other-hosts.js';
 import { warnOfLostInventory } from './lost-inventory.js';
 import { explainIgnoredPassword, sideMessages } from './side-messages.js';
 import {
@@ -44,29 +40,28 @@ import {
   adviseOnUnasked,
   explainRefusal,
   mustBeRead,
-  type Obstacle,
   type OtherEnvironments,
 } from './unread-environments.js';
 import { enterUnrun, listLoneEdits, mayBeUnrun } from './unrun-folders.js';
-import type { SeveralComparisons } from '../../diff/make-review.js';
+import type { Comparisons } from '../../diff/make-review.js';
 
-export interface SeveralSettings
-  extends DiffOptions, Pick<SeveralInventories, 'mainSources' | 'isImplied'> {
+export interface ListSettings
+  extends DiffOptions, Pick<ChosenInventories, 'mainSources' | 'areRequired' | 'isSole'> {
   readonly colour: boolean | undefined;
 }
 
-export interface SeveralDiffs extends Omit<SeveralComparisons, 'doubts'> {
+export interface ComparedChoice extends Omit<Comparisons, 'doubts'> {
   readonly stderr: string;
   readonly ignoredPassword: string | undefined;
 }
 
 const untouched = { compared: undefined, sides: [] };
 
-export async function diffSeveral(
+export async function compareChosen(
   machine: Machine,
   pairs: readonly InventoryPair[],
-  settings: SeveralSettings,
-): Promise<Result<SeveralDiffs, GitFailure>> {
+  settings: ListSettings,
+): Promise<Result<ComparedChoice, GitFailure>> {
   const { system } = machine;
   const entries = await compareEntries(machine, pairs, settings);
   if (!entries.ok) return entries;
@@ -96,11 +91,13 @@ export async function diffSeveral(
 async function compareEntries(
   machine: Machine,
   pairs: readonly InventoryPair[],
-  settings: SeveralSettings,
+  settings: ListSettings,
 ): Promise<Result<ReadonlyMap<InventoryPair, ComparedEntry>, GitFailure>> {
   const { system } = machine;
-  const main = pairs.find((pair) => settings.format === 'json' && isMain(pair, settings));
-  const settingsFor = ({ member }: InventoryPair): SeveralSettings => ({
+  const main = pairs.find(
+    (pair) => settings.isSole ?? (settings.format === 'json' && isMain(pair, settings)),
+  );
+  const settingsFor = ({ member }: InventoryPair): ListSettings => ({
     ...settings,
     open: limitRunning(member, settings.open),
   });
@@ -128,7 +125,9 @@ async function compareEntries(
       continue;
     }
     const ofPair = unrun.has(pair) ? settingsFor(pair) : acceptStandIns(pair, settingsFor(pair));
-    const chosen = chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, ofPair);
+    const chosen = settings.isSole
+      ? pair
+      : chooseSources(machine, { ...pair, changed: edits ?? pair.changed }, ofPair);
     const entry = await compareEntry(machine, chosen, ofPair, { isMain: pair === main, others });
     if (!entry.ok) return entry;
     entries.set(pair, entry.value);
@@ -158,7 +157,7 @@ function claimIfRead({ inventory: { outcome }, claimant }: ComparedEntry): Claim
 
 function enterUnfetched(
   pair: InventoryPair,
-  settings: SeveralSettings,
+  settings: ListSettings,
   { problem: reason }: GitFailure,
   isMainInventory: boolean,
 ): InventoryEntry<ComparedInventory> {
@@ -167,9 +166,7 @@ function enterUnfetched(
     causes: pair.causes ?? [],
     isReached: false,
     isMain: isMainInventory,
-    outcome: mustBeRead(pair, settings)
-      ? { status: 'errors', reason, result: undefined }
-      : { status: 'not_compared', reason },
+    outcome: { status: mustBeRead(pair, settings) ? 'errors' : 'not_compared', reason },
   };
 }
 
@@ -177,7 +174,7 @@ function enterUnfetched(
 function chooseSources(
   machine: Machine,
   given: InventoryPair,
-  settings: SeveralSettings,
+  settings: ListSettings,
 ): InventoryPair {
   const { system } = machine;
   const needsHosts = given.causes !== undefined || settings.standIns === 'accepted';
@@ -188,54 +185,38 @@ function chooseSources(
 async function compareEntry(
   machine: Machine,
   pair: InventoryPair,
-  settings: SeveralSettings,
+  given: ListSettings,
   context: { readonly isMain: boolean; readonly others: OtherEnvironments },
 ): Promise<Result<ComparedEntry, GitFailure>> {
+  const hasStandIns = given.standIns === 'accepted' || mustBeRead(pair, given);
+  const settings = hasStandIns ? given : { ...given, standIns: 'none' as const };
+  const whole = hasStandIns ? withMissingSources(pair) : pair;
   const isCompared = context.isMain || mayBeAffected(machine, pair, settings);
-  const standIns = chooseStandIns(pair, settings);
-  const whole = standIns === 'none' ? pair : withMissingSources(pair);
   const isReached = !isCompared && reachesEnvironment(machine.system, whole, pair.changed);
   const entry = { file: pair.file, causes: pair.causes ?? [], isReached, isMain: context.isMain };
   const compared =
-    isCompared || isReached
-      ? await comparePair(machine, pair, { ...settings, standIns })
-      : undefined;
+    isCompared || isReached ? await compare(machine, whole, settings, pair.changed) : undefined;
   if (compared?.ok === false) return compared;
   const { compared: findings, sides } = compared?.value ?? untouched;
-  const result = findings && {
-    ...findings,
-    comparison: warnOfLostInventory(
-      pair,
-      adviseOnUnasked(machine.system, pair, findings.comparison),
-      settings,
-    ),
-  };
-  const isUnaffected =
-    compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair));
-  if (result !== undefined || isUnaffected) {
-    const claimant = result ?? claimCauses(machine, pair);
-    const outcome = result
-      ? ({ status: 'compared', result } as const)
-      : ({ status: 'unaffected' } as const);
-    const filesOfOtherHosts = result ? listFilesOfOtherHosts(machine.system, pair, result) : [];
-    return ok({
-      inventory: { ...entry, filesOfOtherHosts, outcome },
-      claimant,
-      counted: sides,
-      advisory: [],
-    });
+  if (findings !== undefined) {
+    const advised = adviseOnUnasked(machine.system, pair, findings.comparison);
+    const result = { ...findings, comparison: warnOfLostInventory(pair, advised, settings) };
+    const inventory = { ...entry, outcome: { status: 'compared', result } } as const;
+    return ok({ inventory, claimant: result, counted: sides, advisory: [] });
   }
-  const obstacle = await explainRefusal(pair, sides, settings, context.others);
-  return ok(await enterUnread(machine, pair, settings, { entry, sides, ...obstacle }));
-}
-
-/** A script or plugin that is not run is a gap, and no error, so it gets stand-ins at once. */
-function chooseStandIns(
-  pair: InventoryPair,
-  settings: SeveralSettings,
-): SeveralSettings['standIns'] {
-  const isGap = mustBeRead(pair, settings) && lacksOnlyRuns(pair, settings.open.runsSources);
-  return settings.standIns === 'accepted' || isGap ? settings.standIns : 'none';
+  const claimant = claimCauses(machine, pair);
+  const silent = { claimant, counted: [], advisory: [] };
+  if (compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair)))
+    return ok({ ...silent, inventory: { ...entry, outcome: { status: 'unaffected' } } });
+  const { reason, isFailure } = await explainRefusal(pair, sides, settings, context.others);
+  if (isFailure && mayFail(isReached, settings))
+    return ok({
+      ...silent,
+      inventory: { ...entry, outcome: { status: 'errors', reason } },
+      counted: sides,
+    });
+  const inventory = { ...entry, outcome: { status: 'not_compared', reason } } as const;
+  return ok({ ...silent, inventory, advisory: reason === undefined ? sides : [] });
 }
 
 /** The revisions record the commit of a submodule, so its sources are known to be the same even if it is not checked out. */
@@ -249,69 +230,19 @@ function isInUntouchedSubmodule({ system }: Machine, pair: InventoryPair): boole
   );
 }
 
-interface UnreadEntry extends Obstacle {
-  readonly entry: Omit<InventoryEntry<ComparedInventory>, 'outcome'>;
-  readonly sides: readonly SideOutcome[];
-}
-
-/** An inventory that fails the command because its sources cannot be read still gets a review with stand-ins. */
-async function enterUnread(
-  machine: Machine,
-  pair: InventoryPair,
-  settings: SeveralSettings,
-  { entry, sides, reason, isFailure }: UnreadEntry,
-): Promise<ComparedEntry> {
-  const claimant = claimCauses(machine, pair);
-  if (!isFailure || !mayFail(entry.isReached, settings)) {
-    const inventory = { ...entry, outcome: { status: 'not_compared', reason } } as const;
-    return { inventory, claimant, counted: [], advisory: reason === undefined ? sides : [] };
-  }
-  const ofStandIns =
-    reason === undefined ? undefined : await offerStandIns(machine, pair, settings);
-  // The review itself says why the hosts are not known.
-  const isExplained =
-    ofStandIns !== undefined && (settings.isImplied || pair.new.privateSources !== undefined);
-  return {
-    inventory: { ...entry, outcome: { status: 'errors', reason, result: ofStandIns } },
-    claimant: ofStandIns ?? claimant,
-    counted: isExplained ? [] : sides,
-    advisory: [],
-  };
-}
-
-/** Stand-ins also take the place of sources that neither side has. */
-function comparePair(
-  machine: Machine,
-  pair: InventoryPair,
-  settings: CompareSettings,
-): ReturnType<typeof compare> {
-  const origins = settings.standIns === 'none' ? pair : withMissingSources(pair);
-  return compare(machine, origins, settings, Promise.resolve(ok(pair.changed)));
-}
-
-async function offerStandIns(
-  machine: Machine,
-  pair: InventoryPair,
-  settings: CompareSettings,
-): Promise<ComparedSides['compared']> {
-  const compared =
-    settings.standIns === 'offered' ? await comparePair(machine, pair, settings) : undefined;
-  return compared?.ok === true ? compared.value.compared : undefined;
-}
-
-function mayBeAffected(machine: Machine, pair: InventoryPair, settings: SeveralSettings): boolean {
+function mayBeAffected(machine: Machine, pair: InventoryPair, settings: ListSettings): boolean {
   // No list of causes covers sources that the sides lack.
   const isCompleted =
     pair.new.privateSources !== undefined ||
     (isAbsent(pair) &&
-      settings.standIns === 'accepted' &&
+      settings.standIns !== 'none' &&
       (mustBeRead(pair, settings) || pair.isUntouched === false));
   return pair.causes !== undefined || isCompleted || mayBeUnread(machine, pair, settings);
 }
 
 /** An inventory that only the files of plays reach fails the command only in a gate, or if it was chosen unasked. */
-function mayFail(isReached: boolean, { play, isImplied }: SeveralSettings): boolean {
-  return !isReached || play.failOn !== undefined || isImplied;
+function mayFail(isReached: boolean, { play, areRequired }: ListSettings): boolean {
+  return !isReached || play.failOn !== undefined || areRequired;
 }
 
 /** The line of an inventory that is not compared names the files that affect it. */
@@ -329,7 +260,7 @@ function claimCauses({ system }: Machine, pair: InventoryPair): Claimant<never> 
 }
 
 /** Whether an environment that no change affects has to be named as not compared. Ansible is not asked. */
-function mayBeUnread({ system }: Machine, pair: InventoryPair, settings: SeveralSettings): boolean {
+function mayBeUnread({ system }: Machine, pair: InventoryPair, settings: ListSettings): boolean {
   if (pair.new.environment?.typed.length !== 0) return false;
   if (listRefusals(pair.new, settings.open).length > 0) return true;
   if (!mustBeRead(pair, settings)) return false;

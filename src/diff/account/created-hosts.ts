@@ -1,0 +1,57 @@
+/** Lists the edited variables of a group or host that only `add_host` gives a member. Such a host has no known values, so its tasks are not compared. */
+import { listCreated } from '../../analysis/playbooks/run-time.js';
+import { displayName } from '../../base/source/display-name.js';
+import type { VarsKind } from '../../inventory/resolve/layer.js';
+import type { Both } from '../model/both.js';
+import type { UncomparedFile, Change } from '../model/model.js';
+import type { OwnerFiles } from '../plays/changed-folders.js';
+import { isOnlyOfPlays, findFillers } from '../plays/created-owners.js';
+import { listEditedGroups } from '../plays/inline-variables.js';
+import type { PlaySide } from '../plays/play-side.js';
+
+/** Empty if the hosts are not known, since stand-ins then cover the created ones. */
+export function listFilesOfCreatedHosts(
+  sides: Both<PlaySide>,
+  owners: readonly OwnerFiles[],
+): readonly UncomparedFile[] {
+  const side = sides.new;
+  const { files, unknownHosts } = side.inventory;
+  if (unknownHosts !== undefined) return [];
+  const reachesOnlyCreated = (kind: VarsKind, owner: string): boolean =>
+    owner !== 'all' &&
+    owner !== 'localhost' &&
+    isOnlyOfPlays(side, { kind, owner }) &&
+    (kind === 'host_vars' || findFillers(side, owner).some(({ how }) => how === 'add_host'));
+  const edited = [
+    ...listEditedGroups(sides).map(({ group, path }) => ({
+      kind: 'group_vars' as const,
+      owner: group,
+      path,
+    })),
+    ...owners.flatMap(({ kind, owner, paths }) =>
+      paths.new.slice(0, 1).map((path) => ({ kind, owner, path })),
+    ),
+  ];
+  return edited
+    .filter(({ kind, owner }) => reachesOnlyCreated(kind, owner))
+    .map(({ owner, path }) => ({
+      file: displayName(files.system, path),
+      action: 'changed',
+      kind: 'variables',
+      role: undefined,
+      hosts: [],
+      reason: { kind: 'created-host', owner },
+    }));
+}
+
+/** Whether `add_host` may create a host that gets a changed variable. It gets none that is set on a host of the inventory. */
+export function mayReachCreatedHosts(side: PlaySide, changes: readonly Change[]): boolean {
+  const isShared = ({ subject, keys, cause, hosts }: Change): boolean => {
+    if (subject === 'group') return keys[0] === 'vars';
+    const isOfHost = cause?.kind === 'host' || cause?.kind === 'host_vars';
+    return subject === 'variable' && (hosts?.length === 0 || !isOfHost);
+  };
+  return (
+    changes.some(isShared) && listCreated(side.plays().project).some(({ kind }) => kind === 'host')
+  );
+}

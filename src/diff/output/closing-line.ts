@@ -1,0 +1,96 @@
+/** The line that closes a review: what was compared, the gaps that every review of the project has, and what is left out. */
+import { counted } from '../../base/text/counted.js';
+import { joinWithAnd } from '../../base/text/some-names.js';
+import type { SideName } from '../model/review.js';
+import { wordAssumption } from './assumptions.js';
+import { nameSome, joinSentences } from './page.js';
+import { selectDoubts, unite, type Pool } from './pool.js';
+import type { Quote } from '../model/host-words.js';
+
+export function describeRest(pool: Pool, quote: Quote): string {
+  const { reviews, isUnfolded } = pool;
+  const standing = isUnfolded
+    ? []
+    : (['other-repository', 'private-source', 'guessed-role'] as const);
+  return joinSentences([
+    describeSides(pool, quote),
+    ...standing.map((kind) => wordAssumption(pool, kind, quote)),
+    !isUnfolded && describeGaps(pool),
+    describeOtherFiles(pool, quote),
+    explainHidden(pool),
+    ...unite(reviews, ({ changes: { note } }) => (note ? [`Note: ${note}`] : [])),
+    reviews.some(({ omitsLines }) => omitsLines) &&
+      `${quote('--tasks')} shows the arguments and lines that are left out`,
+    reviews.some(({ omitsTasks }) => omitsTasks) &&
+      `The tasks of so many hosts are compared only with ${quote('--tasks')}`,
+  ]);
+}
+
+function describeSides({ reviews: [review], isUnfolded }: Pool, quote: Quote): string {
+  if (review === undefined) return '';
+  const { old, new: current } = review.names;
+  const nameVersion = ({ kind, name, commit = '' }: SideName): string => {
+    if (kind === 'working tree') return 'the working tree';
+    // Of several inventories, the first stands for the folder that has them all.
+    const suffix = `/${review.inventories.join()}`;
+    if (kind === 'path' && name.endsWith(suffix)) return quote(name.slice(0, -suffix.length));
+    // A job in CI names revisions by their whole hashes.
+    if (name === commit) return quote(commit.slice(0, 10));
+    const base = name.includes('...') ? 'the merge base of ' : '';
+    return base + quote(name) + (isUnfolded && commit ? ` (${commit.slice(0, 10)})` : '');
+  };
+  const nameInventory = (side: SideName): string => {
+    const { kind, path, exists, isSearchedFolder, otherSources = 0 } = side;
+    if (path === '' || (isSearchedFolder && kind !== 'path')) return 'no inventory';
+    const others = otherSources > 0 ? ` (merged with ${otherSources} more)` : '';
+    return quote(path) + others + (exists ? '' : ' (does not exist)');
+  };
+  const nameSide = (side: SideName): string =>
+    nameInventory(side) + (side.kind === 'path' ? '' : ` in ${nameVersion(side)}`);
+  const versions = `Compared ${nameVersion(old)} with ${nameVersion(current)}`;
+  const isSame = old.kind !== 'path' && nameInventory(old) === nameInventory(current);
+  if (review.inventories.length > 0 || (isSame && (old.path === '' || !old.exists)))
+    return versions;
+  return isSame
+    ? `${versions} in ${nameInventory(current)}`
+    : `Compared ${nameSide(old)} with ${nameSide(current)}`;
+}
+
+function describeOtherFiles(pool: Pool, quote: Quote): string {
+  const files = selectDoubts(pool, 'other-file').map(({ file, ownerless }) => {
+    if (ownerless === undefined) return quote(file);
+    const { owner, similar } = ownerless;
+    const advice = similar === undefined ? '' : `; did you mean ${quote(similar)}?`;
+    return `${quote(file)} (no ${owner} has this name${advice})`;
+  });
+  return files.length === 0 ? '' : `Also changed: ${nameSome(files, pool.isUnfolded ? 100 : 3)}`;
+}
+
+/** What is unread in every commit, and that the review has had to assume something about. */
+function describeGaps(pool: Pool): string {
+  const missing = selectDoubts(pool, 'missing-code').filter(
+    ({ weight }) => weight === 'assumption',
+  );
+  const gaps = [
+    [selectDoubts(pool, 'unread-vault'), 'vault', 'vaults'],
+    [[...missing, ...selectDoubts(pool, 'unread-reader')], 'role or file', 'roles or files'],
+    [selectDoubts(pool, 'own-lookup'), 'lookup plugin', 'lookup plugins'],
+    [
+      selectDoubts(pool, 'unread-values').flatMap(({ isEncrypted, warning }) =>
+        isEncrypted ? [] : { name: warning },
+      ),
+      'other source of values',
+      'other sources of values',
+    ],
+  ] as const;
+  const counts = gaps.flatMap(([doubts, singular, several]) => {
+    const { size } = new Set(doubts.map(({ name }) => name));
+    return size === 0 ? [] : counted(size, singular, several);
+  });
+  return counts.length === 0 ? '' : `Not read: ${joinWithAnd(counts)}`;
+}
+
+function explainHidden({ reviews }: Pool): string {
+  const sides = unite(reviews, ({ hiddenSides }) => hiddenSides).join(' and ');
+  return sides && `Some ${sides} values are hidden because they may be the plain text of a secret`;
+}

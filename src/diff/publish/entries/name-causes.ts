@@ -1,0 +1,78 @@
+/** Finds the causes of a difference for the reader: the changed variables and files that its calls have read. */
+import { resolve } from 'node:path';
+import { listOpenInputs } from '../../../analysis/questions/catalog/compared-calls.js';
+import type { Call } from '../../../analysis/questions/catalog/model.js';
+import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { inputsOf, listInputs } from '../../../formats/jinja/template-files.js';
+import { inputsOfArguments } from '../../files/call-parts.js';
+import { inHostOrder, type PlaySide } from '../../plays/play-side.js';
+import type { Difference } from '../../tasks/differences.js';
+import type { Causes, Origin } from '../../tasks/reach/causes.js';
+import type { Edits } from '../../tasks/reach/edits.js';
+
+/** Returns a function that gives the names of the causes. Many hosts have the same pair of calls. */
+export function createCauseFinder({
+  origins,
+  files,
+}: Edits): (difference: Difference) => readonly string[] {
+  const pathsByName = new Map(files.map(({ name, paths }) => [name, [paths.old, paths.new]]));
+  const byCauses = new Map<Causes, readonly Origin[]>();
+  return ({ calls: { old, new: current }, causes }) => {
+    const reaching = memo(byCauses, causes, () =>
+      origins.list(causes).filter(({ kind }) => kind === 'variable' || kind.endsWith('file')),
+    );
+    const call = current ?? old;
+    if (call === undefined || reaching.length === 0) return [];
+    const read = listDiffering(call)(old ?? call);
+    // A variable may start or stop a task through a condition, which leaves no trace in the call.
+    const isCause = ({ kind, name }: Origin): boolean =>
+      kind === 'variable'
+        ? !old || !current || read.has(name)
+        : pathsByName.get(name)?.some((path) => read.has(path)) === true;
+    return [...new Set(reaching.filter(isCause).map(({ name }) => name))];
+  };
+}
+
+/** The variables and the real paths of the files in which two calls differ. For a call alone, those are all that it reads. */
+const listDiffering = oncePerObject((call: Call) =>
+  oncePerObject((other: Call): ReadonlySet<string> => {
+    const [ofCall, ofOther] = [
+      indexInputs(call),
+      call === other ? new Map<string, never>() : indexInputs(other),
+    ];
+    const differing = [...ofCall, ...ofOther].filter(
+      ([key]) => ofCall.has(key) !== ofOther.has(key),
+    );
+    const sources = call.files.flatMap(({ source }) =>
+      source === undefined ? [] : locate(call, source),
+    );
+    return new Set([...differing.flatMap(([, names]) => names), ...sources]);
+  }),
+);
+
+/** Maps each input with its text to the path of its file, or to the words of its name, such as `hostvars.db1.port`. */
+function indexInputs(call: Call): ReadonlyMap<string, readonly string[]> {
+  const contents = call.files.map(({ content }) =>
+    inputsOf('segments' in content ? content.segments : []),
+  );
+  const inputs = listInputs([inputsOfArguments(call), contents, listOpenInputs(call)]);
+  return new Map(
+    inputs.map(({ kind, name, text }) => [
+      `${kind} ${name}\n${text}`,
+      kind === 'file' ? [locate(call, name)] : name.split(/\W+/),
+    ]),
+  );
+}
+
+function locate({ step }: Call, path: string): string {
+  const { files, root } = step.run.interpreter.project;
+  return files.system.realPath(resolve(root, path));
+}
+
+/** An entry that has collected its hosts and causes, with each of them once. */
+export function orderRecipients<Entry extends Record<'hosts' | 'causes', readonly string[]>>(
+  side: PlaySide,
+  entry: Entry,
+): Entry {
+  return { ...entry, hosts: inHostOrder(side, entry.hosts), causes: [...new Set(entry.causes)] };
+}
