@@ -142,8 +142,8 @@ describe('files that Git ignores', () => {
       repository.write({ 'group_vars/all/new.yml': 'untracked: 1\n' });
       const { stdout } = await runIn(repository.root, line);
       expect(stdout)
-        .to.include('+ untracked  1  group_vars/all/new.yml:1')
-        .and.match(/^1 variable is added on 1 of 1 host\./);
+        .to.include('+ variable untracked  1  group_vars/all/new.yml:1')
+        .and.match(/^1 variable changes on 1 of 1 host/);
     });
 
   it('cannot be compared if they are the inventory', async () => {

@@ -87,7 +87,7 @@ const looksUpward = /^(?:explain|get|hosts|graph|render|tasks)\b/;
 /** What the user must end up seeing. Without hosts, most questions have no answer. */
 function expected(kind: string, line: string): RegExp {
   if (kind === 'only a role') return brokenJinja;
-  if (kind === 'only a plugin' && line === 'diff') return /app_port +80 → 8080[^]*was not run/;
+  if (kind === 'only a plugin' && line === 'diff') return /was not run[^]*app_port 80 → 8080/;
   const isKnown = kind !== 'only a plugin' || line === 'lint' || line === 'explain app_port';
   return (isKnown ? answers[line] : undefined) ?? /needs the plugin .*`--run-sources`/;
 }

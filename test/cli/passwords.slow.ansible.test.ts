@@ -78,7 +78,7 @@ describe('a vault password in ansible.cfg', () => {
       const output = await run(kind, file, line);
       expect(output)
         .to.include('of_group')
-        .and.include('second changed')
+        .and.include('from second')
         .and.not.match(/encrypted|ignored/);
     });
 });

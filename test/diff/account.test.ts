@@ -26,16 +26,14 @@ describe('the account of plays and files', () => {
   const before = { 'site.yml': `- {hosts: web1, vars: {port: 1}, ${reads}}\n` };
   const after = { 'site.yml': `\n- {hosts: all, ${reads}}\n- {hosts: db1}\n` };
 
-  it('has the places of a play, and the first reads of a lost definition', async () => {
+  it('has the places of a play', async () => {
     const { notices } = await report(before, after);
     expect(notices[0]).to.deep.nested.include({
       subject: 'play',
       'old.place.line': 1,
       'new.place.line': 2,
     });
-    expect(notices.at(-1)).to.deep.include({ subject: 'definition', action: 'removed' });
     expect(notices.filter((notice) => 'keys' in notice)).to.be.empty;
-    expect(notices.at(-1)?.consumers).to.have.length(20);
   });
 
   it('is counted in Markdown', async () => {

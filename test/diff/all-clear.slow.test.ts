@@ -70,7 +70,7 @@ describe('the summary of diff, with Git', () => {
 
   it('does not call the tasks of an added inventory unchanged', async () => {
     const edit = { 'new.yaml': 'hosts: [{name: db1}]\n', ...play('b') };
-    expect(await diff({}, edit, '-i new.yaml --tasks'))
+    expect(await diff({}, edit, '-i new.yaml --tasks -v'))
       .to.include('is only on the new side, so the tasks of its hosts are not compared')
       .and.not.match(/no task or file changes/i);
   });
@@ -79,18 +79,18 @@ describe('the summary of diff, with Git', () => {
     it(`calls an inventory unchanged only without an edited task, with ${flags}`, async () => {
       const lab = { 'lab/inventory.yaml': 'plugin: inventory-script\nhosts: [{name: lab1}]\n' };
       expect(await diff(lab, play('b'), flags))
-        .to.include('2 changed')
-        .and.not.match(/[1-9] unchanged/);
-      expect(await diff(lab, { 'README.md': 'a\n' }, flags)).to.include('0 changed, 2 unchanged');
+        .to.include('Changes 2 hosts')
+        .and.not.match(/no differences|not affected/);
+      expect(await diff(lab, { 'README.md': 'a\n' }, flags)).to.match(/^\*\*no differences/i);
     });
 });
 
 describe('diff -r --tasks', () => {
   for (const [title, edit, verdict, isEqual] of [
-    ['an edited task', play('b'), '1 task changes on 1 of 1 host.', false],
+    ['an edited task', play('b'), 'Changes 1 of 1 host', false],
     ['a refactoring', play("{{ 'a' }}"), 'no differences\n', true],
     ['a new module', { 'library/own.py': 'pass\n' }, 'Cannot tell what changes.', false],
-    ['variables for -e', { 'vars/job.yml': 'port: 3\n' }, '0 changed, 1 may change', false],
+    ['variables for -e', { 'vars/job.yml': 'port: 3\n' }, 'Cannot tell what changes.', false],
   ] as const)
     it(`gives its verdict on ${title}`, async () => {
       expect(await diff({}, edit, '-r --tasks')).to.include(verdict);
@@ -110,8 +110,7 @@ describe('diff --tasks with a vault password', () => {
 
   it('names only the reader of the value that has changed', async () => {
     expect(await diff(files, vault('one: hush3\ntwo: hush2\n'), flags))
-      .to.include('1 task may change on 1 of 1 host.\n')
-      .and.include('because one changed')
+      .to.include('\n\n? command  may change  from one  site.yml:1\n\n')
       .and.not.include('hush');
   });
 

@@ -150,7 +150,9 @@ describe('diff --tasks, when the comparison is blind to', () => {
       };
 
       const sighted = await review('nothing');
-      expect(sighted.stdout).to.include('\nOn web1').and.not.include('no effect was found');
+      expect(sighted.stdout)
+        .to.include('Changes 1 of 1 host (web1)')
+        .and.not.include('no effect was found');
 
       const blind = await review(title);
       expect(blind.stdout)

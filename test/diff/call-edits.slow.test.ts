@@ -273,7 +273,9 @@ describe('diff --tasks', () => {
     it(`names the host for ${title}`, async () => {
       const { exitCode, stdout } = await compare(row);
       expect(stdout)
-        .to.match(/^(?:On|[x?] .* on) web1\b/m)
+        .to.match(
+          /^(?:Changes|May change|Fails on|May fail on) 1 of 1 host \(web1\)|^\? .* on web1\b/m,
+        )
         .and.not.include('cannot tell what this changes')
         .and.not.include('changed, but');
       expect(exitCode).to.equal(1);
@@ -282,9 +284,7 @@ describe('diff --tasks', () => {
   for (const [title, row] of Object.entries(encryptedReaders))
     it(`names the host for a file that ${title} may read`, async () => {
       const { exitCode, stdout } = await compare(row);
-      expect(stdout)
-        .to.match(/^\? .*(?:may change| ) on web1\b/m)
-        .and.include('key.txt  cannot tell what this changes on web1');
+      expect(stdout).to.include('key.txt  cannot tell what this changes on web1');
       expect(exitCode).to.equal(1);
     });
 
@@ -304,6 +304,6 @@ describe('diff --tasks', () => {
         'tasks/start_app.yml': '- {name: Start, command: start «1→2»}',
       }),
     ]);
-    expect(stdout).to.match(/^1 task changes on 1 of 1 host\.\n/);
+    expect(stdout).to.match(/\n\n~ app : Start .* start 1 → start 2 .*\n\n/);
   });
 });

@@ -287,8 +287,8 @@ describe('diff: difficult changes', () => {
       'vars: {seed: &v {x: 2}}\ntags: {a: {order: 1, vars: *v}, b: {order: 2, vars: *v}}\nhosts: [{name: h1, tags: [a]}, {name: h2, tags: [b]}]\n',
       [
         '~ variable seed.x  1 → 2  inventory.yaml:1',
-        '~ variable x  1 → 2  inventory.yaml:1',
-        '~ variable x  1 → 2  inventory.yaml:1',
+        '~ variable x  1 → 2  on h1  inventory.yaml:1',
+        '~ variable x  1 → 2  on h2  inventory.yaml:1',
       ],
     ],
     [

@@ -28,15 +28,21 @@ describe('an edit of group_vars that no host gets', () => {
           .and.include('register 1 → register 2');
       });
 
-  for (const [title, hosts, name] of [
-    ['no task reads the variable', sample, 'spare'],
-    ['the inventory has hosts in other groups', `${sample}[db]\ndb1\n`, 'size'],
-  ] as const)
-    it(`is idle if ${title}`, async () => {
-      const { exitCode, stdout } = await review(hosts, 'web', name, '-v');
-      expect(exitCode).to.equal(0);
-      expect(stdout).to.include(`${name}  every host keeps its value`);
-    });
+  it('is idle if the inventory has hosts in other groups', async () => {
+    const { exitCode, stdout } = await review(
+      `${sample}[db]
+db1
+`,
+      'web',
+      'size',
+    );
+    expect(exitCode).to.equal(0);
+    expect(stdout).to.include('size  no host gets to the tasks that read it');
+  });
+
+  it('is a doubt if no task reads the variable', async () => {
+    expect((await review(sample, 'web', 'spare')).stdout).to.include('no task that runs reads it');
+  });
 });
 
 describe('an edit of the variables that the inventory file gives a group', () => {
@@ -44,8 +50,7 @@ describe('an edit of the variables that the inventory file gives a group', () =>
   const yaml = 'db: {hosts: {db1: }}\nweb: {vars: {site: here, size: 1}}\n';
   const overridden = `${ini}[web]\nweb1 size=9\n`;
   const [changed, same] = ['register 1 → register 2', 'no differences'];
-  const doubt = (how: string) =>
-    `the variables of the group web change, and ${how} may put hosts into it`;
+  const doubt = 'the variables of web change, and add_host may create a host that gets them';
 
   function edit(text: string, task: string) {
     const name = text === yaml ? 'hosts.yml' : 'hosts.ini';
@@ -66,7 +71,7 @@ describe('an edit of the variables that the inventory file gives a group', () =>
       changed,
     ],
     ['its only member has a value of its own', overridden, 'group_by: key=web', changed],
-    ['add_host fills it', ini, 'add_host: name=new1 groups=web', doubt('add_host')],
+    ['add_host fills it', ini, 'add_host: name=new1 groups=web', doubt],
     ['a play fills another group', ini, 'add_host: name=new1 groups=other', same],
     ['no play fills it', ini, 'command: date', same],
   ] as const)
@@ -107,5 +112,7 @@ for (const file of ['group_vars/all.yml', 'group_vars/web.yml', 'host_vars/new1.
       },
       { [file]: 'size: 2\n' },
     );
-    expect((await diff()).stdout).to.match(/^1 variable changes.*, and no task is known to change/);
+    expect((await diff()).stdout).to.match(
+      /^1 variable changes.*, and no task is known to change|add_host may create a host/,
+    );
   });

@@ -106,7 +106,7 @@ const rows: readonly Row[] = [
     files: { 'inventories/staging/cloud.yml': plugin },
     edit: { ...resize, 'inventories/prod/group_vars/all.yml': 'size: 3\n' },
     exitCode: 1,
-    lines: [/size {2}1 → 3/, /staging\/cloud.yml was not run, so the hosts are not known/],
+    lines: [/size {2}1 → 3/, /staging\/cloud.yml was not run, so some hosts are not known/],
   },
   {
     title: 'says that the configured environment has a plugin, even if it is not affected',
@@ -115,7 +115,7 @@ const rows: readonly Row[] = [
     exitCode: 1,
     lines: [
       /size {2}1 → 2/,
-      /^ +inventories\/prod: The hosts are not known; no differences in what could be read/m,
+      /^ +inventories\/prod: no differences in what could be read.*cloud.yml was not run/m,
     ],
   },
   {
@@ -126,7 +126,7 @@ const rows: readonly Row[] = [
     },
     edit: { 'inventories/prod/group_vars/all.yml': 'size: 3\n' },
     exitCode: 1,
-    lines: [/size {2}1 → 3/, /^\? .*made\.ini.* neither side/m, /^ +lab\/hosts: not compared/m],
+    lines: [/size {2}1 → 3/, /^.*made\.ini was not compared/, /^ +lab\/hosts: not compared/m],
   },
   {
     title: 'fails on an error in any environment',
@@ -182,7 +182,7 @@ describe('diff --recursive', () => {
         .stdout;
     expect(await print('--markdown'))
       .to.match(/^\*\*Cannot tell what changes\. .* not known/)
-      .and.match(/^\? .*old\/hosts/m)
+      .and.include('`old/hosts` was not compared')
       .and.include('old/group_vars/web.yml  changed, but no play is known to load it');
     expect(JSON.parse(await print('--json'))).to.have.nested.property(
       'left_out[0].file',
@@ -237,7 +237,7 @@ describe('diff across a conversion', () => {
     });
 
   it('shows the typed inventory as added if the old one cannot be read', async () => {
-    const { exitCode, stdout } = await diff(before, convert('db', 1), '-r HEAD~1', false);
+    const { exitCode, stdout } = await diff(before, convert('db', 1), '-r -v HEAD~1', false);
     expect(stdout).to.include('2 hosts are added').and.include('inventory.yaml (does not exist)');
     expect(stdout.match(/hosts`? is not compared/g), stdout).to.have.length(1);
     expect(exitCode).to.equal(1);
@@ -267,7 +267,7 @@ describe('diff with a typed inventory and another source', () => {
     const moved = { 'inventory.yaml': typed(hosts, 'tags: {web: {}}\n'), 'rest.ini': '[db]\nc\n' };
     const { stdout } = await diff(mixed, moved, 'HEAD~1');
     expect(stdout)
-      .to.match(/^1 tag changes on 1 of 3 hosts\.\n/)
+      .to.match(/^1 tag changes on 1 of 3 hosts \(b\)\.\n/)
       .and.include('+ tag web  on 1 host: b');
   });
 
@@ -280,7 +280,7 @@ describe('diff with a typed inventory and another source', () => {
 
   it('names the other source if Ansible is missing, and gives no all-clear', async () => {
     const { exitCode, stdout } = await diff(mixed, edit, '-r HEAD~1 --markdown', false);
-    expect(stdout).to.include('`rest.ini` are left out').and.include('<!--');
+    expect(stdout).to.include('`rest.ini` was not compared').and.include('<!--');
     expect(exitCode).to.equal(1);
   });
 });
@@ -310,7 +310,7 @@ describe('a warning of diff that has no place', () => {
     const files = { ...project, 'inventories/prod/vars_plugins/own.py': '' };
     const edit = { 'inventories/prod/hosts': '[web]\nprod2\n' };
     const { stdout } = await diff(files, edit, 'HEAD~1 HEAD');
-    expect(stdout).to.match(/^\? the vars plugin `.*own\.py` was not run/m);
+    expect(stdout).to.match(/^Compared .* the vars plugin `.*own\.py` was not run/m);
     const { stderr } = await diff(files, edit, 'HEAD~1 HEAD --json');
     expect(stderr).to.match(/^warning: the vars plugin `.*own\.py` was not run/m);
   });

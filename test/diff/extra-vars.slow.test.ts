@@ -13,15 +13,15 @@ const project = {
 
 describe('diff with -e', () => {
   const rows: readonly (readonly [title: string, Files, flags: string, expected: string])[] = [
-    ['compares a changed file', { 'changed.yml': 'port: 3\n' }, '-e @changed.yml', 'port  2 → 3'],
+    ['compares a changed file', { 'changed.yml': 'port: 3\n' }, '-e @changed.yml', 'port 2 → 3'],
     [
       'does so for plays',
       { 'changed.yml': 'port: 3\n' },
       '-e @changed.yml --all-playbooks',
-      'port  2 → 3',
+      'port 2 → 3',
     ],
-    ['does so with -r', { 'changed.yml': 'port: 3\n' }, '-e @changed.yml -r', 'port  2 → 3'],
-    ['compares an added file', { 'added.yml': 'port: 3\n' }, '-e @added.yml', 'port  1 → 3'],
+    ['does so with -r', { 'changed.yml': 'port: 3\n' }, '-e @changed.yml -r', 'port 2 → 3'],
+    ['compares an added file', { 'added.yml': 'port: 3\n' }, '-e @added.yml', 'port 1 → 3'],
     [
       'takes an ignored file for both sides',
       { 'ignored.yml': 'port: 3\n' },

@@ -35,7 +35,7 @@ describe('diff --fail-on failure, with Git', () => {
       expect([gate, run.exitCode, equal]).to.deep.equal([
         row.gate,
         row.gate === 'fails' ? 1 : 0,
-        false,
+        row.title === 'broken YAML that Ansible does not parse',
       ]);
       expect(failures.length > 0).to.equal(row.gate === 'fails');
       if (row.missing === undefined) return;

@@ -36,17 +36,15 @@ function history(): TestRepository {
 function bodyOf({ stdout }: CommandOutput): string {
   return stdout
     .split('\n')
-    .filter((line) => /^[-+~@?]/.test(line))
+    .filter((line) => /^[-+~?]/.test(line))
     .join('\n');
 }
-
-const ofTag = '@@ 2 of 2 hosts, because of tag site-a (order 20)';
 
 const ofService =
   '~ service app configs.main.mode  "0600" → "0644"  on 2 hosts: web[1:2]  fleet/services/app.yaml:1:45';
 
 const ntp = (from: string, to: string): string =>
-  `~ ntp  "${from}" → "${to}"  fleet/tags/a.yaml:2:56`;
+  `~ variable ntp  "${from}" → "${to}"  fleet/tags/a.yaml:2`;
 
 describe('diff of revisions', () => {
   const repository = history();
@@ -54,19 +52,15 @@ describe('diff of revisions', () => {
     runCommandLine(repository.system(), ['diff', '-i', 'fleet', ...args]);
 
   const cases: readonly (readonly [string, readonly string[], readonly string[]])[] = [
-    ['the working tree against HEAD', [], [ofTag, ntp('b', 'c')]],
-    ['the working tree against a revision', ['HEAD~2'], [ofService, ofTag, ntp('a', 'c')]],
-    [
-      'two revisions, with the files that they include',
-      ['HEAD~2', 'HEAD~1'],
-      [ofTag, ntp('a', 'b')],
-    ],
+    ['the working tree against HEAD', [], [ntp('b', 'c')]],
+    ['the working tree against a revision', ['HEAD~2'], [ofService, ntp('a', 'c')]],
+    ['two revisions, with the files that they include', ['HEAD~2', 'HEAD~1'], [ntp('a', 'b')]],
     ['two revisions, with the files of services', ['HEAD~1', 'main'], [ofService]],
-    ['a range', ['HEAD~2..HEAD~1'], [ofTag, ntp('a', 'b')]],
+    ['a range', ['HEAD~2..HEAD~1'], [ntp('a', 'b')]],
     ['a range that ends at HEAD', ['HEAD~1..'], [ofService]],
     ['a range back in time', ['HEAD~1...HEAD~2'], []],
     ['a revision of braces and colons', ['HEAD^{/change}~1', 'main'], [ofService]],
-    ['a revision that is searched by its message', [':/one', 'HEAD~1'], [ofTag, ntp('a', 'b')]],
+    ['a revision that is searched by its message', [':/one', 'HEAD~1'], [ntp('a', 'b')]],
     ['a revision against itself', ['main', 'HEAD'], []],
   ];
   for (const [title, args, lines] of cases) {
@@ -104,36 +98,36 @@ describe('diff of revisions', () => {
 
   it('finds the inventory beside the working directory, and shows paths relative to it', async () => {
     expect(bodyOf(await runCommandLine(repository.system('fleet'), ['diff']))).to.equal(
-      [ofTag, '~ ntp  "b" → "c"  tags/a.yaml:2:56'].join('\n'),
+      ['~ variable ntp  "b" → "c"  tags/a.yaml:2'].join('\n'),
     );
     expect(
       bodyOf(await runCommandLine(repository.system('fleet/tags'), ['diff', '..'])),
-    ).to.contain('~ ntp  "b" → "c"');
+    ).to.contain('~ variable ntp  "b" → "c"');
   });
 
   it('treats an existing path as a path, unless --git is set', async () => {
     repository.git('branch', 'fleet', 'HEAD~2');
     expect(bodyOf(await runCommandLine(repository.system(), ['diff', 'fleet']))).to.equal(
-      [ofTag, ntp('b', 'c')].join('\n'),
+      [ntp('b', 'c')].join('\n'),
     );
     expect(
       bodyOf(await runCommandLine(repository.system(), ['diff', '--git', 'fleet', '-i', 'fleet'])),
-    ).to.equal([ofService, ofTag, ntp('a', 'c')].join('\n'));
+    ).to.equal([ofService, ntp('a', 'c')].join('\n'));
     repository.git('branch', '-D', 'fleet');
   });
 
   it('looks in a revision for the path of the other operand', async () => {
     expect(
       bodyOf(await runCommandLine(repository.system(), ['diff', 'HEAD~1', 'fleet/inventory.yaml'])),
-    ).to.equal([ofService, ofTag, ntp('b', 'c')].join('\n'));
+    ).to.equal([ofService, ntp('b', 'c')].join('\n'));
     expect(bodyOf(await runCommandLine(repository.system(), ['diff', 'fleet', 'HEAD']))).to.equal(
-      [ofTag, ntp('c', 'b')].join('\n'),
+      [ntp('c', 'b')].join('\n'),
     );
   });
 
   it('compares REVISION:PATH with the same path if no other inventory is found', async () => {
     expect(bodyOf(await runCommandLine(repository.system(), ['diff', 'HEAD~1:fleet']))).to.equal(
-      [ofService, ofTag, ntp('b', 'c')].join('\n'),
+      [ofService, ntp('b', 'c')].join('\n'),
     );
     expect(
       bodyOf(await runCommandLine(repository.system(), ['diff', 'HEAD~1:fleet', 'main'])),
@@ -185,7 +179,7 @@ describe('diff of revisions', () => {
     });
     for (const args of [[], ['-i', '.'], ['-i', repo.root]])
       expect((await runCommandLine(repo.system(), ['diff', 'HEAD~1', ...args])).stdout).to.contain(
-        '~ x  1 → 2  inventory.yml:1:32 → inventory.yaml:1:32',
+        '~ variable x  1 → 2  inventory.yaml:1',
       );
     expect(
       (await runCommandLine(repo.system(), ['diff', 'HEAD~1', '-i', 'inventory.yaml'])).stdout,
@@ -208,7 +202,7 @@ describe('diff of revisions', () => {
     repo.git('-C', 'lib', 'pull', '--quiet', shared.root, 'main');
     repo.commit({});
     expect(bodyOf(await runCommandLine(repo.system(), ['diff', 'HEAD~1', 'HEAD']))).to.equal(
-      '@@ 1 of 1 host, because of tag base (order 0)\n~ x  different value (not shown)  link.yaml:1:25',
+      '~ variable x  different value (not shown)  link.yaml:1',
     );
     repo.git('submodule', '--quiet', 'deinit', '--force', 'lib');
     const { exitCode, stderr } = await runCommandLine(repo.system(), ['diff', 'HEAD~1', 'HEAD']);
@@ -227,7 +221,7 @@ describe('diff of revisions', () => {
     const system = { ...repository.system(), cwd: links };
     for (const file of ['folder', 'folder/inventory.yaml', 'own.yaml'])
       expect(bodyOf(await runCommandLine(system, ['diff', '-i', file])), file).to.contain(
-        '~ ntp  "b" → "c"',
+        '~ variable ntp  "b" → "c"',
       );
     repository.git('worktree', 'add', '--quiet', join(links, 'second'), 'HEAD~1');
     expect(
@@ -263,7 +257,7 @@ describe('diff of revisions', () => {
     });
     repo.write({ 'ünï/a b/"q"\n.yaml': 'tags: {base: {vars: {x: 2}}}\n' });
     expect(bodyOf(await runCommandLine(repo.system(), ['diff', 'ünï']))).to.equal(
-      '@@ 1 of 1 host, because of tag base (order 0)\n~ x  1 → 2  ünï/a b/"q"\\n.yaml:1:25',
+      '~ variable x  1 → 2  ünï/a b/"q"\\n.yaml:1',
     );
   });
 
@@ -285,29 +279,25 @@ describe('diff of revisions', () => {
 ~ upstream network.region  "north" → "south"  network/inventory.yaml:2:32
     network.region  network/inventory.yaml:2:32  declared
 
-Variables
-@@ 2 of 2 hosts, because of the upstream value network.region
-    web[1:2]
-~ region  "in north" → "in south"  web/inventory.yaml:2:39
+~ variable region  "in north" → "in south"  because of the upstream value network.region  web/inventory.yaml:2
 `;
     expect(first.stdout)
-      .to.include(`${changes}\nNot known\n`)
-      .and.include('1 thing is not known')
-      .and.include('? HEAD:web/inventory.yaml: the upstream `network` has not been applied yet');
+      .to.include(changes)
+      .and.include('HEAD:web/inventory.yaml: the upstream `network` has not been applied yet');
     await runCommandLine(repo.system(), ['apply', '-i', 'network', '--set', 'vpc=vpc-1']);
     const applied = await runCommandLine(repo.system(), args);
-    expect(applied.stdout).to.include(`${changes}\nCompared `);
+    expect(applied.stdout).to.include(changes).and.not.include('applied');
     for (const output of [first, applied]) expect(output).to.include({ exitCode: 1, stderr: '' });
     repo.git('add', '--force', 'network/.inventory.state.json');
     repo.git('commit', '--quiet', '--amend', '--no-edit');
     await runCommandLine(repo.system(), ['apply', '-i', 'network', '--set', 'vpc=vpc-2']);
     const now = await runCommandLine(repo.system(), ['diff', '-i', 'web']);
-    expect(bodyOf(now)).to.contain('~ vpc  "vpc-1" → "vpc-2"');
+    expect(bodyOf(now)).to.contain('~ variable vpc  "vpc-1" → "vpc-2"');
     expect(now.stdout).to.match(
       /\n~ upstream network\.vpc {2}"vpc-1" → "vpc-2" .*\n {4}network\.vpc {2}network\/inventory\.yaml:2:11 {2}state \/\S+\/network\/\.inventory\.state\.json, serial 2, applied \S+, by \S+\n/,
     );
     expect(bodyOf(await runCommandLine(repo.system(), args))).to.contain(
-      '~ vpc  "vpc-2" → "vpc-1"',
+      '~ variable vpc  "vpc-2" → "vpc-1"',
     );
     expect(bodyOf(await runCommandLine(repo.system(), ['diff', '-i', 'network']))).to.match(
       /^~ export vpc value {2}"vpc-1" → "vpc-2" {2}network\/\.inventory\.state\.json:\d+:\d+$/,

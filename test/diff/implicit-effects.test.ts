@@ -115,7 +115,7 @@ describe('the argument_specs of a role', () => {
   it('notices that a required variable is renamed, together with its uses', async () => {
     const option = { required: true };
     const { stdout, exitCode } = await review(project(option, { v: 1 }), project(option, { w: 1 }));
-    expect(stdout).to.match(check).and.include('because v changed');
+    expect(stdout).to.match(check).and.include('from v  ');
     expect(exitCode).to.equal(1);
   });
 

@@ -56,6 +56,6 @@ describe('an imported project with group_by', () => {
     });
     const ofEdit = await runCommandLine(system, gate);
     expect(ofEdit.stdout).to.match(/fire birch .*→ fire oak /);
-    expect(ofEdit.stdout).to.match(/site\.yml:6\n +may change, because installer/);
+    expect(ofEdit.stdout).to.match(/may change {2}from installer {2}site\.yml:6/);
   });
 });

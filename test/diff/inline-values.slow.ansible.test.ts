@@ -13,12 +13,10 @@ async function diff(name: string, text: string): Promise<readonly string[]> {
   const version = (group: string) => ({ [name]: text.replaceAll(/«(.*?)→(.*?)»/gs, group) });
   const { root, commit } = testRepository({ ...version('$1'), 'site.yml': site });
   commit(version('$2'));
-  const args = ['diff', '-i', name, 'HEAD~1', 'HEAD'];
+  const args = ['diff', '-v', '-i', name, 'HEAD~1', 'HEAD'];
   const { stdout, stderr, exitCode } = await runCommandLine(server.systemIn(root), args);
   expect(exitCode, stderr).to.equal(1);
-  const lines =
-    stdout.slice(stdout.search(/^Variables$|^On |$(?!\n)/m)).match(/^[-+~?] (?!the play).*/gm) ??
-    [];
+  const lines = stdout.match(/^[-+~?] (?!the play).*/gm) ?? [];
   return lines.map((line) => line.replace(/ +\S+:\d+.*/, '').replaceAll(/ +/g, ' '));
 }
 
@@ -70,7 +68,7 @@ describe('diff of inline values', () => {
     it(title, async () => {
       const variables = (await diff(name, text)).filter((line) => line.includes(' variable '));
       expect(
-        variables.map((line) => line.replace(/ variable| for an added host/g, '')),
+        variables.map((line) => line.replace(/ variable| because of.*| on a\b/g, '')),
       ).to.deep.equal(lines);
     });
 

@@ -90,7 +90,7 @@ for (const [name, textOf] of Object.entries(formats))
       write({ 'group_vars/web.yml': 'port: 80\n', [`private/${name}`]: textOf(3) });
       expect((await diff('')).stdout)
         .to.include('+ variable port  80')
-        .and.include('size  different value (not shown)');
+        .and.include('size changed (not shown)');
     });
 
     it('has its own revisions if -i names it or only it has them, and says so', async () => {

@@ -165,7 +165,7 @@ describe('a map whose keys are swapped', () => {
       ...inPlay(`tasks: ${task('deep.inner | first')}`),
     });
     expect(stdout).to.include('rules, order of keys  ["a", "b"] → ["b", "a"]');
-    expect(stdout).to.match(/^~ debug {2}site\.yml:1\n {4}msg /m);
+    expect(stdout).to.match(/^~ debug {2}msg /m);
   });
 });
 

@@ -6,7 +6,7 @@ import { memorySystem } from '../support/memory-system.js';
 import type { Entries } from '../support/small-projects.js';
 
 const inventory = 'hosts: [{name: h, vars: {key: keys/a.pub}}]';
-const local = '- {hosts: localhost}';
+const local = '- {hosts: localhost, tasks: [command: "go {{ x }}"]}';
 
 function repository(root: string, entries: Entries): Entries {
   const all = Object.entries({ '.git': { folder: true } as const, ...entries });
@@ -78,7 +78,7 @@ describe('the variables beside an inventory are compared for localhost', () => {
       [`${root}/host_vars/localhost.yml`]: `x: ${root}`,
     });
     expect(await diff('/a /b', own('/a'), own('/b'), { '/new/site.yml': local })).to.include(
-      'x  edited, but no effect was found',
+      'go /a → go /b',
     );
   });
 
@@ -94,6 +94,6 @@ describe('the variables beside an inventory are compared for localhost', () => {
     };
     expect(
       await diff('/a/inventory.yaml /b/inventory.yaml', own('/a'), own('/b'), project),
-    ).to.include('x  edited, but no effect was found');
+    ).to.include('go /a → go /b');
   });
 });

@@ -17,7 +17,7 @@ const project = {
   'roles/app/defaults/main.yml': 'app_port: 80\n',
 };
 const misspelled = { 'roles/app/defaults/main.yml': 'app_port: 80\napp_prot: 81\n' };
-const line = /^\? app_prot .* roles\/app\/defaults\/main\.yml:2\n +no task that runs reads it$/gm;
+const line = /^\? app_prot .*no task that runs reads it .*roles\/app\/defaults\/main\.yml:2$/gm;
 
 describe('the ledger of diff --tasks', () => {
   it('sees a file that Git does not track yet', async () => {

@@ -20,8 +20,8 @@ function review(count: number, lastTasks = '', hostVars = '{}'): Promise<Command
 describe('diff --tasks with a lookup that may read any variable', function () {
   this.timeout(60_000);
 
-  it('counts a few tasks', async () => {
-    expect((await review(20)).stdout).to.include('20 tasks may change');
+  it('has one line for a few tasks', async () => {
+    expect((await review(20)).stdout).to.match(/Not known\n\? app : command may change .*\n\n/);
   });
 
   it('has one entry for many, and still shows the changes and failures after them', async () => {

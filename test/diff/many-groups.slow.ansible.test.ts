@@ -33,7 +33,7 @@ describe('diff with many edited groups and many plays', function () {
   this.timeout(120_000);
 
   it('names the groups that it leaves out, and still compares their variables and the groups of plays', async () => {
-    const { stdout, exitCode } = await project(files, edit).diff('--without-hosts');
+    const { stdout, exitCode } = await project(files, edit).diff('--without-hosts -v');
     expect(exitCode).to.equal(1);
     expect(stdout).to.match(
       /^\? too many .* real hosts with -i.* on a host of site_g or site_h\b/m,

@@ -68,9 +68,9 @@ describeBothWays('the files that diff does not compare', (diff) => {
       'plays/groups/web.yml': '- {hosts: web, roles: [web/app]}\n',
       'roles/web/app/meta/main.yml': 'dependencies:\n  - base\n',
     };
-    const edit = { 'roles/base/files/a': '', 'roles/unused/files/a': '' };
+    const edit = { 'roles/base/library/a.py': '', 'roles/unused/library/a.py': '' };
     const { stdout } = await diff(files, edit, ['--json']);
-    expect(describeFiles(stdout)).to.equal('roles/base/files/a: web1');
+    expect(describeFiles(stdout)).to.equal('roles/base/library/a.py: web1');
   });
 
   it('have the files of playbooks that --playbook does not name', async () => {
@@ -106,7 +106,7 @@ describeBothWays('the files that diff does not compare', (diff) => {
     const names = Array.from({ length: 60 }, (_, index) => `r${index}`);
     const roles = (text: string): Files =>
       Object.fromEntries(
-        names.flatMap((name) => ['a', 'b'].map((file) => [`roles/${name}/files/${file}`, text])),
+        names.flatMap((name) => ['a', 'b'].map((file) => [`roles/${name}/library/${file}`, text])),
       );
     const playbook = `- {hosts: web, roles: [${names.join()}]}\n`;
     const files = { ...project, 'site.yml': playbook, ...roles('') };
@@ -163,7 +163,7 @@ describe('the files that diff does not compare, with Git', () => {
     const { stdout } = await runCommandLine(system(), ['diff', 'HEAD~1', 'HEAD']);
     expect(stdout)
       .to.match(/^\? templates\/motd\.j2 .*: it becomes executable$/m)
-      .and.include('? roles/app/templates/b.yml (added)');
+      .and.include('Also changed: roles/app/templates/b.yml');
   });
 
   it('are found in two folders', async () => {
@@ -202,13 +202,13 @@ describe('the files that diff does not compare, with Git', () => {
 
   it('are in the comment for several inventories, and give the exit code 1', async () => {
     const { commit, system } = testRepository({ ...project, 'lab/inventory.yaml': 'hosts: 1\n' });
-    commit({ 'roles/app/files/logo': '' });
+    commit({ 'roles/app/library/own.py': '' });
     const run = (format: string) =>
       runCommandLine(system(), ['diff', '-r', 'HEAD~1', 'HEAD', format]);
     const { exitCode, stdout } = await run('--markdown');
     expect(exitCode).to.equal(1);
     expect(stdout).to.include(
-      'roles/app/files/logo (added)  cannot tell what this changes on web1',
+      'roles/app/library/own.py (added)  cannot tell what this changes on web1',
     );
     expect(stdout).not.to.include('no differences');
     expect(JSON.parse((await run('--json')).stdout)).to.deep.include({

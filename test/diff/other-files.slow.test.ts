@@ -76,7 +76,7 @@ describe('the account of changed files, with Git,', () => {
     const files = { 'a/inventory.yaml': inventory, 'b/inventory.yaml': inventory };
     const { stdout } = await diffWorkingTree(files, { 'a/group_vars/all.yml': 'x: 1\n' }, ['-r']);
     expect(stdout)
-      .to.include('+ x  1')
+      .to.include('+ variable x  1')
       .and.not.to.match(/not compared|not known|also changed/i);
   });
 
@@ -89,7 +89,7 @@ describe('the account of changed files, with Git,', () => {
     const edit = { 'b/group_vars/all.yml': 'x: 2\n' };
     const { stdout } = await diffWorkingTree(files, edit, ['-i', 'a']);
     expect(stdout)
-      .to.include('~ x  1 → 2')
+      .to.include('~ variable x  1 → 2')
       .and.not.to.match(/not compared|not known|also changed/i);
   });
 
@@ -115,9 +115,9 @@ describe('the account of changed files, with Git,', () => {
     repository.git('update-index', '--cacheinfo', `160000,${'1'.repeat(40)},roles/pool`);
     repository.git('commit', '--quiet', '--message', 'with a commit that the clone lacks');
     const { stdout } = await runCommandLine(repository.system(), ['diff', '--all-playbooks']);
-    expect(stdout).to.not.include('+ workers');
+    expect(stdout).to.not.include('workers');
     expect(stdout).to.match(
-      /^\? roles\/pool .*\n +cannot be read on the old side: it is in the submodule/m,
+      /^\? roles\/pool .*cannot be read on the old side: it is in the submodule/m,
     );
   });
 
@@ -134,9 +134,9 @@ describe('the account of changed files, with Git,', () => {
     rmSync(join(repository.root, '.git/objects', id.slice(0, 2), id.slice(2)));
     const args = ['diff', 'HEAD~1', 'HEAD', '--all-playbooks'];
     const { stdout } = await runCommandLine(repository.system(), args);
-    expect(stdout).to.not.include('+ workers');
+    expect(stdout).to.not.include('workers');
     expect(stdout).to.include(
-      `? ${path}  cannot tell what this changes on hosts\n    cannot be read on the old side: the git object ${id}`,
+      `? ${path}  cannot tell what this changes on hosts: cannot be read on the old side: the git object ${id}`,
     );
   });
 });

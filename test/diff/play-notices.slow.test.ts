@@ -1,4 +1,4 @@
-/** What `diff` says of plays that gain or lose hosts, and of variables that are no longer set. */
+/** What `diff` says of plays that gain or lose hosts. */
 import { expect } from 'chai';
 import { describeBothWays, type DiffEdit } from '../support/diff-edits.js';
 import type { Files } from '../support/repository.js';
@@ -62,74 +62,5 @@ describeBothWays('diff, about the hosts of plays', (diff) => {
     const edit = { 'site.yml': undefined, 'main.yml': site('web') };
     expect(await compare(diff, edit, 'Plays', [])).to.equal('1');
     expect(await compare(diff, { 'site.yml': site('all:!db') }, 'Plays', [])).to.equal('0');
-  });
-});
-
-describeBothWays('diff, about the last definition of a variable', (diff) => {
-  const title = 'Variables that are no longer set or read';
-  it('reports one of the inventory that a play reads, although another inventory has it', async () => {
-    expect(await compare(diff, { 'group_vars/web.yml': undefined }, title, [])).to.equal(
-      '1\n- port  is read at roles/app/templates/app.conf:1:4, but no longer set anywhere  was at group_vars/web.yml:1:1',
-    );
-  });
-
-  it('reports a default, without changing the exit code', async () => {
-    expect(await compare(diff, { 'roles/app/defaults/main.yml': '{}\n' }, title, [])).to.equal(
-      '0\n- home  is read at roles/app/templates/app.conf:1:26, but no longer set anywhere  was at roles/app/defaults/main.yml:2:1',
-    );
-  });
-
-  it('says nothing if it has moved, or if its reader is gone too', async () => {
-    const edit = { 'roles/app/defaults/main.yml': '{}\n' };
-    expect(
-      await compare(diff, { ...edit, 'roles/app/vars/main.yml': 'home: /\n' }, title, []),
-    ).to.equal('0');
-    expect(
-      await compare(
-        diff,
-        { ...edit, 'roles/app/templates/app.conf': '{{ port }} {{ size }}\n' },
-        title,
-        [],
-      ),
-    ).to.equal('1');
-  });
-});
-
-describeBothWays('diff, about the last reader of a variable', (diff) => {
-  const title = 'Variables that are no longer set or read';
-  const conf = 'roles/app/templates/app.conf';
-  const withoutPort = { [conf]: '{{ size }} {{ home }}\n' };
-  const notice = (words: string): string =>
-    `1\n- port  is set at group_vars/web.yml:1:1, but ${words} read anywhere  was read at ${conf}:1:4`;
-
-  it('reports one that the inventory still sets', async () => {
-    expect(await compare(diff, withoutPort, title, [])).to.equal(notice('no longer'));
-  });
-
-  it('is not certain if a role is missing', async () => {
-    const edit = { ...withoutPort, 'idle.yml': '- {hosts: nobody, roles: [absent]}\n' };
-    expect(await compare(diff, edit, title, [])).to.equal(notice('may no longer be'));
-  });
-
-  it('shares a section with a lost definition', async () => {
-    const edit = { ...withoutPort, 'roles/app/defaults/main.yml': 'size: 2\n' };
-    const section = await compare(diff, edit, title, []);
-    expect(section).to.include('- port').and.to.include('- home');
-  });
-
-  it('says nothing if the reader has moved, or if only a role sets it', async () => {
-    const moved = { ...withoutPort, 'roles/app/templates/port.conf': '{{ port }}\n' };
-    expect(await compare(diff, moved, title, [])).to.equal('1');
-    expect(await compare(diff, { [conf]: '{{ port }} {{ size }}\n' }, title, [])).to.equal('1');
-  });
-
-  it('says nothing about a mere mention, or about a setting that Ansible reads', async () => {
-    const files = {
-      ...project,
-      'group_vars/web.yml': 'port: 80\nansible_user: app\n',
-      [conf]: '{{ ansible_user }} {{ limits.port }}\n',
-    };
-    const { stdout } = await diff(files, { [conf]: '\n' }, []);
-    expect(stdout).to.include('app.conf').and.not.include(title);
   });
 });

@@ -44,7 +44,7 @@ describe('a folder whose ansible.cfg names an absent inventory', () => {
   };
   for (const [title, edit] of Object.entries(passing))
     it(`is named once, and passes an edit of ${title}`, async () => {
-      for (const flags of ['', '-r', '--without-hosts']) {
+      for (const flags of ['-v', '-r', '-v --without-hosts']) {
         const { exitCode, stdout } = await review(project, edit, flags);
         expect(exitCode, stdout).to.equal(0);
         expect(stdout).to.include('the folder `shared` is taken to be never run');
@@ -71,12 +71,12 @@ describe('a folder whose ansible.cfg names an absent inventory', () => {
   it('lets an edit of a linked playbook stand once, under the name that Git shows', async () => {
     const { stdout } = await review(project, sharedEdit);
     expect(count(stdout, 'fire → glaze'), stdout).to.equal(1);
-    expect(stdout).to.include('1 task changes on 2 hosts').and.include('shared/site.yml:4');
+    expect(stdout).to.include('Changes 2 hosts').and.include('shared/site.yml:4');
   });
 
   it('counts a new play of a linked playbook once', async () => {
     const { stdout } = await review(project, { 'shared/site.yml': play('fire') + play('cool') });
-    expect(stdout).to.include('1 play and 1 task are added on 2 hosts');
+    expect(count(stdout, '\n+ '), stdout).to.equal(2);
     expect(stdout).not.to.match(/(?:north|south)\/site\.yml|\+ play /);
   });
 
@@ -100,7 +100,7 @@ describe('two inventories that share hosts', () => {
     'inventories/group_vars/web.yml': 'size: 1\n',
   };
   const rows: readonly (readonly [edit: Files, sentence: string])[] = [
-    [{ 'site.yml': play('glaze') }, '1 task changes on 3 hosts'],
+    [{ 'site.yml': play('glaze') }, 'Changes 3 hosts'],
     [{ 'inventories/group_vars/web.yml': 'size: 2\n' }, '1 variable changes on 3 hosts'],
     [lists('web4\n'), '1 host is added'],
   ];

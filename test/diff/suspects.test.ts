@@ -97,7 +97,7 @@ describe('a condition with a template', () => {
     ["'f' in '{{ result.stdout }}'", isSpared],
     [`not 'extension "{{ base }}" already exists' in '{{ result.stderr }}'`, isSpared],
     [`not 'make: Nothing ' in """{{ result["stdout"] }}"""`, isSpared],
-    ["'{{ other }}' in '{{ result.stdout }}'", /may change, because other changed/],
+    ["'{{ other }}' in '{{ result.stdout }}'", /may change {2}from other/],
     ["'done' in {{ result.stdout }} ~ '.'", /may read `other`/],
   ];
   for (const [condition, expected] of rows)

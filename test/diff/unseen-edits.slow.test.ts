@@ -9,7 +9,7 @@ const inventory = { 'inventory.yaml': 'plugin: inventory-script\nhosts: [{name: 
 const play = (tasks: string, rest = ''): string => `- {hosts: all, ${rest} tasks: [${tasks}]}\n`;
 
 const notKnown = (file: string, reason: string): string =>
-  `? ${file}  cannot tell what this changes on hosts\n    ${reason}`;
+  `? ${file}  cannot tell what this changes on hosts: ${reason}`;
 
 async function diff(
   repository: TestRepository,

@@ -57,7 +57,7 @@ describe('a link that leads nowhere, with Git', () => {
 
   it('affects its inventory if the change removes its target', async () => {
     expect(await review('common/port.yml'))
-      .to.include('affected by common/port.yml')
+      .to.include('depends on common/port.yml')
       .and.include('test/inventory.yaml: not affected');
   });
 });

@@ -91,7 +91,7 @@ describe('--run-sources without -i', () => {
       title: 'is not advised for the script of another environment, which it does not run',
       files: { ...single, ...below('lab', mixed) },
       edit: { 'lab/inventory.yaml': typed['inventory.yaml'].replace('web1', 'web2') },
-      line: 'diff --fail-on failure',
+      line: 'diff --fail-on failure -v',
       exitCode: 0,
       says: ['pass `-i lab/inventory.yaml -i lab/fleet.sh --run-sources`'],
       omits: 'pass `--run-sources`',

@@ -128,7 +128,7 @@ function mayHoldVariables(project: Project, path: string, content: Content): boo
   const isOfOtherProject = folders.some(
     (folder) => files.system.kindOf(join(folder, 'ansible.cfg')) === 'file',
   );
-  if (isOfOtherProject && !isWithin(root, path)) return false;
+  if ((isOfOtherProject || content.isEncrypted) && !isWithin(root, path)) return false;
   if (content.isEncrypted || dirname(relativePath(root, path)).includes('vars')) return true;
   // Ansible itself reads the settings of a connection.
   const isRead = (name: string): boolean =>

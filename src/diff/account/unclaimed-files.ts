@@ -109,3 +109,14 @@ function isLoaded(
     );
   });
 }
+
+/** Without the files in `group_vars` and `host_vars` that nothing loads, such as a README. */
+export function listClaimedOwners(
+  { owners }: ChangedFiles,
+  { unclaimed }: Claims,
+): readonly OwnerFiles[] {
+  const unloaded = new Set(unclaimed.flatMap((file) => [file.old, file.new]));
+  return owners.filter(
+    ({ paths }) => ![...paths.old, ...paths.new].every((path) => unloaded.has(path)),
+  );
+}

@@ -9,7 +9,7 @@ import type { System } from '../../base/platform/system.js';
 import { isNowhere } from '../../base/source/source.js';
 import { anyHost } from '../../base/text/stand-in-names.js';
 import { mayReachCreatedHosts } from '../account/created-hosts.js';
-import { withoutUnpicked } from '../account/unclaimed-files.js';
+import { withoutUnpicked, listClaimedOwners } from '../account/unclaimed-files.js';
 import type { Claimant } from './account-for-change.js';
 import { listLockedFiles } from '../account/locked-files.js';
 import { compareLoneInventory } from '../account/lone-inventory.js';
@@ -231,6 +231,7 @@ async function compareProjects(
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,
+        owners: listClaimedOwners(changed, claims),
         changes: [...listed.changes, ...listed.reordered],
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         work,

@@ -27,7 +27,14 @@ export {
   startsOrStops,
   type MissingName,
 } from './task-changes.js';
-export { areNotRun, isAffected, isLacking, listResults, resultOf } from './comparison.js';
+export {
+  areNotRun,
+  isAffected,
+  isLacking,
+  listResults,
+  mapResult,
+  resultOf,
+} from './comparison.js';
 export { isFailingDoubt, isNewFailure } from './verdict.js';
 export type { VersionChange } from './version-changes.js';
 export type { RoleOffPath, UnreadSource } from './comparison.js';

@@ -1,5 +1,6 @@
 /** The line that closes a review: what was compared, the gaps that every review of the project has, and what is left out. */
 import { counted } from '../../base/text/counted.js';
+import { shorten } from '../../base/text/shorten.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import type { SideName } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
@@ -15,7 +16,7 @@ export function describeRest(pool: Pool, quote: Quote): string {
   return joinSentences([
     describeSides(pool, quote),
     ...standing.map((kind) => wordAssumption(pool, kind, quote)),
-    !isUnfolded && describeGaps(pool),
+    ...(isUnfolded ? [] : [...listUnreadValues(pool).map(quote), describeGaps(pool)]),
     describeOtherFiles(pool, quote),
     explainHidden(pool),
     ...unite(reviews, ({ changes: { note } }) => (note ? [`Note: ${note}`] : [])),
@@ -75,13 +76,6 @@ function describeGaps(pool: Pool): string {
     [selectDoubts(pool, 'unread-vault'), 'vault', 'vaults'],
     [[...missing, ...selectDoubts(pool, 'unread-reader')], 'role or file', 'roles or files'],
     [selectDoubts(pool, 'own-lookup'), 'lookup plugin', 'lookup plugins'],
-    [
-      selectDoubts(pool, 'unread-values').flatMap(({ isEncrypted, warning }) =>
-        isEncrypted ? [] : { name: warning },
-      ),
-      'other source of values',
-      'other sources of values',
-    ],
   ] as const;
   const counts = gaps.flatMap(([doubts, singular, several]) => {
     const { size } = new Set(doubts.map(({ name }) => name));
@@ -93,4 +87,14 @@ function describeGaps(pool: Pool): string {
 function explainHidden({ reviews }: Pool): string {
   const sides = unite(reviews, ({ hiddenSides }) => hiddenSides).join(' and ');
   return sides && `Some ${sides} values are hidden because they may be the plain text of a secret`;
+}
+
+/** Such as a vars plugin that was not run. An encrypted file that stays closed stands under "Not known". */
+function listUnreadValues(pool: Pool): readonly string[] {
+  const warnings = unite(selectDoubts(pool, 'unread-values'), ({ isEncrypted, warning }) =>
+    isEncrypted ? [] : [shorten(warning, 200)],
+  );
+  return warnings.length > 2
+    ? [...warnings.slice(0, 2), `-v lists ${warnings.length - 2} more`]
+    : warnings;
 }

@@ -8,7 +8,7 @@ import { selectDoubts, unite, type Pool } from './pool.js';
 /** The edits of one file share an entry, and so do the whole files with one reason. */
 export function listUnexplainedEdits(pool: Pool): readonly Entry[] {
   const groups = groupedBy(selectDoubts(pool, 'unexplained-edit'), (edit) =>
-    pool.isUnfolded ? edit : edit.key === '' ? edit.reason : edit.place.file,
+    pool.isUnfolded ? edit : (edit.key && edit.place.file) || edit.reason,
   );
   return Array.from(groups.values(), (group) => {
     const [{ key, place }] = group;

@@ -1,7 +1,7 @@
 /** An effect is an entry that belongs to some hosts. Too many of them are folded, but never an edit. */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
-import { aside, nameSome, row, type Entry, type Sign } from './page.js';
+import { aside, nameSome, row, extendEntry, type Entry, type Sign } from './page.js';
 import { joinScopes, unite, type Group, type Scope } from './pool.js';
 
 /** An entry that belongs under the hosts which get it. */
@@ -36,13 +36,17 @@ export function keyOfScope({ hosts, inventories, standIn }: Scope): string {
 /** A template that has the name of its host in a changed line would otherwise take one entry for each host. */
 function foldVariants(effects: readonly Effect[]): readonly Effect[] {
   const byOrigin = groupedBy(effects, (effect) => effect.origin ?? effect);
-  return [...byOrigin.values()].flatMap((variants) => {
-    const shown = variants[0].isEdited && variants[0].sign === '+' ? 1 : maxVariants;
-    const [next, ...others] = variants.slice(shown);
-    if (next === undefined || (others.length === 0 && shown > 1)) return variants;
+  return [...byOrigin.values()].map(withoutSharedLines).flatMap((variants) => {
+    const [first, second] = variants;
+    if (second && first.isEdited && first.sign === '+') {
+      const example = aside('(the values differ between hosts; -v lists all)');
+      return { ...join(variants), rows: extendEntry(first.rows, example) };
+    }
+    const [next, ...others] = variants.slice(maxVariants);
+    if (next === undefined || others.length === 0) return variants;
     const rest = join([next, ...others]);
     const cells = [nameSome(rest.names), 'with other values', aside('(-v lists them)')];
-    return [...variants.slice(0, shown), { ...rest, rows: [row(rest.sign, cells)] }];
+    return [...variants.slice(0, maxVariants), { ...rest, rows: [row(rest.sign, cells)] }];
   });
 }
 
@@ -82,4 +86,17 @@ function join(group: Group<Effect>): Effect {
     names: group.flatMap(({ names }) => names),
     causes: unite(group, ({ causes }) => causes),
   };
+}
+
+/** The later results of a task leave out the lines that they share with the first. */
+function withoutSharedLines([first, ...others]: Group<Effect>): Group<Effect> {
+  const ofFirst = new Set(first.rows.slice(1).map((line) => JSON.stringify(line)));
+  const shorten = (effect: Effect): Effect => {
+    const own = effect.rows.filter((line) => !ofFirst.has(JSON.stringify(line)));
+    const shared = effect.rows.length - own.length;
+    return shared < 3
+      ? effect
+      : { ...effect, rows: extendEntry(own, `without ${shared} lines that its other entry has`) };
+  };
+  return [first, ...others.map(shorten)];
 }

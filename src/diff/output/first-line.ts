@@ -38,10 +38,12 @@ export function describeVerdict(
   const warnings = unite(pool.warnings, ({ code, subject, place }) => [
     `${code} ${subject ?? place.text}`,
   ]).length;
+  const regained = unite(selectDoubts(pool, 'regained-role'), ({ name }) => [name]).length;
   const unseen = describeUnseenHosts(pool);
   const findings = [
     ...describeFailures(pool, quote),
     warnings > 0 && `${counted(warnings, 'new warning stops', 'new warnings stop')} the gate`,
+    regained > 0 && `${counted(regained, 'role is', 'roles are')} now found`,
     describeHostMoves(pool),
     describeEffects(pool, quote),
     (unseen !== '' || listEffects(pool).length === 0) &&

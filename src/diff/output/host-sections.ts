@@ -1,11 +1,12 @@
 /** Sorts what changes by the hosts that get it, with the causes beside it. */
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import type { ShownTask, ShownFile } from '../model/review.js';
 import { foldEffects, keyOfScope, type Effect } from './effects.js';
 import { isFailing } from './failures.js';
 import { listFileEffects } from './file-entries.js';
 import { createPlayTest } from './notice-entries.js';
-import { section, extendEntry, aside, type Section } from './page.js';
+import { section, extendEntry, aside, type Section, type Entry } from './page.js';
 import { describeScope, joinScopes, type Pool, type Pooled } from './pool.js';
 import { listTaskEffects } from './task-entries.js';
 import { isUnknown } from './unknowns.js';
@@ -45,52 +46,73 @@ export function listHostSections(pool: Pool): readonly Section[] {
       entries.filter((entry) => 'path' in entry),
     ),
   ];
-  const effects = withCauses(pool, pool.isUnfolded ? all : foldEffects(all));
-  const removalsFirst = effects.toSorted(
-    (left, right) => Number(right.sign === '-') - Number(left.sign === '-'),
-  );
+  const shown = pool.isUnfolded ? all : foldEffects(all);
+  const { unnamed, withCauses } = openCauses(pool, shown);
+  const effects = [...shown, ...unnamed];
   // The first line names the hosts of all tasks and files, or else those of all variables.
   const inFirstLine = pool.isUnfolded
     ? ''
     : keyOfScope(joinScopes(entries.length > 0 ? entries : effects));
-  const byScope = groupedBy(removalsFirst, keyOfScope);
+  const byScope = groupedBy(
+    effects.toSorted((left, right) => Number(right.sign === '-') - Number(left.sign === '-')),
+    keyOfScope,
+  );
   const others = [...byScope].flatMap(([key, ofHosts]) => (key === inFirstLine ? [] : [ofHosts]));
   const lone = others.flatMap((ofHosts) => (ofHosts.length === 1 ? ofHosts : []));
   return [
     ...section('', [
-      ...(byScope.get(inFirstLine) ?? []).map(({ rows }) => rows),
-      ...lone.map((effect) => extendEntry(effect.rows, `on ${describeScope(pool, effect)}`)),
+      ...(byScope.get(inFirstLine) ?? []).map(withCauses),
+      ...lone.map((effect) =>
+        withCauses({
+          ...effect,
+          rows: extendEntry(effect.rows, `on ${describeScope(pool, effect)}`),
+        }),
+      ),
     ]),
     ...others
       .filter(({ length }) => length > 1)
       .flatMap((ofHosts) =>
-        section(
-          (quote) => `On ${describeScope(pool, ofHosts[0], quote)}`,
-          ofHosts.map(({ rows }) => rows),
-        ),
+        section((quote) => `On ${describeScope(pool, ofHosts[0], quote)}`, ofHosts.map(withCauses)),
       ),
   ];
 }
 
-/** Names the causes beside each effect. The variables that no effect names follow as effects of their own. */
-function withCauses(pool: Pool, effects: readonly Effect[]): readonly Effect[] {
+interface Causes {
+  /** The variables that no effect names, as effects of their own. */
+  readonly unnamed: readonly Effect[];
+  /** Call it in the order of the output, since only the first mention of a variable has its values and its place. */
+  readonly withCauses: (effect: Effect) => Entry;
+}
+
+function openCauses(pool: Pool, effects: readonly Effect[]): Causes {
   const variables = listVariables(pool);
   const byName = groupedBy(variables, ({ change }) => change.keys[0]);
-  const named = new Set<Variable>();
-  const explained = effects.map((effect) => {
+  const listCauses = oncePerObject((effect: Effect) => {
     const hosts = new Set(effect.hosts);
-    const causes = effect.causes.slice(0, maxCauses).map((name) => {
+    return effect.causes.slice(0, maxCauses).map((name) => {
       const changes = byName.get(name) ?? [];
       const ofHosts = changes.filter((variable) => variable.hosts.some((host) => hosts.has(host)));
       // A template may read the variable of another host.
-      const shown = ofHosts.length > 0 ? ofHosts : changes;
-      for (const variable of shown) named.add(variable);
-      return describeAsCause(name, shown);
+      return { name, changes: ofHosts.length > 0 ? ofHosts : changes };
     });
-    const more = effect.causes.length > maxCauses ? ['…'] : [];
-    const cell = aside(causes.length === 0 ? '' : `from ${[...causes, ...more].join('; ')}`);
-    return { ...effect, rows: extendEntry(effect.rows, cell) };
   });
-  const others = variables.filter((variable) => pool.isUnfolded || !named.has(variable));
-  return [...explained, ...others.map((variable) => toVariableEffect(pool, variable))];
+  const named = new Set(effects.flatMap(listCauses).flatMap(({ changes }) => changes));
+  const told = new Set<Variable>();
+  return {
+    unnamed: variables
+      .filter((variable) => pool.isUnfolded || !named.has(variable))
+      .map((variable) => toVariableEffect(pool, variable)),
+    withCauses: (effect) => {
+      const causes = listCauses(effect).map(({ name, changes }) => {
+        const isNews = changes.some((variable) => !told.has(variable));
+        for (const variable of changes) told.add(variable);
+        return isNews ? describeAsCause(name, changes) : name;
+      });
+      const more = effect.causes.length > maxCauses ? ['…'] : [];
+      return extendEntry(
+        effect.rows,
+        aside(causes.length === 0 ? '' : `from ${[...causes, ...more].join('; ')}`),
+      );
+    },
+  };
 }

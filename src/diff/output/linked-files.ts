@@ -3,7 +3,7 @@
  * which is the one that Git shows, so that the joined review has one entry for each edit.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { mapResult } from '../model/comparison.js';
+import { mapResult } from '../model/review.js';
 import {
   listResults,
   type ChangeHead,

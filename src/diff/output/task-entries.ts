@@ -176,7 +176,11 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   const namesModule = name !== undefined && nounOf(task) === 'task';
   const [only, second] = shown;
   const isBrief =
-    only?.sign === ' ' && !only.isRemark && second === undefined && only.text.length <= maxInline;
+    only &&
+    !only.isRemark &&
+    second === undefined &&
+    only.text.length <= maxInline &&
+    (only.sign === ' ' || only.key !== undefined);
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
     explain(task),
@@ -189,7 +193,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
       titleOf(task),
       namesModule ? nameModule(task).replace(/^.*\./, '') : '',
       describeCourse(pool, [task]),
-      isBrief ? value(only.text) : '',
+      isBrief ? value(`${only.sign} ${only.text}`.trim()) : '',
       label,
       // "no longer runs  if x" would say that it still runs otherwise.
       status === 'no longer run' && condition !== '' ? `(it ran ${condition})` : condition,
@@ -273,6 +277,8 @@ function explain(task: ShownTask): string {
   const { status, reason } = task;
   const missingName = findMissingName(task);
   if (missingName?.isExpected) return describeExpected(missingName.name);
+  // "Not known" says that an added role is missing.
+  if (task.kind === 'role' && startsOrStops(task)) return '';
   // Its causes stand beside it.
   if (findUncertainty(task, 'changed inputs') && task.causes.length > 0) return '';
   return status === 'may change' && reason !== undefined

@@ -133,14 +133,14 @@ function describeMissingRoles(roles: readonly Task[], absence: string): string {
   return `the ${plural(names.length, 'role')} ${nameSome(names)} ${plural(names.length, 'is', 'are')} ${absence}`;
 }
 
-/** The missing roles that the change adds, removes or gives other settings. These settings stand under their hosts. */
+/** The missing roles that the change adds or gives other settings. These settings stand under their hosts. */
 function listAddedRoles(pool: Pool): readonly Entry[] {
-  const roles = pool.tasks.filter((task) => task.kind === 'role' && !isUnknown(task));
+  const roles = pool.tasks.filter(
+    (task) => task.kind === 'role' && task.status !== 'no longer run' && !isUnknown(task),
+  );
   if (roles.length === 0) return [];
   const advice = toFindOut(adviseToInstall(pool, roles));
-  return [
-    [row('?', [`${describeMissingRoles(roles, 'not installed')}, so no tasks are shown`, advice])],
-  ];
+  return [[row('?', [`${describeMissingRoles(roles, 'missing')}, so no tasks are shown`, advice])]];
 }
 
 function adviseToInstall(pool: Pool, roles: readonly Task[]): string {

@@ -1,4 +1,6 @@
 /** Splits the content of a file into lines, and finds those that differ between two. */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { mapBoth, type Both } from '../model/both.js';
 import { diffArrays } from 'diff';
 import { inBrackets, type Segment } from '../../analysis/questions/host-files/model.js';
 import type { SecretRange } from '../../base/secrecy/redact-text.js';
@@ -73,13 +75,17 @@ export interface ChangedLine {
 /** Beyond this many added and removed lines, the search would take seconds, so all lines count as changed. */
 const maxEditLength = 2000;
 
-/** Lists the removed and added lines in order. */
+/**
+ * Lists the removed and added lines in order. With `skipsMoved`, or if the sides are too different to align, a text that
+ * both have equally often is left out.
+ */
 export function compareLines(
-  old: readonly FileLine[],
-  current: readonly FileLine[],
+  { old, new: current }: Both<readonly FileLine[]>,
+  skipsMoved: boolean,
 ): readonly ChangedLine[] {
-  const [before, after] = [old.map(({ text }) => text), current.map(({ text }) => text)];
-  const parts = diffArrays(before, after, { maxEditLength }) ?? [
+  const texts = { old: old.map(({ text }) => text), new: current.map(({ text }) => text) };
+  const aligned = diffArrays(texts.old, texts.new, { maxEditLength });
+  const parts = aligned ?? [
     { added: false, removed: true, count: old.length },
     { added: true, removed: false, count: current.length },
   ];
@@ -93,5 +99,10 @@ export function compareLines(
         changed.push({ key, index: next[key], hunk });
     } else [next.old, next.new, hunk] = [next.old + count, next.new + count, hunk + 1];
   }
-  return changed;
+  if (aligned !== undefined && !skipsMoved) return changed;
+  const copies = mapBoth(texts, (all) => groupedBy(all, (text) => text));
+  return changed.filter(({ key, index }) => {
+    const text = texts[key][index] ?? '';
+    return copies.old.get(text)?.length !== copies.new.get(text)?.length;
+  });
 }

@@ -106,7 +106,7 @@ function cut(code: string, counterpart = ''): string {
 const labels: Readonly<Partial<Record<NonNullable<OpenCondition['kind']>, string>>> = {
   play: 'hosts chosen during the run',
   choice: 'file chosen during the run',
-  meta: 'after a conditional meta task',
+
   rescue: 'rescue',
   once: 'run_once',
   kept: 'force: false',

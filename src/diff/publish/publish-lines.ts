@@ -57,7 +57,11 @@ export function publishLines(
   const exposed = listExposedSides(mapBoth(contents, inputsOf));
   const publicity = { ...given, hiddenSides: new Set([...given.hiddenSides, ...exposed]) };
   const sides = mapBoth(contents, (segments) => openSide(segments, publicity.isCommand));
-  const all = compareLines(sides.old.lines, sides.new.lines);
+  // Where a secret comes or goes, a line that only moves may hold its plain text.
+  const all = compareLines(
+    mapBoth(sides, ({ lines }) => lines),
+    publicity.hiddenSides.size > 0,
+  );
   const shows = mapBoth(sides, (_own, key) => createValueTest(sides[otherOf(key)], key, publicity));
   const [hiddenChanges, joined] = [new Set<string>(), new Set<string>()];
   const values = new Set<Segment>();

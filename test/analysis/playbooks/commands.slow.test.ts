@@ -38,7 +38,7 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
     { ...site('tasks: []'), 'plays/group_vars/all.yml': 'size: 1\n' },
     { 'plays/group_vars/all.yml': 'size: 2\n' },
     [],
-    'On web[1:2]\n~ variable size  1 → 2  plays/group_vars/all.yml:1',
+    '(web[1:2]), but no task or file changes.\n\n~ variable size  1 → 2  plays/group_vars/all.yml:1',
   ],
   [
     'nothing if no play beside the folder applies to the group',
@@ -60,43 +60,49 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
   [
     'a group that only group_by fills',
     {
-      ...site('tasks: [{group_by: {key: "os_{{ os }}"}}]'),
+      ...site('tasks: [{group_by: {key: "os_{{ os }}"}}, {command: "{{ shell | default(1) }}"}]'),
       'fleet/group_vars/os_bsd.yml': 'shell: sh\n',
     },
     { 'fleet/group_vars/os_bsd.yml': 'shell: ksh\n' },
     [],
-    'On web[1:2]\n~ variable shell  "sh" → "ksh"  if group_by at plays/site.yml:1 adds hosts to it',
+    '? command  may change  from shell',
   ],
   [
     'a host that only add_host creates',
     { ...site('tasks: [{add_host: name=vm}]'), 'fleet/host_vars/vm.yml': 'size: 1\n' },
     { 'fleet/host_vars/vm.yml': 'size: 2\n' },
     [],
-    'host_vars if add_host at plays/site.yml:1 adds vm\n~ size  1 → 2',
+    'the variables of vm change, and add_host may create a host that gets them',
   ],
   [
     'localhost',
-    { 'plays/site.yml': '- hosts: localhost\n', 'plays/group_vars/all.yml': 'size: 1\n' },
-    { 'plays/group_vars/all.yml': 'size: 2\n' },
+    {
+      'plays/site.yml': `- {hosts: localhost, tasks: [${reader}]}\n`,
+      'plays/group_vars/all.yml': 'port: 1\n',
+    },
+    { 'plays/group_vars/all.yml': 'port: 2\n' },
     [],
-    'group_vars of all for localhost in the play at plays/site.yml:1\n~ size  1 → 2',
+    'serve 1 → serve 2',
   ],
   [
-    'the variables of an added host',
+    'an added host in one line',
     { 'fleet/group_vars/cache.yml': 'size: 1\n' },
     {
       'fleet/inventory.yaml': `${inventory.replace('db: {}', 'db: {}, cache: {}')}  - {name: c1, tags: [cache]}\n`,
       'fleet/group_vars/cache.yml': 'size: 2\n',
     },
     [],
-    'group_vars of cache for an added host\n    c1\n~ size  1 → 2',
+    '+ c1  tags cache',
   ],
   [
     'a file in group_vars that vars_files loads',
-    { ...site('vars_files: [group_vars/shared.yml]'), 'plays/group_vars/shared.yml': 'size: 1\n' },
-    { 'plays/group_vars/shared.yml': 'size: 2\n' },
+    {
+      ...site(`vars_files: [group_vars/shared.yml], tasks: [${reader}]`),
+      'plays/group_vars/shared.yml': 'port: 3\n',
+    },
+    { 'plays/group_vars/shared.yml': 'port: 4\n' },
     [],
-    'On web[1:2]\n~ variable size  1 → 2  plays/group_vars/shared.yml:1',
+    'serve 3 → serve 4',
   ],
   [
     'the name of an encrypted file beside a playbook',
@@ -110,42 +116,42 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
     { 'plays/site.yml': '- hosts: web\n tasks: []\n', 'plays/group_vars/web.yml': 'size: 1\n' },
     { 'plays/group_vars/web.yml': 'size: 2\n' },
     [],
-    'beside plays/site.yml, which cannot be read\n    web[1:2]\n~ size  1 → 2',
+    '? plays/group_vars/web.yml  changed, but no play is known to load it',
   ],
   [
     'with --playbook, a default for exactly the hosts that do not override it',
     role,
     { 'plays/roles/app/defaults/main.yml': 'port: 81\n' },
     named,
-    'On web2, in plays/site.yml\n~ app : command  plays/roles/app/tasks/main.yml:1\n    cmd  serve 80 → serve 81',
+    '~ app : command  cmd  serve 80 → serve 81  from port',
   ],
   [
     'with --playbook, the default of an included role',
     { ...role, ...site('tasks: [{include_role: {name: app}}]') },
     { 'plays/roles/app/defaults/main.yml': 'port: 81\n' },
     named,
-    'On web2, in plays/site.yml\n~ app : command  plays/roles/app/tasks/main.yml:1\n    cmd  serve 80 → serve 81',
+    '~ app : command  cmd  serve 80 → serve 81  from port',
   ],
   [
     'with --playbook, a parameter of a role',
     role,
     site('roles: [{role: app, port: 2}]'),
     named,
-    'On web[1:2], in plays/site.yml\n~ app : command  plays/roles/app/tasks/main.yml:1\n    + port  2',
+    '~ app : command  from port  plays/roles/app/tasks/main.yml:1\n    + port  2',
   ],
   [
     'with --tasks, no task for a value that the play replaces',
     site(`vars: {port: 5}, tasks: [${reader}]`),
     { 'fleet/inventory.yaml': inventory.replace('port: 1', 'port: 2') },
     [...named, '--tasks'],
-    '1 variable changes on 1 of 3 hosts, but no task or file changes.',
+    '1 variable changes on 1 of 3 hosts (web1), but no task or file changes.',
   ],
   [
     'with --playbook, a file of include_vars',
     { ...site(`tasks: [{include_vars: more.yml}, ${reader}]`), 'plays/vars/more.yml': 'port: 3\n' },
     { 'plays/vars/more.yml': 'port: 4\n' },
     named,
-    'On web[1:2]\n~ command  plays/site.yml:1\n    cmd  serve 3 → serve 4',
+    '(web[1:2]).\n\n~ command  cmd  serve 3 → serve 4  from port',
   ],
   [
     'the default of a role that a service names',
@@ -156,7 +162,7 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
     },
     { 'fleet/roles/app/defaults/main.yml': 'port: 81\n' },
     [],
-    'On web2\n~ app : command  fleet/roles/app/tasks/main.yml:1\n    cmd  serve 80 → serve 81',
+    '~ app : command  cmd  serve 80 → serve 81  from port',
   ],
 ];
 
@@ -187,7 +193,7 @@ describe('with playbooks,', () => {
       'fleet/group_vars/all.yml': 'domain: net\n',
       'fleet/host_vars/db1.yml': 'size: 2\nown: "db.{{ domain }}"\n',
     });
-    const { stdout } = await run('diff', '--tasks', ...named);
+    const { stdout } = await run('diff', '--tasks', '-v', ...named);
     expect(stdout).to.include('cmd  get org/shop 1 → get net/shop 1');
     expect(stdout.match(/(?<=^ {4}~ )\w.*/gm)).to.have.members([
       'own  "db.org" → "db.net"  on 1 host: db1',
@@ -207,7 +213,7 @@ describe('with playbooks,', () => {
     for (const flags of [[], ['--playbook', 'new/plays/site.yml']])
       expect(
         (await runCommandLine(system, ['diff', 'old/fleet', 'new/fleet', ...flags])).stdout,
-      ).to.include('db1\n~ size  1 → 2');
+      ).to.include('(db1), but no task or file changes.\n\n~ variable size  1 → 2');
   });
 
   it('affected follows a link in the variables folder of a playbook', async () => {
@@ -245,7 +251,7 @@ describe('with playbooks,', () => {
     for (const command of commands) {
       const output = JSON.stringify(await run(...command, ...flags));
       expect(output, command.join(' '))
-        .to.match(/redacted|sensitive|not shown/)
+        .to.match(/redacted|sensitive|may change {2}from port {2}/)
         .and.not.include('hunter');
     }
     expect(await run('get', 'web1', 'port', '--reveal', ...flags)).to.include({
@@ -280,7 +286,7 @@ describe('with playbooks,', () => {
     write(site('roles: [app]'));
     expect((await run('get', 'web2', 'port', ...named)).stdout).to.equal('p4242\n');
     expect((await run('diff', ...named)).stdout)
-      .to.match(/^1 task is added on 2 of 3 hosts[^]*app : command/)
+      .to.match(/^Changes 2 of 3 hosts[^]*\+ app : command/)
       .and.not.include('4242');
   });
 

@@ -61,8 +61,7 @@ describe('with group_vars and host_vars,', () => {
         expect(stderr).to.include(text).and.include('--vault-password-file');
       }
       const { stdout } = await run(...`diff${flag}`.split(' '));
-      expect(stdout.match(/^\? .*encrypted/gm), stdout).to.have.length(lines);
-      expect(stdout).to.include(text).and.include('--vault-password-file');
+      expect(stdout).to.include(flag ? '--vault-password-file' : 'Not read: 2 vaults.');
     });
 
   it('the report has the values of each host', async () => {

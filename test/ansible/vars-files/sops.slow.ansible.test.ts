@@ -104,7 +104,7 @@ describe('a value that SOPS has encrypted', () => {
         const edited = { ...secrets, cluster: encrypted('str', 'BBBB') };
         project.write({ [path]: sopsFile(edited, '2025-01-02T03:04:05Z') });
         const text = await answer(project, 'diff HEAD --tasks --markdown', 1);
-        expect(text).to.include('1 variable changes').and.include('cluster');
+        expect(new Set(text.match(/(?<= from )\w+/g))).to.deep.equal(new Set(['cluster']));
       });
     });
 

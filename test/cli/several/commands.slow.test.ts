@@ -238,23 +238,19 @@ describe('diff with several inventories', () => {
     });
     repository.write({ 'hosts.txt': 'hosts: [{name: a}]\n' });
     const { stdout } = await run(repository.system(), 'diff -r --git HEAD');
-    expect(stdout).to.include('affected by hosts.txt (inventory)');
+    expect(stdout).to.include('depends on hosts.txt (inventory)');
   });
 
   it('reports which inventories differ between two revisions, and why', async () => {
     const { exitCode, stdout } = await run(system, 'diff -r HEAD~1..HEAD');
     expect(exitCode).to.equal(1);
-    expect(stdout).to.include('~ port  1 → 2');
+    expect(stdout).to.include('~ variable port  1 → 2');
     expect(stdout).to.include(`
-5 inventories: 3 changed, 2 unchanged
-~ a/inventory.yaml: 1 variable changes on 1 of 1 host.
-    affected by common.yaml (include)
-  b/inventory.yaml: no differences
-    affected by common.yaml (include)
-~ new/inventory.yaml: added with 1 host
-    affected by the file itself
-~ old/inventory.yaml: removed with 1 host
-    affected by the file itself
+5 inventories
+~ a/inventory.yaml: 1 variable changes on 1 of 1 host (a1).  depends on common.yaml (include)
+  b/inventory.yaml: no differences  depends on common.yaml (include)
+~ new/inventory.yaml: added with 1 host  depends on the file itself
+~ old/inventory.yaml: removed with 1 host  depends on the file itself
   alone/inventory.yaml: not affected
 `);
   });

@@ -4,14 +4,16 @@
  */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
+import { textOf } from '../../playbooks/fields.js';
 import { findLoop, isInclude } from '../../playbooks/tasks.js';
 import { notSet, unknownValue } from '../../playbooks/value.js';
 import { findDoubts, findEntryDoubts, type Overlay } from '../../plays/conditions.js';
 import { findTaskDoubts, withAnyItem } from '../../plays/loops.js';
 import { listChain } from '../../plays/open-conditions.js';
 import { isUsersName } from '../../plays/open-world.js';
-import { read, variablesAt } from '../../plays/read.js';
-import type { Step, TaskStep } from '../../plays/trace.js';
+import { read, variablesAt, listPossibleLayers } from '../../plays/read.js';
+import type { Step, TaskStep, Viewpoint } from '../../plays/trace.js';
 import { hasUnread } from '../host-files/unread.js';
 import type { Catalog } from './catalog.js';
 import { listOpenInputs } from './compared-calls.js';
@@ -42,10 +44,12 @@ export function listUnsetNames(catalog: Catalog, step: TaskStep, host: string): 
 
 function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): readonly string[] {
   const unset = new Set<string>();
+  const isUnset = (name: string): boolean =>
+    isUsersName(name) && read({ step, host }, name) === notSet;
   const withAnyValue: Overlay = (name) => {
-    if (!isUsersName(name) || read({ step, host }, name) !== notSet) return undefined;
-    unset.add(name);
-    return unknownValue('input', step.node);
+    const names = isUnset(name) ? [name] : listTestedByFact({ step, host }, name).filter(isUnset);
+    for (const own of names) unset.add(own);
+    return names.length === 0 ? undefined : unknownValue('input', step.node);
   };
   if (findTaskDoubts(step, host) === undefined) {
     const doubts = findDoubts(step, host, (name) => withAnyItem(step)(name) ?? withAnyValue(name));
@@ -70,3 +74,10 @@ const readsUndefined = oncePerObject((call: Call): boolean => {
     if (kind === 'unset') names.delete(name);
   return names.size > 0;
 });
+
+/** A fact keeps only the result of `enabled: "{{ token is defined }}"`, so this reads `token` from its text. */
+function listTestedByFact(viewpoint: Viewpoint, name: string): readonly string[] {
+  const fact = listPossibleLayers(viewpoint, name).findLast(({ kind }) => kind === 'set_fact');
+  const code = textOf(nodeAt(fact?.written, name)) ?? '';
+  return code.match(/(?<![\w.])\w+(?= is (?:not |un)?defined| ?\| ?d(?:efault)?\b)/g) ?? [];
+}

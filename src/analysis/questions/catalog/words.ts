@@ -285,6 +285,8 @@ export function wordsOfLookup(plugin: string, isFixed: boolean): Words {
   // The lookups that may read a file of the project, such as `fileglob` or `pipe`.
   if (/^(?:file\w*|first_found|ini|csvfile|unvault|pipe|lines)$/.test(name))
     return isFixed ? [] : [nearFile];
+  // The lookups of these vendors take their options from arguments, files and the environment.
+  if (/^(?:kubernetes\.core|amazon\.aws|azure\.azcollection)\./.test(plugin)) return [nearFile];
   // A computed name may be that of a lookup which we evaluate.
   if (name === '') return unreadCode;
   return ofNothing.test(name) ? [] : [anyByLookup, nearFile];

@@ -14,21 +14,27 @@ import type { Edits } from '../../tasks/reach/edits.js';
 export function createCauseFinder({
   origins,
   files,
+  changedVariables,
 }: Edits): (difference: Difference) => readonly string[] {
   const pathsByName = new Map(files.map(({ name, paths }) => [name, [paths.old, paths.new]]));
+  const ofInventory = new Set(changedVariables);
   const byCauses = new Map<Causes, readonly Origin[]>();
-  return ({ calls: { old, new: current }, causes }) => {
-    const reaching = memo(byCauses, causes, () =>
-      origins.list(causes).filter(({ kind }) => kind === 'variable' || kind.endsWith('file')),
-    );
+  return ({ calls: { old, new: current }, causes, fellow }) => {
+    const reaching = memo(byCauses, causes, () => origins.list(causes));
     const call = current ?? old;
     if (call === undefined || reaching.length === 0) return [];
     const read = listDiffering(call)(old ?? call);
-    // A variable may start or stop a task through a condition, which leaves no trace in the call.
-    const isCause = ({ kind, name }: Origin): boolean =>
-      kind === 'variable'
-        ? !old || !current || read.has(name)
-        : pathsByName.get(name)?.some((path) => read.has(path)) === true;
+    const isLone = !old || !current;
+    const comesWithEdit =
+      isLone && !fellow && reaching.some(({ kind }) => kind === 'task' || kind === 'host');
+    const isCause = ({ kind, name }: Origin): boolean => {
+      if (kind !== 'variable')
+        return pathsByName.get(name)?.some((path) => read.has(path)) === true;
+      // The defaults of a role come and go with its tasks.
+      if (comesWithEdit) return read.has(name) && ofInventory.has(name);
+      // A variable may start or stop a task through a condition, which leaves no trace in the call.
+      return isLone || read.has(name);
+    };
     return [...new Set(reaching.filter(isCause).map(({ name }) => name))];
   };
 }

@@ -128,7 +128,7 @@ function findKinds({ files }: Edits, ofInventory: ReadonlySet<string>): Evidence
   return new Map(
     files.flatMap(({ paths, kind }) =>
       [paths.old, paths.new].map(
-        (path) => [path, ofInventory.has(path) ? 'inventory' : kind] as const,
+        (path) => [path, kind !== 'content' && ofInventory.has(path) ? 'inventory' : kind] as const,
       ),
     ),
   );
