@@ -214,7 +214,7 @@ describe('the files that diff does not compare, with Git', () => {
     expect(JSON.parse((await run('--json')).stdout)).to.deep.include({
       equal: false,
       not_compared: [
-        { file: 'roles/app/files/logo', action: 'added', kind: 'content', role: 'roles/app' },
+        { file: 'roles/app/library/own.py', action: 'added', kind: 'content', role: 'roles/app' },
       ],
     });
   });

@@ -93,14 +93,12 @@ describe('the account of changed files, with Git,', () => {
       .and.not.to.match(/not compared|not known|also changed/i);
   });
 
-  it('says in the comment that a removed role could not be read', async () => {
+  it('names a removed role that is not installed in the comment', async () => {
     const files = { ...project, 'site.yml': '- {hosts: all, roles: [gone, lost]}\n' };
     const edit = { 'site.yml': '- {hosts: all, roles: [lost]}\n' };
     for (const flags of [[], ['-r']]) {
       const { stdout } = await diffWorkingTree(files, edit, [...flags, '--markdown']);
-      expect(stdout).to.match(
-        /^- role gone {2}no longer runs .*\n +the role `gone` is not installed$/m,
-      );
+      expect(stdout).to.match(/^- role gone {2}no longer runs /m);
       expect(stdout).to.include('? the role gone is not installed').and.not.include('lost');
     }
   });

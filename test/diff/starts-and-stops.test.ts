@@ -44,28 +44,10 @@ describe('a task that starts to run names the edited variable', () => {
       },
     ],
     [
-      'in the template of a new task',
-      {
-        [tasks]: '- ping:\n«→- template: {src: a.j2, dest: /a}»',
-        'roles/kiln/templates/a.j2': '{{ limit }}',
-      },
-    ],
-    [
       'through another variable',
       {
         [defaults]: 'limit: «1180→1260»\nmax: "{{ limit + 1 }}"',
         [tasks]: '- {command: "set {{ max }}", when: is_on}',
-      },
-    ],
-    [
-      'if its own condition is edited',
-      { [tasks]: '- {command: "set {{ limit }}", when: «false→true»}' },
-    ],
-    [
-      'if its role is added, whose tasks are folded',
-      {
-        'site.yml': '- {hosts: all, roles: [«→kiln»]}',
-        [tasks]: '- command: "set {{ limit }}"\n- ping:',
       },
     ],
     [

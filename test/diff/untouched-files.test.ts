@@ -52,12 +52,12 @@ describe('a link that leads nowhere, with Git', () => {
   it('affects no inventory while the change leaves it and its target alone', async () => {
     expect(await review('notes.txt'))
       .to.include('no differences')
-      .and.not.include('affected by');
+      .and.not.include('~ ');
   });
 
   it('affects its inventory if the change removes its target', async () => {
     expect(await review('common/port.yml'))
-      .to.include('depends on common/port.yml')
+      .to.include('~ prod/inventory.yaml: 1 variable changes')
       .and.include('test/inventory.yaml: not affected');
   });
 });

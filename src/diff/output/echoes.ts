@@ -8,7 +8,6 @@ import {
   type ShownFile,
   type ShownChange,
 } from '../model/review.js';
-import { nameModule } from '../model/task-changes.js';
 import { listFailing, isFailing } from './failures.js';
 import type { Pool } from './pool.js';
 import { isUnknown } from './unknowns.js';
@@ -23,11 +22,6 @@ export function withoutEchoes(whole: Pool): Pool {
   const shownPlaces = new Set([...whole.tasks, ...whole.files].map(({ place }) => place.text));
   const named = new Set([...unloaded, ...handed]);
   const isOfConnection = createConnectionTest(pool);
-  const shownRoles = new Set(
-    pool.tasks.flatMap((task) => (checksArguments(task) ? [] : task.role)),
-  );
-  const isCheckOfShownRole = (task: ShownTask): boolean =>
-    checksArguments(task) && !isFailing(task) && shownRoles.has(task.role);
   return {
     ...pool,
     reviews: pool.reviews.map((review) => ({
@@ -42,10 +36,7 @@ export function withoutEchoes(whole: Pool): Pool {
       },
     })),
     tasks: pool.tasks.filter(
-      (task) =>
-        !isOfConnection(task) &&
-        !isCheckOfShownRole(task) &&
-        !(isUnknown(task) && unloaded.has(task.name ?? '')),
+      (task) => !isOfConnection(task) && !(isUnknown(task) && unloaded.has(task.name ?? '')),
     ),
     // Another inventory may run the task.
     taskNotices: pool.taskNotices.filter(
@@ -144,9 +135,4 @@ function withoutBareGroups(changes: readonly ShownChange[]): readonly ShownChang
 
 function comesOrGoes({ action }: ChangeHead): boolean {
   return action === 'added' || action === 'removed';
-}
-
-/** Ansible adds this task to each role with `argument_specs`. */
-function checksArguments(task: ShownTask): boolean {
-  return task.role !== undefined && nameModule(task) === 'validate_argument_spec';
 }

@@ -5,7 +5,7 @@ import type { InventoryEntry, InventoryReview, Review, ShownRemainder } from '..
 import { wordAssumption } from './assumptions.js';
 import { withoutEchoes } from './echoes.js';
 import { describeVerdict } from './first-line.js';
-import { aside, nameSome, row, section, type Entry, type Section, type Sign } from './page.js';
+import { nameSome, row, section, type Entry, type Section, type Sign } from './page.js';
 import { openPool, selectDoubts } from './pool.js';
 import { listUnknowns } from './unknowns.js';
 
@@ -33,38 +33,18 @@ export function describeLacking(inventory: Inventory): Entry {
 }
 
 function describeInventory(sign: Sign, inventory: Inventory): Entry {
-  return [
-    row(sign, [
-      `${inventory.file}: ${describeResult(inventory)}`,
-      aside(describeCauses(inventory)),
-    ]),
-  ];
+  return [row(sign, [`${inventory.file}: ${describeResult(inventory)}`])];
 }
 
-/** Whether the edited inventory has another name in Git, which only the list of inventories would show. */
-function isEditedLink({ file, causes }: Inventory): boolean {
-  return causes.some(
-    (cause) =>
-      cause.role === 'inventory' &&
-      !file.includes(cause.file) &&
-      !cause.file.startsWith(`${file}/`),
-  );
-}
-
-/** Whether its row says more than the rest of the page: only one side has it, or Git knows it by another name. */
+/** Whether its row says more than the rest of the page: only one side has it. */
 function hasNews(inventory: Inventory): boolean {
   const { old, new: current } = resultOf(inventory)?.names ?? {};
-  return old?.exists !== current?.exists || isEditedLink(inventory);
+  return old?.exists !== current?.exists;
 }
 
-/** A row for each inventory, with its own verdict and the changed files that it depends on. Unless `isWhole`, only for those with news. */
+/** A row for each inventory, with its own verdict . Unless `isWhole`, only for those with news. */
 export function describeInventories({ inventories }: Review, isWhole: boolean): readonly Section[] {
-  if (
-    inventories.length === 1 &&
-    listResults(inventories).length === 1 &&
-    !inventories.some(isEditedLink)
-  )
-    return [];
+  if (inventories.length === 1 && listResults(inventories).length === 1) return [];
   const listed = inventories.filter(
     (inventory) => !isLacking(inventory) && (isWhole || hasNews(inventory)),
   );
@@ -82,13 +62,6 @@ export function describeInventories({ inventories }: Review, isWhole: boolean): 
       ),
     ...(unaffected.length === 0 ? [] : [[row(' ', [`${nameSome(unaffected, 12)}: not affected`])]]),
   ]);
-}
-
-function describeCauses({ file, causes }: Inventory): string {
-  const names = causes.map((cause) =>
-    cause.file === file ? 'the file itself' : `${cause.file} (${cause.role})`,
-  );
-  return names.length === 0 ? '' : `depends on ${nameSome(names)}`;
 }
 
 function describeResult(inventory: Inventory): string {

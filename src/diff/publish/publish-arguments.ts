@@ -2,6 +2,7 @@
 import type { Call } from '../../analysis/questions/catalog/model.js';
 import type { Argument } from '../../analysis/questions/host-files/model.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
+import { findLoop } from '../../analysis/playbooks/tasks.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
@@ -27,6 +28,7 @@ import type { Publicity } from './publicity.js';
 import { isUndefinedName, publishLines } from './publish-lines.js';
 import { splitLines } from './file-lines.js';
 import { actionOf, type SideKey } from '../model/model.js';
+import { listChain } from '../../analysis/questions/plays/steps.js';
 import { openTemplates } from './looked-up-templates.js';
 import { publishChecks, publishCondition } from './publish-conditions.js';
 import {
@@ -192,7 +194,7 @@ function publishWhole(call: Call, argument: Argument, key: SideKey, publicity: P
   return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
 }
 
-/** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those that come from variables and tell it from its `fellow`. */
+/** The arguments of a call without a counterpart: all that its task has if that `isEdited`, and else those that tell the items of its loop apart. */
 export function publishCall(
   call: Call,
   key: SideKey,
@@ -213,13 +215,13 @@ export function publishCall(
       (other === undefined || nameOf(segments) !== nameOf(listLeaves(other).flat()))
     );
   };
-
+  const isInLoop = listChain(call.step).some((step) => step.task && findLoop(step.task));
   const script: ChangeLine[] = [];
   const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
     const isFreeForm = name === 'cmd' || name === '_raw_params';
     const isShown = isEdited
       ? task === undefined || isFreeForm || written.has(name)
-      : isOfItem(name, value);
+      : isInLoop && isOfItem(name, value);
     if (!isShown) return [];
     const checks = call.checks
       ?.get(name)

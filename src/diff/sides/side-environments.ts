@@ -107,5 +107,7 @@ export function dropMissingSources(written: Both<SideOrigin>): Origins {
     );
     return { ...origin, environment: { ...environment, sources } };
   });
-  return { ...present, missing: isNamed ? [] : [...new Set(all.filter(isNowhere))] };
+  // Of two folders, each has its own path for an inventory that only one has.
+  const isLone = !present.old.environment !== !present.new.environment;
+  return { ...present, missing: isNamed || isLone ? [] : [...new Set(all.filter(isNowhere))] };
 }

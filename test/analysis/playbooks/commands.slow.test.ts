@@ -137,7 +137,7 @@ const changes: readonly (readonly [string, Files, Files, readonly string[], stri
     role,
     site('roles: [{role: app, port: 2}]'),
     named,
-    '~ app : command  from port  plays/roles/app/tasks/main.yml:1\n    + port  2',
+    '~ app : command  + port  2  from port',
   ],
   [
     'with --tasks, no task for a value that the play replaces',

@@ -59,7 +59,7 @@ describe('a role outside the search path', () => {
       expect((await run('tasks web1')).stdout).to.include('1 role is not installed');
       write({ 'site.yml': site('app, {role: app, port: 1}') });
       const { stdout, stderr } = await run('diff --tasks');
-      expect(stdout).to.include('the role `app`');
+      expect(stdout).to.include('the role app is missing');
       expect(stdout + stderr).not.to.include('guess');
     });
 

@@ -231,26 +231,26 @@ describe('diff with several inventories', () => {
     system = repository.system();
   });
 
-  it('names the changed target of an inventory that is a link', async () => {
+  it('follows the changed target of an inventory that is a link', async () => {
     const repository = testRepository({
       'hosts.txt': 'hosts: []\n',
       'inventory.yaml': { linkTo: 'hosts.txt' },
     });
     repository.write({ 'hosts.txt': 'hosts: [{name: a}]\n' });
     const { stdout } = await run(repository.system(), 'diff -r --git HEAD');
-    expect(stdout).to.include('depends on hosts.txt (inventory)');
+    expect(stdout).to.include('+ a  no tags');
   });
 
-  it('reports which inventories differ between two revisions, and why', async () => {
+  it('reports which inventories differ between two revisions', async () => {
     const { exitCode, stdout } = await run(system, 'diff -r HEAD~1..HEAD');
     expect(exitCode).to.equal(1);
     expect(stdout).to.include('~ variable port  1 → 2');
     expect(stdout).to.include(`
 5 inventories
-~ a/inventory.yaml: 1 variable changes on 1 of 1 host (a1).  depends on common.yaml (include)
-  b/inventory.yaml: no differences  depends on common.yaml (include)
-~ new/inventory.yaml: added with 1 host  depends on the file itself
-~ old/inventory.yaml: removed with 1 host  depends on the file itself
+~ a/inventory.yaml: 1 variable changes on 1 of 1 host (a1).
+  b/inventory.yaml: no differences
+~ new/inventory.yaml: added with 1 host
+~ old/inventory.yaml: removed with 1 host
   alone/inventory.yaml: not affected
 `);
   });
