@@ -89,10 +89,10 @@ function explainHidden({ reviews }: Pool): string {
   return sides && `Some ${sides} values are hidden because they may be the plain text of a secret`;
 }
 
-/** Such as a vars plugin that was not run. An encrypted file that stays closed stands under "Not known". */
+/** Such as a vars plugin that was not run. An encrypted file that stays closed stands under "Not known", and the first line names an unread source of hosts. */
 function listUnreadValues(pool: Pool): readonly string[] {
   const warnings = unite(selectDoubts(pool, 'unread-values'), ({ isEncrypted, warning }) =>
-    isEncrypted ? [] : [shorten(warning, 200)],
+    isEncrypted || !pool.areHostsKnown ? [] : [shorten(warning, 200)],
   );
   return warnings.length > 2
     ? [...warnings.slice(0, 2), `-v lists ${warnings.length - 2} more`]

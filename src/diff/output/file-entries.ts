@@ -20,11 +20,11 @@ const signs: Readonly<Record<ShownFile['status'], Sign>> = {
 
 export function listFileEffects(pool: Pool, files: readonly File[]): readonly Effect[] {
   const order = Object.keys(signs);
-  return [...groupedBy(files, keyOfResult).values()]
+  return [...groupedBy(files, (file) => keyOfResult(pool, file)).values()]
     .flatMap(splitOverlapping)
     .sort(([left], [right]) => order.indexOf(left.status) - order.indexOf(right.status))
     .map((group) => {
-      const [{ status, path }] = group;
+      const [{ status, path, lines, source = path }] = group;
       return {
         ...joinScopes(group),
         rows: describeFiles(pool, group),
@@ -34,13 +34,14 @@ export function listFileEffects(pool: Pool, files: readonly File[]): readonly Ef
         names: unite(group, (file) => [file.path]),
         // Its template may be the edit.
         isEdited: status === 'changed' || status === 'may change',
-        origin: `${status} ${group[0].source ?? path}`,
+        origin: `${status} ${lines.length === 0 && status === 'may change' ? path : source}`,
       };
     });
 }
 
-function keyOfResult(file: File): string {
-  const { status, notifies, remarks, lines, place, conditions } = file;
+function keyOfResult({ isUnfolded }: Pool, file: File): string {
+  const { status, notifies, remarks, lines, place } = file;
+  const conditions = isUnfolded ? file.conditions : [file.guards, file.labels];
   if (status === 'no longer written') return keyOfScope(file);
   return JSON.stringify([status, notifies, remarks, lines, conditions, place.text]);
 }

@@ -2,6 +2,7 @@
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
+import type { ChangeLine } from '../model/change-line.js';
 import {
   findMissingName,
   findUncertainty,
@@ -22,6 +23,7 @@ import {
   value,
   type Entry,
   type Sign,
+  type Cell,
 } from './page.js';
 import { describeScope, joinScopes, unite, type Group, type Pool, type Pooled } from './pool.js';
 import { keepShared } from '../../query/render/describe-conditions.js';
@@ -174,13 +176,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
   const editedWhen = lines.find(({ key }) => key === 'when')?.text;
   const [label, condition] = describeWays(ways, pool.isUnfolded, editedWhen);
   const namesModule = name !== undefined && nounOf(task) === 'task';
-  const [only, second] = shown;
-  const isBrief =
-    only &&
-    !only.isRemark &&
-    second === undefined &&
-    only.text.length <= maxInline &&
-    (only.sign === ' ' || only.key !== undefined);
+  const inline = inlineOf(shown);
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
     explain(task),
@@ -193,7 +189,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
       titleOf(task),
       namesModule ? nameModule(task).replace(/^.*\./, '') : '',
       describeCourse(pool, [task]),
-      isBrief ? value(`${only.sign} ${only.text}`.trim()) : '',
+      inline ?? '',
       label,
       // "no longer runs  if x" would say that it still runs otherwise.
       status === 'no longer run' && condition !== '' ? `(it ran ${condition})` : condition,
@@ -201,7 +197,7 @@ function describeTask(pool: Pool, sign: Sign, task: Joined): Entry {
       status === 'no longer run' ? '' : describeNotified(ways),
       at(task.place),
     ]),
-    ...(isBrief ? [] : shown).map(showLine),
+    ...(inline ? [] : shown).map(showLine),
     ...remarks.filter(Boolean).map(remark),
   ];
 }
@@ -224,6 +220,7 @@ function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
   const shared = startsOrStops(first)
     ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)
     : first.lines;
+  const inline = inlineOf(shared);
   const isShared = (guard: string): boolean => group.every(({ guards }) => guards.includes(guard));
   const guards = first.guards.filter(isShared);
   const labels = keepShared(group.map(({ ways }) => listLabels(ways)));
@@ -232,6 +229,7 @@ function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
     row(sign, [
       roles.length === 0 ? count : `${nameSome(roles)} : ${count}`,
       describeCourse(pool, group),
+      inline ?? '',
       ...(first.status === 'added' && shared.length === 0
         ? describeWays([{ hosts: [], conditions: guards, guards, labels }], false)
         : []),
@@ -240,7 +238,7 @@ function describeGroup(pool: Pool, sign: Sign, group: Group<Joined>): Entry {
         ? at(first.place)
         : aside(startsOrStops(first) ? nameSome(group.flatMap(({ playbooks }) => playbooks)) : ''),
     ]),
-    ...shared.map(showLine),
+    ...(inline ? [] : shared).map(showLine),
     ...[explain(first)].filter(Boolean).map(remark),
   ];
 }
@@ -288,4 +286,9 @@ function explain(task: ShownTask): string {
 
 export function describeExpected(name: string): string {
   return `needs ${name}, which the play expects from the run, as with -e ${name}=VALUE`;
+}
+
+function inlineOf([only, second]: readonly ChangeLine[]): Cell | undefined {
+  if (!only || second || only.isRemark || only.text.length > maxInline) return undefined;
+  return only.sign === ' ' || only.key ? value(`${only.sign} ${only.text}`.trim()) : undefined;
 }

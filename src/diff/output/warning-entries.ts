@@ -28,7 +28,7 @@ export function listWarningEntries(pool: Pool): readonly Entry[] {
 }
 
 function describeWarning(pool: Pool, group: Group<Pooled<ShownWarning>>): Entry {
-  const [{ code, subject, suggestion, description }] = group;
+  const [{ code, subject, suggestion, description, remark: more = '' }] = group;
   const inventories = unite(group, (warning) => warning.inventories);
   const isInSome = inventories.length > 0 && inventories.length < pool.reviews.length;
   const places = group.map(({ place }) => at(place).text);
@@ -39,7 +39,6 @@ function describeWarning(pool: Pool, group: Group<Pooled<ShownWarning>>): Entry 
       isInSome ? `in ${nameSome(inventories)}` : '',
       aside(nameSome(places, pool.isUnfolded ? Infinity : 3)),
     ]),
-    remark(description),
-    ...unite(group, (warning) => (warning.remark ? [warning.remark] : [])).map(remark),
+    remark(`${description} ${more}`.trim()),
   ];
 }
