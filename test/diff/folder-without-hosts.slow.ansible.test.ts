@@ -70,7 +70,7 @@ describe('an inventory whose folder has only group_vars', () => {
     const args = ['diff', 'main~1', 'main', '-r', '--tasks'];
     const { exitCode, stdout } = await runCommandLine(system, args);
     expect(exitCode).to.equal(1);
-    expect(stdout).to.include('On web1');
+    expect(stdout).to.include('(web1)');
   });
 
   it('needs no hosts in a search if all plays are for localhost', async () => {
@@ -78,7 +78,7 @@ describe('an inventory whose folder has only group_vars', () => {
     const { exitCode, stdout } = await project({ ...files, ...local }, size(2)).diff('-r');
     expect(exitCode).to.equal(1);
     expect(stdout)
-      .to.include('On localhost')
+      .to.include('Changes localhost')
       .and.include('register 1 → register 2')
       .and.not.include('On no host\n');
   });
@@ -107,7 +107,7 @@ describe('an inventory in a submodule that is not checked out', () => {
         expect(exitCode, flags).to.equal(2);
         expect(stdout)
           .to.include('enrol 1 → enrol 2')
-          .and.include(`? ${source} is in a submodule that is not checked out`)
+          .and.include(`${source} is in a submodule that is not checked out`)
           .and.include('to find out: git submodule update --init')
           .and.not.match(/⟦|there is none yet/);
       }

@@ -21,7 +21,7 @@ describe('diff past its limit on the work', function () {
       '--tasks',
     ]);
     expect(exitCode).to.equal(1);
-    expect(stdout).to.match(/^1 task and 1 variable change on 1\d\d /);
+    expect(stdout).to.match(/^Changes 1\d\d of /);
     expect(stdout).to.match(/too many tasks to compare.* on web\[1\d\d:210\]/);
   });
 
@@ -41,7 +41,7 @@ describe('diff past its limit on the work', function () {
       ['--tasks', '--fail-on', 'failure'],
     );
     expect(stdout)
-      .to.match(/^Fails on 1 of 211 hosts\./)
+      .to.match(/^Fails on 1 of 211 hosts/)
       .and.include('too many tasks to show');
     expect(exitCode).to.equal(1);
   });

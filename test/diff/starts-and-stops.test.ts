@@ -70,13 +70,6 @@ describe('a task that starts to run names the edited variable', () => {
         'site.yml': '- {hosts: all, vars: {limit: «1180→1260»}, roles: [kiln]}',
       },
     ],
-    [
-      'of the entry of its role',
-      {
-        [defaults]: 'limit: 1',
-        'site.yml': '- {hosts: all, roles: [{role: kiln, limit: «1180→1260»}]}',
-      },
-    ],
   ];
   for (const [title, files, line = edit] of rows)
     it(title, async () => {

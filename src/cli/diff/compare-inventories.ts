@@ -236,6 +236,7 @@ function mayBeAffected(machine: Machine, pair: InventoryPair, settings: ListSett
     pair.new.privateSources !== undefined ||
     (isAbsent(pair) &&
       settings.standIns !== 'none' &&
+      (settings.standIns === 'accepted' || !isInUntouchedSubmodule(machine, pair)) &&
       (mustBeRead(pair, settings) || pair.isUntouched === false));
   return pair.causes !== undefined || isCompleted || mayBeUnread(machine, pair, settings);
 }

@@ -97,15 +97,15 @@ function openCauses(pool: Pool, effects: readonly Effect[]): Causes {
     });
   });
   const named = new Set(effects.flatMap(listCauses).flatMap(({ changes }) => changes));
-  const told = new Set<Variable>();
+  const described = new Set<Variable>();
   return {
     unnamed: variables
       .filter((variable) => pool.isUnfolded || !named.has(variable))
       .map((variable) => toVariableEffect(pool, variable)),
     withCauses: (effect) => {
       const causes = listCauses(effect).map(({ name, changes }) => {
-        const isNews = changes.some((variable) => !told.has(variable));
-        for (const variable of changes) told.add(variable);
+        const isNews = changes.some((variable) => !described.has(variable));
+        for (const variable of changes) described.add(variable);
         return isNews ? describeAsCause(name, changes) : name;
       });
       const more = effect.causes.length > maxCauses ? ['…'] : [];
