@@ -1,6 +1,5 @@
 /** The line that closes a review: what was compared, the gaps that every review of the project has, and what is left out. */
 import { counted } from '../../base/text/counted.js';
-import { shorten } from '../../base/text/shorten.js';
 import { joinWithAnd } from '../../base/text/some-names.js';
 import type { SideName } from '../model/review.js';
 import { wordAssumption } from './assumptions.js';
@@ -10,13 +9,16 @@ import type { Quote } from '../model/host-words.js';
 
 export function describeRest(pool: Pool, quote: Quote): string {
   const { reviews, isUnfolded } = pool;
-  const standing = isUnfolded
-    ? []
-    : (['other-repository', 'private-source', 'guessed-role'] as const);
+  const standing = ['other-repository', 'private-source', 'guessed-role'] as const;
   return joinSentences([
     describeSides(pool, quote),
-    ...standing.map((kind) => wordAssumption(pool, kind, quote)),
-    ...(isUnfolded ? [] : [...listUnreadValues(pool).map(quote), describeGaps(pool)]),
+    ...(isUnfolded
+      ? []
+      : [
+          ...standing.map((kind) => wordAssumption(pool, kind, quote)),
+          nameSome(listUnreadValues(pool).map(quote)),
+          describeGaps(pool),
+        ]),
     describeOtherFiles(pool, quote),
     explainHidden(pool),
     ...unite(reviews, ({ changes: { note } }) => (note ? [`Note: ${note}`] : [])),
@@ -91,10 +93,6 @@ function explainHidden({ reviews }: Pool): string {
 
 /** Such as a vars plugin that was not run. An encrypted file that stays closed stands under "Not known", and the first line names an unread source of hosts. */
 function listUnreadValues(pool: Pool): readonly string[] {
-  const warnings = unite(selectDoubts(pool, 'unread-values'), ({ isEncrypted, warning }) =>
-    isEncrypted || !pool.areHostsKnown ? [] : [shorten(warning, 200)],
-  );
-  return warnings.length > 2
-    ? [...warnings.slice(0, 2), `-v lists ${warnings.length - 2} more`]
-    : warnings;
+  const doubts = pool.areHostsKnown ? selectDoubts(pool, 'unread-values') : [];
+  return unite(doubts, ({ isEncrypted, warning }) => (isEncrypted ? [] : [warning]));
 }

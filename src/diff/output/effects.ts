@@ -35,18 +35,24 @@ export function keyOfScope({ hosts, inventories, standIn }: Scope): string {
 
 /** A template that has the name of its host in a changed line would otherwise take one entry for each host. */
 function foldVariants(effects: readonly Effect[]): readonly Effect[] {
-  const byOrigin = groupedBy(effects, (effect) => effect.origin ?? effect);
-  return [...byOrigin.values()].map(withoutSharedLines).flatMap((variants) => {
-    const [first, second] = variants;
+  return [...groupedBy(effects, (effect) => effect.origin ?? effect).values()].flatMap((all) => {
+    const [first, second] = all;
     if (second && first.isEdited && first.sign === '+') {
       const example = aside('(the values differ between hosts; -v lists all)');
-      return { ...join(variants), rows: extendEntry(first.rows, example) };
+      return { ...join(all), rows: extendEntry(first.rows, example) };
     }
-    const [next, ...others] = variants.slice(maxVariants);
-    if (next === undefined || others.length === 0) return variants;
+    // The longest results have the most to say.
+    const [next, ...others] = all
+      .toSorted((left, right) => right.rows.length - left.rows.length)
+      .slice(maxVariants);
+    if (next === undefined || others.length === 0) return withoutSharedLines(all);
+    const folded = new Set([next, ...others]);
     const rest = join([next, ...others]);
     const cells = [nameSome(rest.names), 'with other values', aside('(-v lists them)')];
-    return [...variants.slice(0, maxVariants), { ...rest, rows: [row(rest.sign, cells)] }];
+    return [
+      ...withoutSharedLines(all.filter((effect) => !folded.has(effect))),
+      { ...rest, rows: [row(rest.sign, cells)] },
+    ];
   });
 }
 
@@ -89,14 +95,13 @@ function join(group: Group<Effect>): Effect {
 }
 
 /** The later results of a task leave out the lines that they share with the first. */
-function withoutSharedLines([first, ...others]: Group<Effect>): Group<Effect> {
-  const ofFirst = new Set(first.rows.slice(1).map((line) => JSON.stringify(line)));
-  const shorten = (effect: Effect): Effect => {
+function withoutSharedLines(variants: readonly Effect[]): readonly Effect[] {
+  const ofFirst = new Set(variants[0]?.rows.slice(1).map((line) => JSON.stringify(line)));
+  return variants.map((effect, index) => {
     const own = effect.rows.filter((line) => !ofFirst.has(JSON.stringify(line)));
     const shared = effect.rows.length - own.length;
-    return shared < 3
+    return index === 0 || shared < 3
       ? effect
       : { ...effect, rows: extendEntry(own, `without ${shared} lines that its other entry has`) };
-  };
-  return [first, ...others.map(shorten)];
+  });
 }

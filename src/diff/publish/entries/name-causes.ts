@@ -24,7 +24,8 @@ export function createCauseFinder({
     const call = current ?? old;
     if (call === undefined || reaching.length === 0) return [];
     const read = listDiffering(call)(old ?? call);
-    const isLone = !old || !current;
+    // An item that a loop gains or loses comes from what it reads.
+    const isLone = (!old || !current) && !(fellow && reaching.some(({ name }) => read.has(name)));
     const comesWithEdit =
       isLone && !fellow && reaching.some(({ kind }) => kind === 'task' || kind === 'host');
     const isCause = ({ kind, name }: Origin): boolean => {
