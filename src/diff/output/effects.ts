@@ -38,7 +38,7 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
   return [...groupedBy(effects, (effect) => effect.origin ?? effect).values()].flatMap((all) => {
     const [first, second] = all;
     if (second && first.isEdited && first.sign === '+') {
-      const example = aside('(the values differ between hosts; -v lists all)');
+      const example = aside('(values differ by host)');
       return { ...join(all), rows: extendEntry(first.rows, example) };
     }
     // The longest results have the most to say.
@@ -46,11 +46,11 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
       .toSorted((left, right) => right.rows.length - left.rows.length)
       .slice(maxVariants);
     if (next === undefined || others.length === 0) return withoutSharedLines(all);
-    const folded = new Set([next, ...others]);
-    const rest = join([next, ...others]);
+    const folded: Group<Effect> = [next, ...others];
+    const rest = join(folded);
     const cells = [nameSome(rest.names), 'with other values', aside('(-v lists them)')];
     return [
-      ...withoutSharedLines(all.filter((effect) => !folded.has(effect))),
+      ...withoutSharedLines(all.filter((effect) => !folded.includes(effect))),
       { ...rest, rows: [row(rest.sign, cells)] },
     ];
   });
@@ -102,6 +102,6 @@ function withoutSharedLines(variants: readonly Effect[]): readonly Effect[] {
     const shared = effect.rows.length - own.length;
     return index === 0 || shared < 3
       ? effect
-      : { ...effect, rows: extendEntry(own, `without ${shared} lines that its other entry has`) };
+      : { ...effect, rows: extendEntry(own, `without ${shared} shared lines`) };
   });
 }

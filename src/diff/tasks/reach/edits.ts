@@ -10,6 +10,7 @@ import {
   folderWord,
   wordOfPath,
 } from '../../../analysis/questions/catalog/words.js';
+import { findDirectUse } from '../../../analysis/questions/loaded-places.js';
 import { listInventoryPaths } from '../../../ansible/layers/open-inventory.js';
 import { isTemplated } from '../../../analysis/playbooks/name-pattern.js';
 import { containsTemplate } from '../../../analysis/templates/convert-value.js';
@@ -209,18 +210,23 @@ function listEditedFiles(
     );
     const [first] = reaches;
     if (first === undefined) return [];
-    const maps =
-      first.kind === 'variables'
-        ? (['old', 'new'] as const).flatMap((key) =>
-            exists(file, key) ? [readVariables(sides[key], file[key])] : [],
-          )
-        : [];
+    const paths = mapBoth(
+      file,
+      (path, key) => path && sides[key].inventory.files.system.realPath(path),
+    );
+    // A file counts as content if a task may read its text, although a play loads it too.
+    const { kind } = findDirectUse(first.plays.project, paths[own]) ?? first;
+    const maps = [kind, first.kind].includes('variables')
+      ? (['old', 'new'] as const).flatMap((key) =>
+          exists(file, key) ? [readVariables(sides[key], file[key])] : [],
+        )
+      : [];
     return {
       kind: first.kind,
       role: first.role,
       computedNamers: first.computedNamers,
       users: reaches.flatMap(({ users }) => users),
-      paths: mapBoth(file, (path, key) => path && sides[key].inventory.files.system.realPath(path)),
+      paths,
       name: displayName(sides.new.inventory.files.system, file[own]),
       listHosts: once(() =>
         reaches.flatMap(({ users, key, plays }) =>
