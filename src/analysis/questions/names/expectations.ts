@@ -8,6 +8,7 @@ import type { Span } from '../../../base/source/source.js';
 import { collectFromNodes } from '../../../formats/yaml/walk.js';
 import { classifyPath } from '../../../ansible/files/path-kind.js';
 import { itemsOf } from '../../playbooks/fields.js';
+import { mayBeIgnored } from '../../playbooks/ignore-files.js';
 import type { Project } from '../../playbooks/model.js';
 import { findLoop, type Task } from '../../playbooks/tasks.js';
 import { callOf } from '../catalog/keywords.js';
@@ -80,11 +81,15 @@ export function isAssumedByAssertion({ files }: Project, { guard, span }: NameRe
 
 /**
  * Whether a play, or an earlier one of its playbook, asks the run for a name with `assert`, `mandatory` or
- * `is defined`. A prompt defines its name, which is then never missing.
+ * `is defined`. A prompt defines its name, which is then never missing. A project that keeps its vault out of Git
+ * expects the names that start with `vault_`.
  */
 export function asksFor(scope: NameScope, run: PlayRun, name: string): boolean {
   const { keep, project } = run.interpreter;
   return keep(run, `asks for ${name}`, () => {
+    const folders = [project.root, ...project.inventoryFolders];
+    if (name.startsWith('vault_') && mayBeIgnored(project, folders, 'group_vars/all/vault.yml'))
+      return true;
     const reads = keep(asksFor, name, () => findReads(project, name, scope.sources));
     const runs = run.state.runs.filter(({ index }) => index <= run.index);
     const assertions = runs.flatMap(listAssertions);
