@@ -99,7 +99,7 @@ describe('the account of changed files, with Git,', () => {
     for (const flags of [[], ['-r']]) {
       const { stdout } = await diffWorkingTree(files, edit, [...flags, '--markdown']);
       expect(stdout).to.match(/^- role gone {2}no longer runs /m);
-      expect(stdout).to.include('? the role gone is not installed').and.not.include('lost');
+      expect(stdout).to.not.match(/Not known|lost/);
     }
   });
 

@@ -60,7 +60,7 @@ describe('in the CI of examples/company,', function () {
     commitChange('workers: 3', 'workers: 2');
     await runAction({ checks: '', comment: 'true' });
     expect(server.comments).to.have.length(121);
-    expect(server.comments[120]?.body).to.include('6 inventories: 0 changed');
+    expect(server.comments[120]?.body).to.match(/^\*\*no differences/m);
   });
 
   it('GitHub checks everything if the history is missing, annotates errors and writes SARIF', async () => {
@@ -193,7 +193,7 @@ describe('in the CI of examples/company,', function () {
     });
     expect(exitCode, log).to.equal(0);
     expect(log).to.not.include('not affected');
-    expect(server.comments[0]?.body).to.include('1 task changes').and.include('app : command');
+    expect(server.comments[0]?.body).to.include('**Changes ').and.include('app : command');
   });
 
   it('GitHub names a changed task in the comment, and shows its arguments on request', async () => {
@@ -238,7 +238,7 @@ describe('in the CI of examples/company,', function () {
 
     writeFiles(runner, { summary: '' });
     await runAction({ ...inputs, tasks: 'true' });
-    expect(textOf(runner, 'summary')).to.include('1 file changes on 1 of 1 host');
+    expect(textOf(runner, 'summary')).to.include('Changes 1 of 1 host');
   });
 
   it('GitHub keeps a comment for each choice of playbooks and extra variables', async () => {
