@@ -42,9 +42,13 @@ export function findSuspectedValues(
   return (['old', 'new'] as const).flatMap((side) => {
     // A secret may only have moved from a role into the inventory.
     const isExposedByPlays = lacksEncrypted(ofPlays, side) && lacksEncrypted(readAll(), side);
-    if (!isExposedByPlays && !exposed.includes(side)) return [];
     const leaves = isExposedByPlays ? readAll()[side] : ofPlays[side];
-    return listOwnValues(leaves, readAll()[otherOf(side)]).map((text): ReplacedText => ({
+    const suspects =
+      isExposedByPlays || exposed.includes(side)
+        ? leaves
+        : keepFormerReferences(leaves, ofPlays[otherOf(side)], sides[otherOf(side)]);
+    if (suspects.length === 0) return [];
+    return listOwnValues(suspects, readAll()[otherOf(side)]).map((text): ReplacedText => ({
       text,
       side,
       isSuspected: true,
@@ -100,4 +104,30 @@ function holdsVariables(path: string, key: string): boolean {
   const isParameter =
     /\n(?:roles|dependencies)$/.test(path) && !/^(?:role|name|tags|when)$/.test(key);
   return isParameter || /^vars$|\bset_fact$/.test(key);
+}
+
+/** Keeps the leaves in whose place the other side refers to a secret, as `{{ vault_token }}` does. */
+function keepFormerReferences(
+  leaves: readonly Leaf[],
+  others: readonly Leaf[],
+  { inventory }: PlaySide,
+): readonly Leaf[] {
+  const templates = groupedBy(
+    others.filter(({ identity }) => holdsTemplate(identity)),
+    ({ path }) => path,
+  );
+  const encrypted = once(
+    () =>
+      new Set(
+        [...inventory.varsFiles.values()]
+          .flatMap(({ vars }) => listLeaves(vars, '', true))
+          .flatMap(({ kind, path }) => (kind === 'encrypted' ? path.split('\n')[1] : [])),
+      ),
+  );
+  const isSecret = (name: string): boolean => name.startsWith('vault_') || encrypted().has(name);
+  return leaves.filter(
+    ({ path, identity }) =>
+      !holdsTemplate(identity) &&
+      templates.get(path)?.some((other) => other.identity.split(/\W+/).some(isSecret)),
+  );
 }
