@@ -46,11 +46,11 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
       .toSorted((left, right) => right.rows.length - left.rows.length)
       .slice(maxVariants);
     if (next === undefined || others.length === 0) return withoutSharedLines(all);
-    const folded: Group<Effect> = [next, ...others];
-    const rest = join(folded);
+    const folded = new Set([next, ...others]);
+    const rest = join([next, ...others]);
     const cells = [nameSome(rest.names), 'with other values', aside('(-v lists them)')];
     return [
-      ...withoutSharedLines(all.filter((effect) => !folded.includes(effect))),
+      ...withoutSharedLines(all.filter((effect) => !folded.has(effect))),
       { ...rest, rows: [row(rest.sign, cells)] },
     ];
   });
@@ -98,10 +98,10 @@ function join(group: Group<Effect>): Effect {
 function withoutSharedLines(variants: readonly Effect[]): readonly Effect[] {
   const ofFirst = new Set(variants[0]?.rows.slice(1).map((line) => JSON.stringify(line)));
   return variants.map((effect, index) => {
-    const own = effect.rows.filter((line) => !ofFirst.has(JSON.stringify(line)));
-    const shared = effect.rows.length - own.length;
+    const unshared = effect.rows.filter((line) => !ofFirst.has(JSON.stringify(line)));
+    const shared = effect.rows.length - unshared.length;
     return index === 0 || shared < 3
       ? effect
-      : { ...effect, rows: extendEntry(own, `without ${shared} shared lines`) };
+      : { ...effect, rows: extendEntry(unshared, `without ${shared} shared lines`) };
   });
 }

@@ -15,10 +15,10 @@ function parseShown(side: PlaySide, path: string): ParsedFile {
   const isOwn =
     !isInstalled &&
     inventoryFolders.some((folder) => isWithin(side.inventory.files.system.realPath(folder), path));
-  const own = isOwn
+  const varsFile = isOwn
     ? readVarsFile(side.inventory.files, { kind: 'group_vars', owner: '', path })
     : undefined;
-  if (own !== undefined && own.unread === undefined) return { root: own.vars };
+  if (varsFile !== undefined && varsFile.unread === undefined) return { root: varsFile.vars };
   const parsed = files.parseIf(path);
   return parsed.root && (isInstalled || files.isInstalled(path))
     ? { root: asSensitive(parsed.root) }

@@ -48,7 +48,7 @@ function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): reado
     isUsersName(name) && read({ step, host }, name) === notSet;
   const withAnyValue: Overlay = (name) => {
     const names = isUnset(name) ? [name] : listTestedByFact({ step, host }, name).filter(isUnset);
-    for (const own of names) unset.add(own);
+    for (const unsetName of names) unset.add(unsetName);
     return names.length === 0 ? undefined : unknownValue('input', step.node);
   };
   if (findTaskDoubts(step, host) === undefined) {
